@@ -32,7 +32,7 @@ const BUILT_IN = /^((Type|Range|Aggregate|Syntax|Reference|Eval|URI)?Error|DOMEx
 const ALLOWED: Readonly<Record<string, string>> = {
   'core/support/errors.ts: extends Error': 'The exported base class, which requires a code.',
   'core/support/errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
-  'cli/cli-error.ts: extends Error': 'The CLI converts it to a message and an exit code.',
+  'cli/terminal.ts: extends Error': 'The CLI converts it to a message and an exit code.',
   'operations/input/typed-text.ts: extends Error':
     'The CLI converts it to a usage error, and the dashboard to status 400.',
   'wal/reader/wal-reader.ts: extends Error': 'FencedOffError ends a read and is not rethrown.',

@@ -1,7 +1,7 @@
 import { DeadLetterService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { durationMs, moment, wholeNumber } from '../../libs/outbox/src/cli/arguments.js';
-import { Fields } from '../../libs/outbox/src/dashboard/http/fields.js';
+import { Fields } from '../../libs/outbox/src/dashboard/http/api-controller.js';
 import { type DeadOrders, startDeadOrders } from './dead-orders.js';
 import { type CliResult, outboxHere } from './outbox-cli.js';
 

@@ -3,8 +3,8 @@ import { NatsRecordBuilder, RmqRecordBuilder } from '@nestjs/microservices';
 import { expect, it, vi } from 'vitest';
 import { toCustomPacket } from '../../libs/outbox/src/brokers/client-proxy/client-proxy-transport.js';
 import { delivered } from '../../libs/outbox/src/core/transport/publish-outcome.js';
-import { resolveEncoding } from '../../libs/outbox/src/formats/encoding/custom-encoding.js';
-import { toCustomMessage } from '../../libs/outbox/src/formats/encoding/custom-message.js';
+import { toCustomMessage } from '../../libs/outbox/src/formats/custom-message.js';
+import { resolveEncoding } from '../../libs/outbox/src/formats/encode-batch.js';
 import { outgoingEvent } from '../core/transport/transport-events.js';
 import { BINARY } from './encoded-events.js';
 

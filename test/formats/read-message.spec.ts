@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { InboxRefusedError } from '../../libs/outbox/src/core/support/errors.js';
-import { readMessage } from '../../libs/outbox/src/formats/sources/read-message.js';
+import { readMessage } from '../../libs/outbox/src/formats/read-message.js';
 
 const EVENT = { specversion: '1.0', id: 'e1', source: '/orders', type: 'order.placed', data: { amountCents: 1 } };
 const raw = (body: unknown, headers: Record<string, string> = {}, contentType = 'application/json') => ({

@@ -1,4 +1,4 @@
-import { DataSourceClient, Turns } from '../../libs/outbox/src/core/database/sql-client.js';
+import { DataSourceClient, Turns } from '../../libs/outbox/src/core/database/sql.js';
 import { PostgresPartitionStore } from '../../libs/outbox/src/operations/partitions/postgres-partition-store.js';
 import type { OutboxApp } from './outbox-app.js';
 import { tableNames } from './outbox-queue.js';

@@ -23,7 +23,7 @@ async function librarySql(): Promise<LibrarySql> {
   const { claimDeliveriesSql } = await import(core('dispatch/claim/claim-deliveries.sql.js'));
   const { finalizeDeliveredSql } = await import(core('dispatch/finalize/finalize.sql.js'));
   const { SESSION_SETTINGS } = await import(core('database/dispatcher-pool.js'));
-  const { outboxNames } = await import(core('database/table-names.js'));
+  const { outboxNames } = await import(core('database/sql.js'));
   const { resolveTables } = await import(core('config/resolve-tables.js'));
   const names = outboxNames('public', resolveTables(undefined));
   return {

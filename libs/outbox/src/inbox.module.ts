@@ -19,35 +19,32 @@ import { DataSource } from 'typeorm';
 import { atMostOnceAdapter } from './brokers/client-proxy/consumer/at-most-once-adapter.js';
 import { kafkaAdapter } from './brokers/kafka/consumer/kafka-adapter.js';
 import { rabbitmqAdapter } from './brokers/rabbitmq/consumer/rabbitmq-adapter.js';
-import { attachToGolevelup } from './brokers/rabbitmq/golevelup/golevelup-adapter.js';
-import { refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/refuse-unsafe-subscribers.js';
-import type { BrokerServices } from './brokers/shared/broker-services.js';
+import { attachToGolevelup, refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/golevelup-adapter.js';
+import { type BrokerAdapter, settlingAdapter } from './brokers/shared/broker-message.js';
 import { CrashGuard, CrashGuardModule } from './brokers/shared/crash-guard.js';
-import { type BrokerAdapter, settlingAdapter } from './brokers/shared/nest-servers/broker-adapter.js';
-import { refuseUnsafeServers } from './brokers/shared/nest-servers/microservice-servers.js';
-import { superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
-import { FailedMessages } from './brokers/shared/parking/failed-messages.js';
+import { refuseUnsafeServers, superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
+import { type BrokerServices, FailedMessages } from './brokers/shared/parking/failed-messages.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
-import { applicationPoolSize } from './core/database/sql-client.js';
-import { EVENT_HANDLERS } from './core/event/event-handlers.js';
-import { EVENT_QUEUE, type EventQueue } from './core/event/event-queue.js';
+import { applicationPoolSize } from './core/database/sql.js';
+import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './core/event/handlers.js';
 import { ConsumerHealth } from './core/inbox/consumer-health.js';
 import { InboxHandlers } from './core/inbox/discovery/inbox-handlers.js';
 import { InboxService } from './core/inbox/inbox.service.js';
-import type { InboxModuleExtras, InboxModuleOptions } from './core/inbox/inbox-options.js';
+import {
+  INBOX_OPTION_NAMES,
+  type InboxModuleExtras,
+  type InboxModuleOptions,
+  type ResolvedInboxOptions,
+  resolveInboxOptions,
+} from './core/inbox/inbox-options.js';
 import { InboxShutdown } from './core/inbox/inbox-shutdown.js';
 import { HandlerCaller } from './core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from './core/inbox/nest/inbox.guard.js';
-import {
-  INBOX_OPTION_NAMES,
-  type ResolvedInboxOptions,
-  resolveInboxOptions,
-} from './core/inbox/resolve-inbox-options.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
 import { warnAboutIdleListeners } from './core/listeners/listener-explorer.js';
-import { ensureSchema } from './core/schema/schema-guard.js';
+import { ensureSchema } from './core/schema/migrate.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
 import { systemRandom } from './core/support/timing.js';
 import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';

@@ -1,16 +1,19 @@
 export { CloudEventDeserializer } from './brokers/rabbitmq/consumer/cloud-event-deserializer.js';
 export type { ParkedGroup, ParkedMessage, ParkedMessageFilter } from './brokers/shared/parking/failed-message-store.js';
 export { defineOutboxConfig, type OutboxConfig, type OutboxConfigSource } from './cli/configuration/outbox-config.js';
-export type { DeliveryReport, EndpointReport, FailureReport, OutboxHooks } from './core/config/hooks.js';
 export type {
   Completion,
+  DeliveryReport,
   DestinationOptions,
   DestinationSettings,
   DispatcherOptions,
+  EndpointReport,
+  FailureReport,
   ListenerBatchOptions,
   ListenerOptions,
   MigrateMode,
   OutboxFeatureOptions,
+  OutboxHooks,
   OutboxModuleExtras,
   OutboxModuleOptions,
   OutboxRetentionOptions,
@@ -24,7 +27,6 @@ export type {
 export type { FailureCause } from './core/database/failure-cause.js';
 export type { DispatchSummary } from './core/dispatch/dispatch-summary.js';
 export { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
-export type { EmitOptions } from './core/emit/emit-options.js';
 export {
   type ComputedEmitsEventOptions,
   EmitsEvent,
@@ -32,20 +34,23 @@ export {
   type MappedEvent,
 } from './core/emit/emits-event.decorator.js';
 export { OutboxService } from './core/emit/outbox.service.js';
+export type { EmitOptions } from './core/emit/prepare-event.js';
 export type { CancelTarget } from './core/emit/store/event-store.js';
-export type { EventEnvelope, EventHeaders, ReceivedEvent } from './core/event/envelope.js';
-export type { EventClass, OnDead, Upcast } from './core/event/event-definition.js';
-export type { HandlerAttempt, ListenerAttempt } from './core/event/event-handlers.js';
-export { eventSchema, type SchemaInput, type StandardSchema } from './core/event/event-schema.js';
 export {
   AggregateId,
   createEvent,
+  type EventClass,
   type EventFields,
   type EventPayload,
+  type OnDead,
   OutboxEvent,
   type OutboxEventOptions,
-} from './core/event/outbox-event.decorator.js';
-export { Sensitive } from './core/event/sensitive/sensitive.decorator.js';
+  type Upcast,
+} from './core/event/definition.js';
+export type { EventEnvelope, EventHeaders, ReceivedEvent } from './core/event/envelope.js';
+export { eventSchema, type SchemaInput, type StandardSchema } from './core/event/event-schema.js';
+export type { HandlerAttempt, ListenerAttempt } from './core/event/handlers.js';
+export { Sensitive } from './core/event/sensitive.js';
 export type { AroundHandler } from './core/inbox/handler-context.js';
 export { InboxService } from './core/inbox/inbox.service.js';
 export type { InboxMessage, InboxResult } from './core/inbox/inbox-message.js';
@@ -76,7 +81,7 @@ export type {
   ErasedMessages,
   ErasureRequest,
   InboxErasureResult,
-} from './core/manual-changes/event-erasure.js';
+} from './core/manual-changes/erasure.js';
 export type { ManualChange } from './core/manual-changes/manual-change.js';
 export {
   type InboxMigrationOptions,
@@ -84,7 +89,7 @@ export {
   inboxMigrations,
   inboxSchemaSql,
 } from './core/schema/inbox-schema.js';
-export { type OutboxSchemaOptions, outboxSchemaSql, type SchemaSqlOptions } from './core/schema/schema-sql.js';
+export { type OutboxSchemaOptions, outboxSchemaSql, type SchemaSqlOptions } from './core/schema/outbox-schema.js';
 export { type MigrationClass, outboxMigrations } from './core/schema/typeorm-migrations.js';
 export { outboxWakeUpTriggerDownSql, outboxWakeUpTriggerSql } from './core/schema/wake-up-trigger.js';
 export {
@@ -135,11 +140,9 @@ export type {
   TransportCapabilities,
   TransportHost,
 } from './core/transport/transport.js';
-export type { EncodedMessage, EventEncoder } from './formats/encoding/custom-message.js';
-export type { RawMessage } from './formats/raw-message.js';
-export { eventBridgeSource, snsSource } from './formats/sources/aws-sources.js';
-export { nestClientSource } from './formats/sources/nest-client-source.js';
-export { standardWebhooksSource } from './formats/sources/standard-webhooks-source.js';
+export type { EncodedMessage, EventEncoder } from './formats/custom-message.js';
+export type { RawMessage } from './formats/message.js';
+export { eventBridgeSource, nestClientSource, snsSource, standardWebhooksSource } from './formats/sources.js';
 export { enableInboxRoutes } from './http/routes/enable-inbox-routes.js';
 export { InboxModule, type InboxOptionsFactory, InjectInbox } from './inbox.module.js';
 export { type Operation, OperationLogService } from './operations/audit/operation-log.service.js';
@@ -148,34 +151,39 @@ export {
   type BlockedKeyFilter,
   BlockedKeyService,
 } from './operations/dead-letters/blocked-key.service.js';
-export { DeadLetterService, type RedriveOptions } from './operations/dead-letters/dead-letter.service.js';
-export type {
-  AttemptRecord,
-  DeadLetter,
-  DeadLetterDetails,
-  DeadLetterFilter,
-} from './operations/dead-letters/dead-letter-store.js';
+export {
+  type AttemptRecord,
+  type DeadLetter,
+  type DeadLetterDetails,
+  type DeadLetterFilter,
+  DeadLetterService,
+  type RedriveOptions,
+} from './operations/dead-letters/dead-letter.service.js';
 export {
   DestinationService,
   type DestinationState,
   type FailingEndpoint,
 } from './operations/destinations/destination.service.js';
 export { BacklogService, type DestinationBacklog } from './operations/health/backlog.service.js';
-export type {
-  DestinationCondition,
-  DestinationHealth,
-  HealthStatus,
-  HealthThresholds,
-} from './operations/health/destination-health.js';
-export { type OutboxHealth, OutboxHealthService } from './operations/health/health.service.js';
+export {
+  type DestinationCondition,
+  type DestinationHealth,
+  type HealthStatus,
+  type HealthThresholds,
+  type OutboxHealth,
+  OutboxHealthService,
+} from './operations/health/health.service.js';
 export {
   type ConsumerBacklog,
   InboxBacklogService,
   type InboxHealth,
   InboxHealthService,
 } from './operations/health/inbox-health.service.js';
-export { ParkedMessageService, type RedriveResult } from './operations/parked-messages/parked-message.service.js';
-export { ParkedMessageContext } from './operations/parked-messages/redrive-message.js';
+export {
+  ParkedMessageContext,
+  ParkedMessageService,
+  type RedriveResult,
+} from './operations/parked-messages/parked-message.service.js';
 export type { LogPartition } from './operations/partitions/log-layout.js';
 export {
   type KeptPartition,

@@ -24,38 +24,118 @@ import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './
 import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
 import { describeDataSource, nameOfToken, outboxToken } from './core/config/tokens.js';
-import { DataSourceClient } from './core/database/sql-client.js';
-import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
+import { DataSourceClient, OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/sql.js';
 import { ownTables } from './core/database/table-ownership.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 import { markExternalSql } from './core/dispatch/queue/destinations.sql.js';
 import { ShutdownHooksCheck } from './core/dispatch/shutdown-hooks-check.js';
 import { markUnconfigured } from './core/dispatch/unconfigured.js';
-import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
+import { EmitsEventExplorer } from './core/emit/emits-event.decorator.js';
 import { OutboxService } from './core/emit/outbox.service.js';
 import { OutboxQueue } from './core/emit/outbox-queue.js';
 import { SilentChangeDetector } from './core/emit/silent-change-detector.js';
 import { PostgresEventStore } from './core/emit/store/postgres-event-store.js';
-import { EVENT_QUEUE } from './core/event/event-queue.js';
+import { EVENT_QUEUE } from './core/event/handlers.js';
 import { ListenerExplorer } from './core/listeners/listener-explorer.js';
-import { outboxComponent } from './core/schema/outbox-component.js';
-import { ensureSchema } from './core/schema/schema-guard.js';
+import { ensureSchema } from './core/schema/migrate.js';
+import { outboxComponent } from './core/schema/outbox-schema.js';
 import { Signal } from './core/support/background.js';
 import { describeError, logLine } from './core/support/log-text.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
 import { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
 import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
 import { TransactionContext } from './core/transaction/transaction-context.js';
-import { OPERATING_SERVICES, operatingProviders } from './operating-providers.js';
 import { checkAtStart } from './operations/doctor/examine.js';
 import { examinedAt } from './operations/doctor/examined.js';
 import { PostgresEventErasure } from './operations/erasure/postgres-event-erasure.js';
 import { OutboxGauges } from './operations/health/outbox-gauges.js';
+import { createOutboxOperations, createPartitionService, OPERATOR_SERVICES } from './operations/operations.js';
+import { PartitionService } from './operations/partitions/partition.service.js';
 import { repairAtStart } from './operations/recovery/obstacles.js';
-import { TableRecovery } from './operations/recovery/table-recovery.js';
-import { outboxTables } from './operations/recovery/table-set.js';
-import { WalEventRelay } from './wal/wal-event-relay.js';
-import { warnOfWalOnly } from './wal/wal-only-deprecation.js';
+import { outboxTables, TableRecovery } from './operations/recovery/table-recovery.js';
+import { RetentionService } from './operations/retention/retention.service.js';
+import { outboxRetentionLoop, RetentionLoop } from './operations/retention/retention-loop.js';
+import { PostgresRelayControl } from './wal/control/postgres-relay-control.js';
+import { WalEventRelay, warnOfWalOnly } from './wal/wal-event-relay.js';
+
+const OPERATIONS = Symbol('OutboxModule:operations');
+
+const OPERATING_SERVICES = Object.values(OPERATOR_SERVICES);
+
+export interface ModuleTokens {
+  readonly DATA_SOURCE: symbol;
+  readonly OPTIONS: symbol;
+  readonly NAMES: symbol;
+  readonly EMITTED: symbol;
+  readonly TELEMETRY: symbol;
+}
+
+function operatingProviders(
+  dataSource: InjectionToken,
+  { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }: ModuleTokens,
+): Provider[] {
+  return [
+    {
+      provide: OutboxGauges,
+      useFactory: (
+        source: DataSource,
+        names: OutboxNames,
+        { destinations }: ResolvedOptions,
+        telemetry: OutboxTelemetry,
+      ) =>
+        new OutboxGauges(
+          new DataSourceClient(source),
+          names,
+          new PostgresRelayControl(source, names),
+          [...destinations.keys()],
+          telemetry,
+        ),
+      inject: [DATA_SOURCE, NAMES, OPTIONS, TELEMETRY],
+    },
+    {
+      provide: outboxToken(PartitionService, dataSource),
+      useFactory: createPartitionService,
+      inject: [DATA_SOURCE, NAMES],
+    },
+    {
+      provide: OPERATIONS,
+      useFactory: (
+        source: DataSource,
+        names: OutboxNames,
+        { destinations, dispatcher }: ResolvedOptions,
+        emitted: Signal<string>,
+        partitions: PartitionService,
+      ) =>
+        createOutboxOperations(
+          {
+            dataSource: source,
+            names,
+            destinations: [...destinations.keys()],
+            emitted,
+            dispatches: dispatcher.enabled,
+          },
+          partitions,
+        ),
+      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],
+    },
+    ...Object.entries(OPERATOR_SERVICES)
+      .filter(([, service]) => service !== PartitionService)
+      .map(([name, service]) => ({
+        provide: outboxToken(service, dataSource),
+        useFactory: (operations: Record<string, unknown>) => operations[name],
+        inject: [OPERATIONS],
+      })),
+    {
+      provide: RetentionLoop,
+      useFactory: (
+        retention: RetentionService,
+        { retention: policy, dispatcher }: ResolvedOptions,
+        shutdown: ShutdownOrder,
+      ) => outboxRetentionLoop(retention, dispatcher.enabled ? policy : undefined, shutdown),
+      inject: [outboxToken(RetentionService, dataSource), OPTIONS, ShutdownOrder],
+    },
+  ];
+}
 
 /** Providers that stay inside the module; each dynamic module has its own. */
 const OPTIONS = Symbol('OutboxModule:options');

@@ -3,7 +3,7 @@ import { type JetStreamManager, jetstream, jetstreamManager } from '@nats-io/jet
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { decodeHeaderValue } from '../../../libs/outbox/src/formats/headers.js';
+import { decodeHeaderValue } from '../../../libs/outbox/src/formats/message.js';
 import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contract/index.js';
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { Arrivals, binaryEvent } from '../../core/transport/held-events.js';

@@ -9,7 +9,7 @@ import type {
   FailedMessageStore,
   MessageFailure,
 } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
-import type { RawMessage } from '../../../libs/outbox/src/formats/raw-message.js';
+import type { RawMessage } from '../../../libs/outbox/src/formats/message.js';
 import { inboxDatabaseOf } from '../../../libs/outbox/src/operations/choose-inbox-database.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 

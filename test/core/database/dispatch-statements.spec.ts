@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/sql.js';
 import { claimDeliveriesSql } from '../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
 import { CLAIM_COLUMNS } from '../../../libs/outbox/src/core/dispatch/claim/claim-rows.js';
 import { claimValues } from '../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';
 import { inboxSchemaSql, resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
-import { outboxSchemaSql } from '../../../libs/outbox/src/core/schema/schema-sql.js';
+import { outboxSchemaSql } from '../../../libs/outbox/src/core/schema/outbox-schema.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { claimRequest } from '../../support/outbox-queue.js';
 

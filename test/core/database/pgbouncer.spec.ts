@@ -6,7 +6,7 @@ import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { detectPooler } from '../../../libs/outbox/src/core/database/detect-pooler.js';
-import { DataSourceClient } from '../../../libs/outbox/src/core/database/sql-client.js';
+import { DataSourceClient } from '../../../libs/outbox/src/core/database/sql.js';
 import { WakeUpListener } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-listener.js';
 import { codeBlocks } from '../../docs/pages.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';

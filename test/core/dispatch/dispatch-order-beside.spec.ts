@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { OutgoingEvent, PublishOutcome } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { orderingKey } from '../../../libs/outbox/src/core/event/ordering-key.js';
+import { orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
 import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../../support/bare-dispatcher.js';
 import { eventually } from '../../support/eventually.js';

@@ -6,8 +6,8 @@ import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
 import { contentOf } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-server.js';
 import { declaredType } from '../../../libs/outbox/src/core/event/declared-type.js';
-import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/core/event/exact-json.js';
 import { instantiate } from '../../../libs/outbox/src/core/event/instantiate.js';
+import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/core/event/json.js';
 import { findViolations } from '../../../libs/outbox/src/core/event/violations.js';
 import { toProcessedEntry } from '../../../libs/outbox/src/core/inbox/inbox-message.js';
 import {
@@ -15,8 +15,8 @@ import {
   toCloudEventMessage,
   toStructuredCloudEvent,
 } from '../../../libs/outbox/src/formats/cloud-event-message.js';
-import { percentEncode } from '../../../libs/outbox/src/formats/headers.js';
-import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
+import { percentEncode } from '../../../libs/outbox/src/formats/message.js';
+import { readMessage } from '../../../libs/outbox/src/formats/read-message.js';
 import { outgoingEvent } from '../transport/transport-events.js';
 import { headers, json, Line, SEED, Specimen, specimen, text } from './specimen.js';
 

@@ -7,7 +7,7 @@ import {
   inboxSchemaSql,
   resolveInboxNames,
 } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
-import { ensureSchema } from '../../../libs/outbox/src/core/schema/schema-guard.js';
+import { ensureSchema } from '../../../libs/outbox/src/core/schema/migrate.js';
 import { outboxMigrations } from '../../../libs/outbox/src/core/schema/typeorm-migrations.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 

@@ -35,7 +35,7 @@ import {
 import { NEVER, type Observable } from 'rxjs';
 import { Repository } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/resolve-inbox-options.js';
+import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/inbox-options.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import {
   captureLog,

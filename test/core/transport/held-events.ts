@@ -1,4 +1,4 @@
-import { prefixedAttributes } from '../../../libs/outbox/src/formats/headers.js';
+import { prefixedAttributes } from '../../../libs/outbox/src/formats/message.js';
 import { readCloudEvent } from '../../../libs/outbox/src/formats/read-cloud-event.js';
 import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contract/index.js';
 

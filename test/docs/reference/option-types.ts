@@ -1,4 +1,4 @@
-import { resolveBullmqOptions } from '../../../libs/outbox/src/brokers/bullmq/bullmq-transport-options.js';
+import { resolveBullmqOptions } from '../../../libs/outbox/src/brokers/bullmq/bullmq-transport.js';
 import { ClientProxyTransport } from '../../../libs/outbox/src/brokers/client-proxy/index.js';
 import { resolveKafkaOptions } from '../../../libs/outbox/src/brokers/kafka/kafka-transport-options.js';
 import { resolveNatsOptions } from '../../../libs/outbox/src/brokers/nats/nats-transport-options.js';
@@ -9,7 +9,7 @@ import { RedisStreamsServer } from '../../../libs/outbox/src/brokers/redis-strea
 import { SqsServer } from '../../../libs/outbox/src/brokers/sqs/server/index.js';
 import { resolveSqsOptions } from '../../../libs/outbox/src/brokers/sqs/sqs-transport-options.js';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
-import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/resolve-inbox-options.js';
+import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/inbox-options.js';
 import { databaseTimeoutMs } from '../../../libs/outbox/src/core/transaction/connection/database-timeout.js';
 import { resolveDashboardOptions } from '../../../libs/outbox/src/dashboard/dashboard-options.js';
 import { resolveHttpOptions } from '../../../libs/outbox/src/http/transport/http-transport-options.js';

@@ -4,7 +4,7 @@ import { text as readText } from 'node:stream/consumers';
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
 import { type InboxSource, standardWebhooksSource } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
-import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';
+import { readWithSource } from '../../../libs/outbox/src/formats/read-with-source.js';
 import { PLATFORMS, SECRET } from '../../core/inbox/inbox-app.js';
 import { useReceiver } from './receiver.js';
 

@@ -17,7 +17,7 @@ import {
 import { githubSource } from 'nestjs-transactional-outbox/github';
 import { stripeSource } from 'nestjs-transactional-outbox/stripe';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';
+import { readWithSource } from '../../../libs/outbox/src/formats/read-with-source.js';
 import { start } from '../../brokers/shared/custom-server.js';
 import { Faults, startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
 import { PLATFORMS, SECRET, startInboxApp } from '../../core/inbox/inbox-app.js';

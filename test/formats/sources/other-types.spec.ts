@@ -14,10 +14,10 @@ import {
 } from 'nestjs-transactional-outbox';
 import { githubSource } from 'nestjs-transactional-outbox/github';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { declaredTypeOf } from '../../../libs/outbox/src/core/inbox/unreadable-message.js';
-import type { RawMessage } from '../../../libs/outbox/src/formats/raw-message.js';
-import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
-import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';
+import { declaredTypeOf } from '../../../libs/outbox/src/core/inbox/inbox-source.js';
+import type { RawMessage } from '../../../libs/outbox/src/formats/message.js';
+import { readMessage } from '../../../libs/outbox/src/formats/read-message.js';
+import { readWithSource } from '../../../libs/outbox/src/formats/read-with-source.js';
 import { startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
 import { OTHER_SECRET, PLATFORMS, SECRET, signature } from '../../core/inbox/inbox-app.js';
 import { useReceiver } from './receiver.js';

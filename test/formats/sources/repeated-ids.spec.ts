@@ -4,9 +4,9 @@ import { githubSource } from 'nestjs-transactional-outbox/github';
 import { request } from 'undici';
 import { describe, expect, it } from 'vitest';
 import { contentOf, keepOriginalRecords } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-server.js';
-import { toRawMessage } from '../../../libs/outbox/src/formats/amqp-message.js';
-import { readMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
-import { readWithSource } from '../../../libs/outbox/src/formats/sources/read-with-source.js';
+import { toRawMessage } from '../../../libs/outbox/src/formats/message.js';
+import { readMessage } from '../../../libs/outbox/src/formats/read-message.js';
+import { readWithSource } from '../../../libs/outbox/src/formats/read-with-source.js';
 import { PLATFORMS, SECRET, signature } from '../../core/inbox/inbox-app.js';
 import { useReceiver } from './receiver.js';
 

@@ -1,6 +1,6 @@
 import { AggregateId, DeadLetterService, EventLogService, OutboxEvent, Sensitive } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { maskText } from '../../../libs/outbox/src/core/event/sensitive/mask.js';
+import { maskText } from '../../../libs/outbox/src/core/event/sensitive.js';
 import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 import { Contact } from './people.js';
 

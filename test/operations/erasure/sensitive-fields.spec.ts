@@ -18,7 +18,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { FailedMessages } from '../../../libs/outbox/src/brokers/shared/parking/failed-messages.js';
 import { InboxHandlers } from '../../../libs/outbox/src/core/inbox/discovery/inbox-handlers.js';
-import { peekMessage } from '../../../libs/outbox/src/formats/sources/read-message.js';
+import { peekMessage } from '../../../libs/outbox/src/formats/read-message.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';

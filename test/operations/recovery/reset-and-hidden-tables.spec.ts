@@ -13,11 +13,10 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
-import { Turns } from '../../../libs/outbox/src/core/database/sql-client.js';
-import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
+import { outboxNames, Turns } from '../../../libs/outbox/src/core/database/sql.js';
+import { stepUp, versionIn } from '../../../libs/outbox/src/core/schema/component.js';
 import { inboxComponent, resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
-import { outboxComponent } from '../../../libs/outbox/src/core/schema/outbox-component.js';
-import { stepUp, versionIn } from '../../../libs/outbox/src/core/schema/schema-component.js';
+import { outboxComponent } from '../../../libs/outbox/src/core/schema/outbox-schema.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { OrderPlaced, orderPlaced, startInboxApp } from '../../core/inbox/inbox-app.js';
 import {

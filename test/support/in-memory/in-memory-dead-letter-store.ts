@@ -3,7 +3,7 @@ import type {
   DeadLetter,
   DeadLetterFilter,
   DeadLetterStore,
-} from '../../../libs/outbox/src/operations/dead-letters/dead-letter-store.js';
+} from '../../../libs/outbox/src/operations/dead-letters/dead-letter.service.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
 export class InMemoryDeadLetterStore implements DeadLetterStore {

@@ -1,6 +1,5 @@
 import { LANES, SHARED_LANE } from '../../../libs/outbox/src/core/database/sql-fragments.js';
-import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
-import { orderingKey } from '../../../libs/outbox/src/core/event/ordering-key.js';
+import { type EventEnvelope, orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
 
 /** Milliseconds since 1970; what the database's clock is to PostgreSQL. */
 export type Clock = () => number;

@@ -3,7 +3,7 @@ import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-
 import pg from 'pg';
 import type { TestProject } from 'vitest/node';
 import { inboxSchemaSql } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
-import { outboxSchemaSql } from '../../../libs/outbox/src/core/schema/schema-sql.js';
+import { outboxSchemaSql } from '../../../libs/outbox/src/core/schema/outbox-schema.js';
 
 declare module 'vitest' {
   interface ProvidedContext {

@@ -1,12 +1,12 @@
 import { Logger } from '@nestjs/common';
 import type { ResolvedDestination } from '../../../libs/outbox/src/core/config/resolve-destination.js';
 import { MemoryBudget } from '../../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
-import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-log.js';
+import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-parts.js';
 import type { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatch-run.js';
 import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
 import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type { ReceiverStore } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
-import type { OnDead } from '../../../libs/outbox/src/core/event/event-definition.js';
+import type { OnDead } from '../../../libs/outbox/src/core/event/definition.js';
 import type { Random } from '../../../libs/outbox/src/core/support/timing.js';
 import { OutboxTelemetry } from '../../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
 import type { Trace } from './trace.js';

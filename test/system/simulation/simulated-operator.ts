@@ -1,4 +1,4 @@
-import type { DeadLetterStore } from '../../../libs/outbox/src/operations/dead-letters/dead-letter-store.js';
+import type { DeadLetterStore } from '../../../libs/outbox/src/operations/dead-letters/dead-letter.service.js';
 import { byHand } from '../../support/by-hand.js';
 import type { CheckedStore } from './checked-store.js';
 import type { Ledger } from './ledger.js';

@@ -1,6 +1,5 @@
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
-import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
-import { orderingKey } from '../../../libs/outbox/src/core/event/ordering-key.js';
+import { type EventEnvelope, orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
 import { InMemoryDeadLetterStore } from '../../support/in-memory/in-memory-dead-letter-store.js';
 import { InMemoryDeliveryStore } from '../../support/in-memory/in-memory-delivery-store.js';
 import { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';

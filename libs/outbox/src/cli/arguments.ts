@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { CONDITIONS } from '../core/manual-changes/filters.js';
 import { parseDuration, parseTime } from '../operations/input/parse-time.js';
 import { InvalidInput, parseCount } from '../operations/input/typed-text.js';
-import { UsageError } from './cli-error.js';
+import { UsageError } from './terminal.js';
 
 export function wholeNumber(min: number, max: number): (text: string) => number {
   return optionParser((text) => parseCount(text, min, max));
@@ -53,6 +53,8 @@ function rejectSecondValue(command: Command, flag: string): void {
     throw new UsageError(`--${flag} accepts one value. Run the command once for each. Nothing was changed.`);
   });
 }
+
+export type Limit = { readonly limit: number };
 
 export function withLimit(command: Command): Command {
   return command.option('--limit <count>', 'maximum number of results', wholeNumber(1, 10_000), 100);

@@ -1,8 +1,7 @@
 import type { Command } from 'commander';
 import { strayCharacterWarnings } from './arguments.js';
-import { toJson } from './print/format.js';
 import { type Access, type ConnectionOptions, Session } from './session.js';
-import type { Terminal } from './terminal.js';
+import { type Terminal, toJson } from './terminal.js';
 
 /** The output of a command: `data` with --json, and otherwise `text`. */
 export interface CommandResult {

@@ -1,8 +1,7 @@
 import { hostname, userInfo } from 'node:os';
 import type { ManualChange } from '../core/manual-changes/manual-change.js';
-import { Failure, UsageError } from './cli-error.js';
 import type { CommandResult } from './command.js';
-import type { Terminal } from './terminal.js';
+import { Failure, type Terminal, UsageError } from './terminal.js';
 
 export interface ChangeOptions {
   readonly yes?: boolean;

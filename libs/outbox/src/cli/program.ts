@@ -3,7 +3,6 @@ import { Command, CommanderError } from 'commander';
 import { ConfigurationError, OutboxError } from '../core/support/errors.js';
 import { describeError } from '../core/support/log-text.js';
 import { addRelay } from '../wal/cli/relay.js';
-import { CliError } from './cli-error.js';
 import type { CommandContext } from './command.js';
 import { addDeadLetters } from './commands/dead-letters.js';
 import { addEndpoints, addPauseAndResume } from './commands/destinations.js';
@@ -19,7 +18,7 @@ import { addOperations } from './commands/operations.js';
 import { addReplay } from './commands/replay.js';
 import { addMigrate, addSql } from './commands/schema.js';
 import { addStatus } from './commands/status.js';
-import type { Terminal } from './terminal.js';
+import { CliError, type Terminal } from './terminal.js';
 
 const EXIT_CODES = `
 Exit codes: 0 success, 1 failure or a problem found, 2 invalid arguments or configuration.`;

@@ -3,9 +3,9 @@ import { CONDITIONS, ConditionKey } from '../core/manual-changes/filters.js';
 import { dedupeWarning } from '../operations/dedupe-warning.js';
 import { parseCause, parseIds } from '../operations/input/typed-text.js';
 import { durationMs, moment, withAll, withRecordedChange } from './arguments.js';
-import { UsageError } from './cli-error.js';
 import type { Invocation } from './command.js';
 import type { Session } from './session.js';
+import { UsageError } from './terminal.js';
 
 export function withFilter(command: Command, keys: readonly ConditionKey[]): Command {
   for (const [key, { type, flag }] of Object.entries(CONDITIONS)) {

@@ -1,29 +1,24 @@
-import type { DataSource, DataSourceOptions } from 'typeorm';
+import { DataSource, type DataSourceOptions } from 'typeorm';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
-import { DataSourceClient } from '../core/database/sql-client.js';
-import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
+import { DataSourceClient, type OutboxNames, outboxNames } from '../core/database/sql.js';
 import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
-import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/resolve-inbox-options.js';
-import { outboxComponent } from '../core/schema/outbox-component.js';
-import type { SchemaComponent } from '../core/schema/schema-component.js';
-import { readVersion } from '../core/schema/schema-guard.js';
+import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/inbox-options.js';
+import type { SchemaComponent } from '../core/schema/component.js';
+import { readVersion } from '../core/schema/migrate.js';
+import { outboxComponent } from '../core/schema/outbox-schema.js';
 import { Signal } from '../core/support/background.js';
 import { describeError } from '../core/support/log-text.js';
 import { type InboxDatabase, inboxDatabaseOf } from '../operations/choose-inbox-database.js';
 import { DatabaseInspection } from '../operations/doctor/database-inspection.js';
-import { checkSchemaVersion } from '../operations/doctor/schema-checks.js';
+import { checkSchemaVersion } from '../operations/doctor/examine.js';
 import { readVitalSigns, type VitalSigns } from '../operations/health/vital-signs.js';
 import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
-import { TableRecovery } from '../operations/recovery/table-recovery.js';
-import { outboxTables } from '../operations/recovery/table-set.js';
-import { RestoredEvents } from '../wal/reader/queue-unread.js';
-import { Failure, UsageError } from './cli-error.js';
-import { connect, withUrl } from './configuration/connect.js';
-import { databaseIn, readEnvFile } from './configuration/env-file.js';
-import { connectionOptionsOf, loadConfig } from './configuration/load-config.js';
+import { outboxTables, TableRecovery } from '../operations/recovery/table-recovery.js';
+import { RestoredEvents } from '../wal/reader/postgres-reading-store.js';
+import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
 import type { OutboxConfig } from './configuration/outbox-config.js';
-import type { Terminal } from './terminal.js';
+import { Failure, type Terminal, UsageError } from './terminal.js';
 
 export interface ConnectionOptions {
   readonly config?: string;
@@ -227,4 +222,68 @@ function outboxServices(
       );
     },
   };
+}
+
+const CONNECT_TIMEOUT_MS = 10_000;
+const POOL_SIZE = 2;
+
+/** Options of TypeORM and node-postgres that select a server or a database. */
+const ADDRESS = new Set(['replication', 'connectionString', 'stream', 'host', 'port', 'database']);
+
+/**
+ * Connects to the application's database without synchronizing or migrating it.
+ *
+ * @throws Failure if the database is unreachable.
+ */
+export async function connect(options: DataSourceOptions): Promise<DataSource> {
+  const isPostgres = options.type === 'postgres';
+  const dataSource = new DataSource({
+    ...options,
+    entities: [],
+    migrations: [],
+    subscribers: [],
+    synchronize: false,
+    migrationsRun: false,
+    dropSchema: false,
+    logging: false,
+    cache: false,
+    ...(isPostgres && {
+      poolSize: POOL_SIZE,
+      extra: { ...(options.extra as object | undefined), max: POOL_SIZE, application_name: 'outbox-cli' },
+      connectTimeoutMS: options.connectTimeoutMS ?? CONNECT_TIMEOUT_MS,
+      installExtensions: false,
+    }),
+  } as DataSourceOptions); // the overrides are valid for every database type
+  try {
+    return await dataSource.initialize();
+  } catch (error) {
+    throw new Failure(
+      `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running.`,
+      error,
+    );
+  }
+}
+
+/** Omits the user and the password. */
+function describeAddress(options: DataSourceOptions): string {
+  if (options.type !== 'postgres') return `the database (${options.type})`;
+  const { url, host = 'localhost', port = 5432, database } = options;
+  if (url === undefined) return `PostgreSQL at ${host}:${port}, database ${JSON.stringify(database ?? '')},`;
+  try {
+    const { host: place, pathname } = new URL(url);
+    return `PostgreSQL at ${place}, database ${JSON.stringify(decodeURIComponent(pathname.slice(1)))},`;
+  } catch {
+    return 'PostgreSQL'; // the error from pg already reports the invalid URL
+  }
+}
+
+/** The configured options with `url` as their only address. Other settings, such as TLS, remain. */
+function withUrl(configured: DataSourceOptions | undefined, url: string): DataSourceOptions {
+  if (configured?.type !== 'postgres') return { type: 'postgres', url };
+  const settings = withoutAddress({ ...configured, ...configured.replication?.master });
+  return { ...settings, extra: withoutAddress(configured.extra ?? {}), type: 'postgres', url };
+}
+
+function withoutAddress(options: object): object {
+  return Object.fromEntries(Object.entries(options).filter(([name]) => !ADDRESS.has(name)));
 }

@@ -5,7 +5,7 @@ import {
   type EventClass,
   eventSubclassesOf,
   findEventDefinition,
-} from '../core/event/event-definition.js';
+} from '../core/event/definition.js';
 import { Listener } from '../core/inbox/nest/on-outbox-event.decorator.js';
 import { InboxEventOf } from '../core/inbox/nest/parameter.decorators.js';
 import { ConfigurationError } from '../core/support/errors.js';

@@ -1,9 +1,9 @@
 import { Inject, Injectable, Logger, type OnModuleInit, type Type } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import type { EntityManager } from 'typeorm';
-import type { EmitOptions } from '../core/emit/emit-options.js';
 import { OutboxService } from '../core/emit/outbox.service.js';
-import { findEventDefinition } from '../core/event/event-definition.js';
+import type { EmitOptions } from '../core/emit/prepare-event.js';
+import { findEventDefinition } from '../core/event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../core/support/errors.js';
 import { busIdOf, isDurable, namedEvents } from './durable-handler.decorator.js';
 

@@ -1,6 +1,6 @@
 import type { DestinationState } from '../operations/destinations/destination.service.js';
 import type { DestinationBacklog } from '../operations/health/backlog.service.js';
-import type { DestinationHealth } from '../operations/health/destination-health.js';
+import type { DestinationHealth } from '../operations/health/health.service.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';
 

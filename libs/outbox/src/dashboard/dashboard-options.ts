@@ -2,7 +2,7 @@ import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/
 import { ConfigurationError } from '../core/support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../core/support/options.js';
 import { DAY_MS } from '../core/support/timing.js';
-import { DEFAULT_THRESHOLDS } from '../operations/health/destination-health.js';
+import { DEFAULT_THRESHOLDS } from '../operations/health/health.service.js';
 
 const PATH = /^[\w~-][\w.~-]*(\/[\w~-][\w.~-]*)*$/;
 const WITHOUT_GUARD: ReadonlySet<string | undefined> = new Set(['development', 'test']);
@@ -70,16 +70,9 @@ const DASHBOARD_OPTION_NAMES: OptionNames<OutboxDashboardOptions> = {
   stalledAfterMs: true,
 };
 
-export interface ResolvedDashboardOptions {
-  readonly path: string;
-  readonly operator: ((request: unknown) => string) | undefined;
-  readonly allowedOrigins: readonly string[];
-  readonly sampleEveryMs: number;
-  readonly laggingAfterMs: number;
-  readonly stalledAfterMs: number;
-}
+export type ResolvedDashboardOptions = Readonly<ReturnType<typeof resolveDashboardOptions>>;
 
-export function resolveDashboardOptions(options: OutboxDashboardOptions): ResolvedDashboardOptions {
+export function resolveDashboardOptions(options: OutboxDashboardOptions) {
   warnAboutUnknownOptions('OutboxDashboardModule', options, DASHBOARD_OPTION_NAMES);
   refuseWithoutGuard(options);
   if (options.login !== undefined && options.login !== 'bearer') {

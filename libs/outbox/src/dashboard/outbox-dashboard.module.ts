@@ -13,11 +13,9 @@ import {
   resolveDashboardOptions,
 } from './dashboard-options.js';
 import { type DashboardServices, OPTIONS, SERVICES } from './dashboard-services.js';
-import { controllersAt } from './http/controllers.js';
-import { Operator } from './http/fields.js';
-import { PrepareRequestGuard, SameOriginGuard } from './http/guards.js';
+import { Operator, Replies } from './http/api-controller.js';
+import { controllersAt, PrepareRequestGuard, SameOriginGuard } from './http/controllers.js';
 import { PageFiles } from './http/page.controller.js';
-import { Replies } from './http/replies.js';
 import { ReplayRun } from './replay-run.js';
 
 /**

@@ -2,7 +2,7 @@ import { envelopeToCloudEvent } from '../core/event/cloud-event.js';
 import { describeError } from '../core/support/log-text.js';
 import type { Dead } from '../core/transport/publish-outcome.js';
 import type { OutgoingEvent } from '../core/transport/transport.js';
-import type { CustomMessage, PreparedEvent } from './encoding/custom-message.js';
+import type { CustomMessage, PreparedEvent } from './custom-message.js';
 
 export const JSON_TYPE = 'application/json';
 /** Spelled as the CloudEvents bindings spell it. */

@@ -6,8 +6,7 @@ import {
 } from '../core/event/cloud-event.js';
 import type { ReceivedEvent } from '../core/event/envelope.js';
 import { InboxRefusedError } from '../core/support/errors.js';
-import { decodeBody, parseBody } from './body.js';
-import { isJson, mediaTypeOf } from './headers.js';
+import { decodeBody, isJson, mediaTypeOf, parseBody } from './message.js';
 
 const STRUCTURED = 'application/cloudevents';
 const BATCH = 'application/cloudevents-batch';

@@ -1,23 +1,21 @@
 import type { DataSource } from 'typeorm';
 import { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
-import { withQuestionMarks } from '../core/database/parameters.js';
-import { DataSourceClient, Turns } from '../core/database/sql-client.js';
+import { DataSourceClient, Turns, withQuestionMarks } from '../core/database/sql.js';
 import type { InboxStore } from '../core/inbox/store/inbox-store.js';
 import { PostgresInboxStore } from '../core/inbox/store/postgres-inbox-store.js';
 import { SqliteInboxStore } from '../core/inbox/store/sqlite-inbox-store.js';
+import type { SchemaComponent } from '../core/schema/component.js';
 import {
   type InboxSchemaOptions,
   inboxComponent,
   resolveInboxNames,
   sqliteInbox,
 } from '../core/schema/inbox-schema.js';
-import type { SchemaComponent } from '../core/schema/schema-component.js';
 import { ConfigurationError } from '../core/support/errors.js';
 import { InboxAuditLog } from './audit/inbox-audit-log.js';
 import { MessageErasure } from './erasure/message-erasure.js';
 import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './health/inbox-health.service.js';
-import { TableRecovery } from './recovery/table-recovery.js';
-import { inboxTables } from './recovery/table-set.js';
+import { inboxTables, TableRecovery } from './recovery/table-recovery.js';
 import {
   type ProcessedEventRetention,
   postgresProcessedEventRetention,

@@ -1,4 +1,4 @@
-import { DEFAULT_DEDUPE_WINDOW_MS } from '../core/inbox/resolve-inbox-options.js';
+import { DEFAULT_DEDUPE_WINDOW_MS } from '../core/inbox/inbox-options.js';
 import { wallClockMs } from '../core/support/timing.js';
 import { durationInWords } from './doctor/in-words.js';
 

@@ -1,5 +1,5 @@
 import { hasCause } from '../core/database/failure-cause.js';
-import { namedParameters } from '../core/database/parameters.js';
+import { namedParameters } from '../core/database/sql.js';
 import { CONDITIONS, ConditionKey, ConditionType } from '../core/manual-changes/filters.js';
 
 const SQL_TYPES: Readonly<Record<ConditionType, string>> = {

@@ -1,4 +1,4 @@
-import type { SqlClient } from '../core/database/sql-client.js';
+import type { SqlClient } from '../core/database/sql.js';
 
 /**
  * Runs a statement and returns its rows with camel-case keys, and undefined in place of null. The statement names its

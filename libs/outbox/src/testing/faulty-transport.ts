@@ -1,4 +1,4 @@
-import { orderingKey } from '../core/event/ordering-key.js';
+import { orderingKey } from '../core/event/envelope.js';
 import { OutOfRangeError } from '../core/support/errors.js';
 import {
   type Dead,

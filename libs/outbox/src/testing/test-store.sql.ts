@@ -1,5 +1,5 @@
+import type { OutboxNames } from '../core/database/sql.js';
 import { DEAD, DONE, PENDING } from '../core/database/sql-fragments.js';
-import type { OutboxNames } from '../core/database/table-names.js';
 
 /**
  * Events of the log, oldest first, those of the running transaction among them. $1 is a type, or null for all. Locks nothing

@@ -1,19 +1,9 @@
-import type { SqlClient } from '../core/database/sql-client.js';
-import type { OutboxNames } from '../core/database/table-names.js';
+import type { OutboxNames, SqlClient } from '../core/database/sql.js';
 import type { EventEnvelope } from '../core/event/envelope.js';
-import { splitMarks } from '../core/event/sensitive/mask.js';
+import { splitMarks } from '../core/event/sensitive.js';
 import { readAccess } from '../core/scheduled/scheduled-tables.js';
 import { queryRows } from '../operations/query-rows.js';
-import {
-  advanceScheduleSql,
-  clearOutboxSql,
-  clearScheduledSql,
-  endOutageWaitsSql,
-  makeRetriesDueSql,
-  readEmittedEventsSql,
-  readScheduledEventsSql,
-  readUnfinishedSql,
-} from './test-store.sql.js';
+import * as sql from './test-store.sql.js';
 
 /** An emitted event and its destinations. */
 export interface EmittedEvent extends EventEnvelope {
@@ -65,8 +55,8 @@ export class PostgresTestStore {
   /** @param type of the events; undefined for all. */
   async emitted(type?: string): Promise<EmittedEvent[]> {
     // Read first, so that an event that becomes due in between is not missed.
-    const scheduled = await this.scheduledRows<EventRow>(readScheduledEventsSql(this.names), [type ?? null]);
-    const logged = await this.rows<EventRow>(readEmittedEventsSql(this.names), [type ?? null]);
+    const scheduled = await this.scheduledRows<EventRow>(sql.readScheduledEventsSql(this.names), [type ?? null]);
+    const logged = await this.rows<EventRow>(sql.readEmittedEventsSql(this.names), [type ?? null]);
     const ids = new Set(logged.map(({ id }) => id));
     return [...logged, ...scheduled.filter(({ id }) => !ids.has(id))].map((row) => ({
       id: row.id,
@@ -84,29 +74,29 @@ export class PostgresTestStore {
   }
 
   async unfinished(): Promise<UnfinishedDelivery[]> {
-    const rows = await queryRows<UnfinishedDelivery>(this.client, readUnfinishedSql(this.names));
+    const rows = await queryRows<UnfinishedDelivery>(this.client, sql.readUnfinishedSql(this.names));
     return rows.map((row) => ({ ...row, dueInMs: Math.max(0, Math.round(row.dueInMs)) }));
   }
 
   /** @returns how many deliveries waited. */
   async makeRetriesDue(): Promise<number> {
-    return (await this.rows<{ moved: number }>(makeRetriesDueSql(this.names)))[0]?.moved ?? 0;
+    return (await this.rows<{ moved: number }>(sql.makeRetriesDueSql(this.names)))[0]?.moved ?? 0;
   }
 
   async endOutageWaits(): Promise<void> {
-    await this.rows(endOutageWaitsSql(this.names));
+    await this.rows(sql.endOutageWaitsSql(this.names));
   }
 
   /** @returns how many events there were. */
   async clear(): Promise<number> {
-    const [scheduled] = await this.scheduledRows<{ events: number }>(clearScheduledSql(this.names));
-    const [logged] = await this.rows<{ events: number }>(clearOutboxSql(this.names));
+    const [scheduled] = await this.scheduledRows<{ events: number }>(sql.clearScheduledSql(this.names));
+    const [logged] = await this.rows<{ events: number }>(sql.clearOutboxSql(this.names));
     return (scheduled?.events ?? 0) + (logged?.events ?? 0);
   }
 
   /** @returns how many scheduled events are due now. */
   async advanceSchedule(byMs: number): Promise<number> {
-    return (await this.rows<{ due: number }>(advanceScheduleSql(this.names), [byMs]))[0]?.due ?? 0;
+    return (await this.rows<{ due: number }>(sql.advanceScheduleSql(this.names), [byMs]))[0]?.due ?? 0;
   }
 
   private async scheduledRows<Row>(text: string, values?: readonly unknown[]): Promise<readonly Row[]> {

@@ -1,8 +1,6 @@
 import type { Relay } from '../core/config/module-options.js';
-import type { SqlClient, SqlRow } from '../core/database/sql-client.js';
+import type { OutboxNames, SqlClient, SqlRow } from '../core/database/sql.js';
 import { relayOfMode } from '../core/database/sql-fragments.js';
-import type { OutboxNames } from '../core/database/table-names.js';
-import { type Lsn, parseLsn } from './lsn.js';
 import { findRelayRowSql, readRelayModeSql, readRelaySql, restoreRelayRowSql } from './read-relay.sql.js';
 import { SWITCH_TO_POLLING } from './reader/take-reading.sql.js';
 
@@ -127,4 +125,16 @@ export function relayHealthOf({ slotState, lost, reader, error, unreadBytes, ret
   // A reader holds the lease while it tries to reconnect. Its first progress clears the error.
   if (error !== undefined) reasons.push(error);
   return { status: reasons.length === 0 ? 'up' : 'down', reasons, reader, unreadBytes, retainedBytes };
+}
+
+/** A position in the WAL, as a number that can be compared; PostgreSQL writes it as two hexadecimal halves. */
+export type Lsn = bigint;
+
+export function parseLsn(text: string): Lsn {
+  const [high = '0', low = '0'] = text.split('/');
+  return (BigInt(`0x${high}`) << 32n) | BigInt(`0x${low}`);
+}
+
+export function lsnText(lsn: Lsn): string {
+  return `${(lsn >> 32n).toString(16)}/${(lsn & 0xffffffffn).toString(16)}`.toUpperCase();
 }

@@ -2,13 +2,14 @@ import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../core/config/resolved-options.js';
 import type { DispatcherPool } from '../core/database/dispatcher-pool.js';
-import type { SqlRow } from '../core/database/sql-client.js';
+import { DataSourceClient, type OutboxNames, type SqlRow } from '../core/database/sql.js';
 import { type Statement, statementOf } from '../core/database/statement.js';
-import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.js';
 import type { EventRelay, PendingEmit, RunningRelay } from '../core/emit/store/event-relay.js';
 import type { Signal } from '../core/support/background.js';
+import { logLine } from '../core/support/log-text.js';
 import { WalRelay } from './reader/wal-relay.js';
+import { readRelayMode } from './relay-state.js';
 import { insertEventsWithoutSlotSql, sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
 
 /**
@@ -85,4 +86,24 @@ class WalOnlyWriter {
 
 function isStoredOrDuplicate(row: SqlRow): boolean {
   return Number(row.stored) > 0 || Array.isArray(row.first_ids);
+}
+
+export const WAL_ONLY_DEPRECATION =
+  'the wal-only relay is deprecated, because it can lose committed events. To leave it, run `outbox relay switch poll` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.';
+
+/** Logs one warning if the option or the database selects `wal-only`. Reading the database is a startup check. */
+export async function warnOfWalOnly(
+  dataSource: DataSource,
+  names: OutboxNames,
+  options: ResolvedOptions,
+): Promise<void> {
+  if (options.relay === 'wal-only') return warn('option');
+  if (options.startUpChecks === 'off') return;
+  // A warning must not prevent startup. The other startup checks report a database that cannot be read.
+  const mode = await readRelayMode(new DataSourceClient(dataSource), names).catch(() => undefined);
+  if (mode === 'wal-only') warn('database');
+}
+
+function warn(selectedBy: 'option' | 'database'): void {
+  new Logger('OutboxRelay').warn(logLine(WAL_ONLY_DEPRECATION, { selectedBy }));
 }

@@ -2,9 +2,8 @@ import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import type { Completion } from '../../../../libs/outbox/src/core/config/module-options.js';
 import { resolveTables } from '../../../../libs/outbox/src/core/config/resolve-tables.js';
-import { runSteps } from '../../../../libs/outbox/src/core/database/run-steps.js';
-import type { SqlClient, SqlSteps } from '../../../../libs/outbox/src/core/database/sql-client.js';
-import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
+import { runSteps } from '../../../../libs/outbox/src/core/database/dispatcher-pool.js';
+import { outboxNames, type SqlClient, type SqlSteps } from '../../../../libs/outbox/src/core/database/sql.js';
 import type {
   Claim,
   ClaimAnswer,
@@ -16,9 +15,9 @@ import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch
 import type { StorableEvent } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
 import { insertOrderedEventsSql } from '../../../../libs/outbox/src/core/emit/store/insert-events.sql.js';
 import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/postgres-event-store.js';
-import { orderingKey } from '../../../../libs/outbox/src/core/event/ordering-key.js';
-import { outboxSchemaSql } from '../../../../libs/outbox/src/core/schema/schema-sql.js';
-import { PostgresDeadLetterStore } from '../../../../libs/outbox/src/operations/dead-letters/dead-letter-store.js';
+import { orderingKey } from '../../../../libs/outbox/src/core/event/envelope.js';
+import { outboxSchemaSql } from '../../../../libs/outbox/src/core/schema/outbox-schema.js';
+import { PostgresDeadLetterStore } from '../../../../libs/outbox/src/operations/dead-letters/dead-letter.service.js';
 import {
   DESTINATION,
   type DeliveryState,

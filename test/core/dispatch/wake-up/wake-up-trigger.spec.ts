@@ -9,7 +9,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
+import { outboxNames } from '../../../../libs/outbox/src/core/database/sql.js';
 import { wakeUpChannel } from '../../../../libs/outbox/src/core/database/wake-up-channel.js';
 import { type ClaimWatch, watchClaims } from '../../../support/claim-watch.js';
 import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';

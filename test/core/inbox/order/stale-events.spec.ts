@@ -9,7 +9,7 @@ import {
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
-import { EVENT_HANDLERS, type EventHandlers } from '../../../../libs/outbox/src/core/event/event-handlers.js';
+import { EVENT_HANDLERS, type EventHandlers } from '../../../../libs/outbox/src/core/event/handlers.js';
 import { closedAfterTest, PATIENT } from '../../../brokers/shared/server-harness.js';
 import { gate } from '../../../support/gate.js';
 import { OrderPlaced, startInboxApp } from '../inbox-app.js';

@@ -1,2 +1,1 @@
-export { BullmqTransport } from './bullmq-transport.js';
-export type { BullmqJobOptions, BullmqTransportOptions } from './bullmq-transport-options.js';
+export { type BullmqJobOptions, BullmqTransport, type BullmqTransportOptions } from './bullmq-transport.js';

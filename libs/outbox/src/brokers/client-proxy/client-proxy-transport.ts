@@ -20,8 +20,8 @@ import {
   type TransportCapabilities,
 } from '../../core/transport/transport.js';
 import { isDead, toCloudEventJson } from '../../formats/cloud-event-message.js';
-import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../formats/encoding/custom-message.js';
+import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../formats/custom-message.js';
+import { type Encoding, resolveEncoding } from '../../formats/encode-batch.js';
 import { kafkaFailure } from '../kafka/kafka-failure.js';
 import { rejectInvalidTopic } from '../kafka/kafka-record.js';
 import { Link, unanswered } from '../shared/sending/link.js';

@@ -1,10 +1,9 @@
 import { ConfigurationError } from '../../core/support/errors.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
-import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
-import type { KafkaProducer } from './kafka-producer.js';
-import { type KafkaJsConfig, kafkaJsProducers } from './kafkajs-producer.js';
+import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
+import { resolveEncoding } from '../../formats/encode-batch.js';
+import { followLeaders, type KafkaProducer, rotateBrokers } from './kafka-producer.js';
 
 /** The connection, topics and limits of KafkaTransport. */
 export interface KafkaTransportOptions {
@@ -34,16 +33,9 @@ const OPTION_NAMES: OptionNames<KafkaTransportOptions> = {
   source: true,
 };
 
-export interface ResolvedKafkaOptions {
-  readonly createProducer: () => KafkaProducer | Promise<KafkaProducer>;
-  readonly topic: (event: OutgoingEvent) => string;
-  readonly maxMessageBytes: number;
-  readonly ackTimeoutMs: number;
-  readonly encoding: Encoding<CustomMessage>;
-  readonly source: string;
-}
+export type ResolvedKafkaOptions = Readonly<ReturnType<typeof resolveKafkaOptions>>;
 
-export function resolveKafkaOptions(options: KafkaTransportOptions): ResolvedKafkaOptions {
+export function resolveKafkaOptions(options: KafkaTransportOptions) {
   warnAboutUnknownOptions('KafkaTransport', options, OPTION_NAMES);
   return {
     createProducer: producerFactory(options.kafka),
@@ -55,10 +47,45 @@ export function resolveKafkaOptions(options: KafkaTransportOptions): ResolvedKaf
   };
 }
 
-function producerFactory(kafka: KafkaTransportOptions['kafka']): ResolvedKafkaOptions['createProducer'] {
+function producerFactory(kafka: KafkaTransportOptions['kafka']): () => KafkaProducer | Promise<KafkaProducer> {
   if (typeof kafka === 'function') return kafka;
   if (typeof kafka === 'object' && kafka !== null && 'brokers' in kafka) return kafkaJsProducers(kafka);
   throw new ConfigurationError(
     'KafkaTransport: "kafka" must be KafkaJS options with "brokers", or a function that creates a producer.',
   );
+}
+
+// biome-ignore lint/suspicious/noTsIgnore: the error exists only in applications without kafkajs
+/** @ts-ignore Written as a doc comment so that it reaches the declarations, which must compile without kafkajs. */
+export type KafkaJsConfig = import('kafkajs').KafkaConfig;
+
+/**
+ * Creates KafkaJS producers without retries and without idempotence. Its retry skips brokers that have already responded,
+ * even if a partition has moved to one of them. Its idempotent producer reuses sequence numbers after an error, so that the
+ * broker discards new records as duplicates. Both report success.
+ */
+export function kafkaJsProducers(config: KafkaJsConfig): () => Promise<KafkaProducer> {
+  let created = 0;
+  return async () => {
+    const { Kafka, logLevel, Partitioners } = await import('kafkajs').catch((cause: unknown) => {
+      throw new ConfigurationError(
+        'KafkaTransport could not load "kafkajs". Install it, or set "kafka" to a function that creates a producer.',
+        { cause },
+      );
+    });
+    const brokers = Array.isArray(config.brokers) ? rotateBrokers(config.brokers, created++) : config.brokers;
+    // For connecting only. KafkaJS's default delays outlast a publish, so an outage would look like a timeout.
+    const retry = { initialRetryTime: 50, maxRetryTime: 200, ...config.retry };
+    const producer = new Kafka({ logLevel: logLevel.NOTHING, ...config, brokers, retry }).producer({
+      idempotent: false,
+      retry: { retries: 0 },
+      createPartitioner: Partitioners.DefaultPartitioner,
+    });
+    return {
+      acknowledgesEveryRecord: true,
+      connect: () => producer.connect(),
+      disconnect: () => producer.disconnect(),
+      sendBatch: (batch) => followLeaders(() => producer.sendBatch(batch)),
+    };
+  };
 }

@@ -2,8 +2,8 @@ import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-
 import { ConfigurationError } from '../../core/support/errors.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
-import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
+import { resolveEncoding } from '../../formats/encode-batch.js';
 
 /** The connection and subjects of NatsTransport. */
 export interface NatsTransportOptions {
@@ -30,15 +30,9 @@ const OPTION_NAMES: OptionNames<NatsTransportOptions> = {
   source: true,
 };
 
-export interface ResolvedNatsOptions {
-  readonly connect: () => Promise<NatsConnection>;
-  readonly subject: (event: OutgoingEvent) => string;
-  readonly ackTimeoutMs: number;
-  readonly encoding: Encoding<CustomMessage>;
-  readonly source: string;
-}
+export type ResolvedNatsOptions = Readonly<ReturnType<typeof resolveNatsOptions>>;
 
-export function resolveNatsOptions(options: NatsTransportOptions): ResolvedNatsOptions {
+export function resolveNatsOptions(options: NatsTransportOptions) {
   warnAboutUnknownOptions('NatsTransport', options, OPTION_NAMES);
   return {
     connect: connector('NatsTransport', options.nats),

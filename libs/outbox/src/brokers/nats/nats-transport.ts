@@ -13,7 +13,7 @@ import {
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { type CloudEventMessage, isDead, toCloudEventMessage } from '../../formats/cloud-event-message.js';
 import { encodeBatch, isSilent } from '../../formats/encode-batch.js';
-import { percentEncode } from '../../formats/headers.js';
+import { percentEncode } from '../../formats/message.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';

@@ -2,8 +2,8 @@ import type { Channel, Options, SocketOptions } from 'amqplib';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
-import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
+import { resolveEncoding } from '../../formats/encode-batch.js';
 
 /** The connection, exchange and routing of RabbitmqTransport. */
 export interface RabbitmqTransportOptions {
@@ -45,17 +45,7 @@ const OPTION_NAMES: OptionNames<RabbitmqTransportOptions> = {
   source: true,
 };
 
-export interface ResolvedRabbitmqOptions {
-  readonly url: string | Options.Connect;
-  readonly socketOptions: SocketOptions;
-  readonly exchange: string;
-  readonly routingKey: (event: OutgoingEvent) => string;
-  readonly topology: (channel: Channel) => Promise<unknown>;
-  readonly unroutable: 'retry' | 'dead';
-  readonly maxMessageBytes: number;
-  readonly encoding: Encoding<CustomMessage>;
-  readonly source: string;
-}
+export type ResolvedRabbitmqOptions = Readonly<ReturnType<typeof resolveRabbitmqOptions>>;
 
 /** Longest name of an exchange or routing key: a short string of AMQP 0-9-1. */
 export const MAX_SHORT_STRING_BYTES = 255;
@@ -64,7 +54,7 @@ export const CONNECT_TIMEOUT_MS = 10_000;
 /** RabbitMQ's own default. Older versions of amqplib ask for 4,096 bytes, which RabbitMQ 4.1 and later reject. */
 const FRAME_MAX = 131_072;
 
-export function resolveRabbitmqOptions(options: RabbitmqTransportOptions): ResolvedRabbitmqOptions {
+export function resolveRabbitmqOptions(options: RabbitmqTransportOptions) {
   warnAboutUnknownOptions('RabbitmqTransport', options, OPTION_NAMES);
   const { url, exchange = 'outbox', unroutable = 'retry' } = options;
   if (typeof url === 'string' ? !/^amqps?:\/\//.test(url) : typeof url !== 'object' || url === null) {

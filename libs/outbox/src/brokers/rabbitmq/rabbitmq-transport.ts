@@ -14,8 +14,8 @@ import {
   prefixedHeaders,
   toCloudEventMessage,
 } from '../../formats/cloud-event-message.js';
+import { invalidEncoding } from '../../formats/custom-message.js';
 import { encodeBatch, isSilent } from '../../formats/encode-batch.js';
-import { invalidEncoding } from '../../formats/encoding/custom-message.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { type Confirmation, ConfirmingChannel } from './confirming-channel.js';
 import {

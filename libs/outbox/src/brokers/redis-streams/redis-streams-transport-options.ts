@@ -2,8 +2,8 @@ import { Cluster, Redis, type RedisOptions } from 'ioredis';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
-import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
+import { resolveEncoding } from '../../formats/encode-batch.js';
 
 /** The connection and streams of RedisStreamsTransport. */
 export interface RedisStreamsTransportOptions {
@@ -36,21 +36,14 @@ const OPTION_NAMES: OptionNames<RedisStreamsTransportOptions> = {
   source: true,
 };
 
-export interface ResolvedRedisStreamsOptions {
-  readonly createClient: () => Redis | Cluster;
-  readonly stream: (event: OutgoingEvent) => string;
-  /** 0: streams are not trimmed. */
-  readonly maxLength: number;
-  readonly minReplicas: number;
-  readonly encoding: Encoding<CustomMessage>;
-  readonly source: string;
-}
+export type ResolvedRedisStreamsOptions = Readonly<ReturnType<typeof resolveRedisStreamsOptions>>;
 
-export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions): ResolvedRedisStreamsOptions {
+export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions) {
   warnAboutUnknownOptions('RedisStreamsTransport', options, OPTION_NAMES);
   return {
     createClient: clientFactory('RedisStreamsTransport', options.redis),
     stream: options.stream ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),
+    /** 0: streams are not trimmed. */
     maxLength:
       options.maxLength === undefined ? 0 : requireWhole('RedisStreamsTransport', 'maxLength', options.maxLength),
     minReplicas: requireWhole('RedisStreamsTransport', 'minReplicas', options.minReplicas ?? 0, { min: 0 }),

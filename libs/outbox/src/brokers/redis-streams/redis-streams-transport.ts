@@ -10,8 +10,8 @@ import {
   prefixedHeaders,
   toCloudEventMessage,
 } from '../../formats/cloud-event-message.js';
+import { invalidEncoding } from '../../formats/custom-message.js';
 import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encode-batch.js';
-import { invalidEncoding } from '../../formats/encoding/custom-message.js';
 import { Link, unanswered } from '../shared/sending/link.js';
 import { computedName } from '../shared/sending/message-names.js';
 import { closeClient, errorOutcome, needsNewConnection, openClient, replyOutcome } from './redis-client.js';

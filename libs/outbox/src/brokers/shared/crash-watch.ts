@@ -2,12 +2,11 @@ import { Logger } from '@nestjs/common';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { NonRetryableError } from '../../core/support/errors.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
-import { peekMessage } from '../../formats/sources/read-message.js';
+import { peekMessage } from '../../formats/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
-import { brokerServicesOf } from './broker-services.js';
 import type { CrashGuard } from './crash-guard.js';
 import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
-import { contentId } from './parking/failed-messages.js';
+import { brokerServicesOf, contentId } from './parking/failed-messages.js';
 
 /** A crash leaves a mark on a running message. Another message may cause the first crash, but not the second. */
 const MAX_MARKS = 2;

@@ -1,23 +1,21 @@
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
-import type { HandlerAttempt } from '../../core/event/event-handlers.js';
+import type { HandlerAttempt } from '../../core/event/handlers.js';
 import { copyInput } from '../../core/inbox/copy-input.js';
 import type { Failure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
-import { positionOf } from '../../core/inbox/stale-events.js';
+import { type Position, positionOf } from '../../core/inbox/stale-events.js';
 import { runIsolated } from '../../core/support/background.js';
 import { DeliveryError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, waitFor } from '../../core/support/timing.js';
-import { withExactNumbers } from '../../formats/body.js';
-import type { RawMessage } from '../../formats/raw-message.js';
-import { peekMessage } from '../../formats/sources/read-message.js';
-import type { AggregateQueues, Place } from './aggregate-queues.js';
+import { type RawMessage, withExactNumbers } from '../../formats/message.js';
+import { peekMessage } from '../../formats/read-message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from './broker-message.js';
-import { brokerServicesOf } from './broker-services.js';
 import { CrashWatch } from './crash-watch.js';
+import { brokerServicesOf } from './parking/failed-messages.js';
 
 /** Part of `sequence` and of Debezium's `aggregateSequence`. */
 const SEQUENCE_HINT = 'equence';
@@ -247,4 +245,63 @@ function throwStopped({ handler, stoppedBy }: InboundMessage, otherCause: unknow
     `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'.`,
     cause,
   );
+}
+
+export interface Place {
+  /** Takes the turn. Returns undefined if it is free now, and otherwise a promise that resolves when it is. */
+  takeTurn(): Promise<void> | undefined;
+  /** Ends the turn until a retry. Only an older event can run meanwhile. */
+  pause(): void;
+  leave(): void;
+}
+
+interface Entry {
+  readonly sequence: bigint;
+  start?: (() => void) | undefined;
+}
+
+interface Queue {
+  /** By sequence, then by arrival. */
+  readonly entries: Entry[];
+  running?: Entry | undefined;
+}
+
+/** Runs the messages of each aggregate one at a time, lowest sequence first. It does not wait for missing numbers. */
+export class AggregateQueues {
+  private readonly queues = new Map<string, Queue>();
+
+  join({ aggregate, sequence }: Position): Place {
+    const queue = this.queues.get(aggregate) ?? { entries: [] };
+    this.queues.set(aggregate, queue);
+    const { entries } = queue;
+    const entry: Entry = { sequence };
+    entries.splice(entries.findLastIndex((other) => other.sequence <= sequence) + 1, 0, entry);
+    const pause = (): void => {
+      if (queue.running === entry) queue.running = undefined;
+      startNext(queue);
+    };
+    return {
+      takeTurn() {
+        const turn = new Promise<void>((resolve) => {
+          entry.start = resolve;
+        });
+        startNext(queue);
+        return queue.running === entry ? undefined : turn;
+      },
+      pause,
+      leave: () => {
+        entries.splice(entries.indexOf(entry), 1);
+        if (entries.length === 0) this.queues.delete(aggregate);
+        pause();
+      },
+    };
+  }
+}
+
+function startNext(queue: Queue): void {
+  const [first] = queue.entries;
+  if (queue.running !== undefined || first?.start === undefined) return;
+  queue.running = first;
+  first.start();
+  first.start = undefined;
 }

@@ -2,8 +2,8 @@ import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs';
 import { ConfigurationError } from '../../core/support/errors.js';
 import type { OptionNames } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
-import { type Encoding, resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
+import { resolveEncoding } from '../../formats/encode-batch.js';
 
 /** The queue and client of SqsTransport. */
 export interface SqsTransportOptions {
@@ -30,17 +30,9 @@ export const OPTION_NAMES: OptionNames<SqsTransportOptions> = {
   source: true,
 };
 
-export interface ResolvedSqsOptions {
-  readonly queueUrl: string;
-  readonly isFifo: boolean;
-  readonly createClient: () => SQSClient;
-  readonly closesClient: boolean;
-  readonly groupId: (event: OutgoingEvent) => string;
-  readonly encoding: Encoding<CustomMessage>;
-  readonly source: string;
-}
+export type ResolvedSqsOptions = Readonly<ReturnType<typeof resolveSqsOptions>>;
 
-export function resolveSqsOptions(user: string, options: SqsTransportOptions): ResolvedSqsOptions {
+export function resolveSqsOptions(user: string, options: SqsTransportOptions) {
   const { queueUrl, sqs = {} } = options;
   if (typeof queueUrl !== 'string' || !URL.canParse(queueUrl)) {
     throw new ConfigurationError(

@@ -19,8 +19,8 @@ import {
 } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/cloud-event-message.js';
+import { invalidEncoding, type PreparedEvent } from '../../formats/custom-message.js';
 import { type EncodedEvent, encodeBatch } from '../../formats/encode-batch.js';
-import { invalidEncoding, type PreparedEvent } from '../../formats/encoding/custom-message.js';
 import { unanswered } from '../shared/sending/link.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import {

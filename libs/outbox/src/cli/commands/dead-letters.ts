@@ -3,13 +3,11 @@ import type {
   DeadLetter,
   DeadLetterDetails,
   DeadLetterFilter,
-} from '../../operations/dead-letters/dead-letter-store.js';
+} from '../../operations/dead-letters/dead-letter.service.js';
 import { parseId } from '../../operations/input/typed-text.js';
-import { wholeNumber, withLimit, withRate } from '../arguments.js';
-import { Failure } from '../cli-error.js';
+import { type Limit, wholeNumber, withLimit, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { formatTime, keyValueList, pluralize, printable, table, unlessEmpty } from '../print/format.js';
 import {
   type DedupeWindowOptions,
   filterOf,
@@ -21,6 +19,7 @@ import {
   withSelection,
 } from '../selection.js';
 import type { OutboxServices } from '../session.js';
+import { Failure, formatTime, keyValueList, pluralize, printable, table, unlessEmpty } from '../terminal.js';
 
 interface FilterOptions extends Omit<DeadLetterFilter, 'ids'> {
   readonly all?: boolean;
@@ -39,10 +38,7 @@ export function addDeadLetters(cli: CommandContext): void {
   withSelection(addCommand(cli, group, 'discard [ids...]', 'discard them permanently', discard), DEAD_LETTER_FILTER);
 }
 
-async function list({
-  session,
-  options,
-}: Invocation<FilterOptions & { readonly limit: number }>): Promise<CommandResult> {
+async function list({ session, options }: Invocation<FilterOptions & Limit>): Promise<CommandResult> {
   const services = await session.outbox();
   const filter = filterOf(DEAD_LETTER_FILTER, options);
   await requireKnownDestination(filter.destination, session);

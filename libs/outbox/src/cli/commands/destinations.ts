@@ -2,8 +2,8 @@ import type { FailingEndpoint } from '../../operations/destinations/destination.
 import { withLimit, withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { formatTime, table } from '../print/format.js';
 import { requireKnownDestination, withFilter } from '../selection.js';
+import { formatTime, table } from '../terminal.js';
 
 export function addPauseAndResume(cli: CommandContext): void {
   withRecordedChange(addCommand(cli, cli.program, 'pause <destination>', 'pause delivery to a destination', pause));

@@ -1,14 +1,13 @@
 import { Option } from 'commander';
-import { applicationPoolSize } from '../../core/database/sql-client.js';
-import { resolveInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
+import { applicationPoolSize } from '../../core/database/sql.js';
+import { resolveInboxOptions } from '../../core/inbox/inbox-options.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js';
 import { type DebeziumSettings, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
 import type { Finding } from '../../operations/doctor/finding.js';
-import { UsageError } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
-import { pluralize, printable } from '../print/format.js';
 import { findComponents, type Session } from '../session.js';
+import { pluralize, printable, UsageError } from '../terminal.js';
 
 const MARKS = { ok: 'ok     ', warning: 'warning', problem: 'PROBLEM' } as const;
 

@@ -3,14 +3,14 @@ import {
   checkErasure,
   type ErasedEvents,
   type InboxErasureResult,
-} from '../../core/manual-changes/event-erasure.js';
+} from '../../core/manual-changes/erasure.js';
 import { inboxErasure } from '../../operations/erasure/message-erasure.js';
 import { PostgresEventErasure } from '../../operations/erasure/postgres-event-erasure.js';
 import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { pluralize } from '../print/format.js';
 import { findComponents } from '../session.js';
+import { pluralize } from '../terminal.js';
 
 interface EraseOptions extends RecordedChangeOptions {
   readonly aggregateType: string;

@@ -8,11 +8,10 @@ import {
   type RetryFilter,
 } from '../../operations/search/event-views.js';
 import { durationMs, withChange, withLimit, withRecordedChange } from '../arguments.js';
-import { Failure, UsageError } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { type ChangeOptions, manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { formatTime, pluralize, printable } from '../print/format.js';
 import { filterOf, requireKnownDestination, withFilter } from '../selection.js';
+import { Failure, formatTime, pluralize, printable, UsageError } from '../terminal.js';
 import { eventPageText, timelineText } from './format-events.js';
 
 export function addEvents(cli: CommandContext): void {

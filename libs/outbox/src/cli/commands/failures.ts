@@ -2,9 +2,9 @@ import type { ParkedGroup } from '../../brokers/shared/parking/failed-message-st
 import type { FailureGroup } from '../../operations/search/event-views.js';
 import { withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
-import { formatTime, printable } from '../print/format.js';
 import { withFilter } from '../selection.js';
 import { findComponents } from '../session.js';
+import { formatTime, printable } from '../terminal.js';
 import { receiverText } from './format-events.js';
 
 const COMMANDS = {

@@ -7,7 +7,7 @@ import type {
   TimelineStep,
 } from '../../operations/search/event-views.js';
 import { worstFirst } from '../../operations/search/timeline-steps.js';
-import { formatTime, keyValueList, printable, table, unlessEmpty } from '../print/format.js';
+import { formatTime, keyValueList, printable, table, unlessEmpty } from '../terminal.js';
 
 export function eventPageText({ events, next, searchedFrom, notes }: EventPage): string {
   const isComplete = searchedFrom === undefined;

@@ -5,12 +5,11 @@ import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { describeError } from '../../core/support/log-text.js';
 import { ParkedMessageService } from '../../operations/parked-messages/parked-message.service.js';
-import { withLimit } from '../arguments.js';
-import { CliError, Failure, UsageError } from '../cli-error.js';
+import { type Limit, withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { formatTime, pluralize, table } from '../print/format.js';
 import { filterOf, requireSelection, warnAboutAge, withFilter, withSelection } from '../selection.js';
+import { CliError, Failure, formatTime, pluralize, table, UsageError } from '../terminal.js';
 
 const MAX_SELECTED = 10_000;
 
@@ -29,10 +28,7 @@ export function addInbox(cli: CommandContext): void {
   withSelection(addCommand(cli, group, 'discard [ids...]', 'discard them permanently', discard), PARKED_FILTER);
 }
 
-async function parked({
-  session,
-  options,
-}: Invocation<FilterOptions & { readonly limit: number }>): Promise<CommandResult> {
+async function parked({ session, options }: Invocation<FilterOptions & Limit>): Promise<CommandResult> {
   const { failed } = await session.inbox();
   const messages = await failed.list(filterOf(PARKED_FILTER, options), options.limit);
   return {

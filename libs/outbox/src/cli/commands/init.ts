@@ -3,13 +3,12 @@ import { dirname, join } from 'node:path';
 import { withChange } from '../arguments.js';
 import { addLocalCommand, type CommandContext, type CommandResult } from '../command.js';
 import { type ChangeOptions, runConfirmed } from '../confirm.js';
+import { diff } from '../diff.js';
 import { type FileChange, planChanges } from '../init/plan-changes.js';
 import { readProject } from '../init/project.js';
 import { RETENTION } from '../init/set-up-modules.js';
 import { formatSteps } from '../init/steps.js';
-import { diff } from '../print/diff.js';
-import { pluralize } from '../print/format.js';
-import type { Terminal } from '../terminal.js';
+import { pluralize, type Terminal } from '../terminal.js';
 
 interface InitOptions extends ChangeOptions {
   readonly module: string;

@@ -1,11 +1,10 @@
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key.service.js';
-import { withLimit } from '../arguments.js';
-import { Failure } from '../cli-error.js';
+import { type Limit, withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { formatTime, pluralize, table } from '../print/format.js';
 import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
+import { Failure, formatTime, pluralize, table } from '../terminal.js';
 
 /** The largest limit that `BlockedKeyService.list()` accepts. */
 const MAX_SELECTED = 10_000;
@@ -17,10 +16,7 @@ export function addKeys(cli: CommandContext): void {
   withSelection(addCommand(cli, group, 'release', description, release), BLOCKED_KEY_FILTER);
 }
 
-async function blocked({
-  session,
-  options,
-}: Invocation<BlockedKeyFilter & { readonly limit: number }>): Promise<CommandResult> {
+async function blocked({ session, options }: Invocation<BlockedKeyFilter & Limit>): Promise<CommandResult> {
   const services = await session.outbox();
   await requireKnownDestination(options.destination, session);
   const keys = await services.blockedKeys.list(filterOf(BLOCKED_KEY_FILTER, options), { limit: options.limit });

@@ -1,12 +1,10 @@
 import { durationInWords } from '../../operations/doctor/in-words.js';
 import type { Repaired, TableRecovery } from '../../operations/recovery/table-recovery.js';
 import { durationMs, wholeNumber, withChange } from '../arguments.js';
-import { Failure, UsageError } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { type ChangeOptions, runConfirmed } from '../confirm.js';
-import { pluralize } from '../print/format.js';
 import { findComponents, type Session } from '../session.js';
-import { type ProgressOptions, progressReporter } from '../terminal.js';
+import { Failure, type ProgressOptions, pluralize, progressReporter, UsageError } from '../terminal.js';
 
 const NOTHING: Repaired = { advanced: [], reordered: 0 };
 

@@ -1,18 +1,14 @@
 import { mergeOperations } from '../../operations/audit/operation-log.service.js';
-import { withLimit } from '../arguments.js';
+import { type Limit, withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
-import { formatTime, table } from '../print/format.js';
 import { findComponents } from '../session.js';
+import { formatTime, table } from '../terminal.js';
 
 export function addOperations(cli: CommandContext): void {
   withLimit(addCommand(cli, cli.program, 'operations', 'show the audit log, newest first', listOperations));
 }
 
-async function listOperations({
-  session,
-  options,
-  terminal,
-}: Invocation<{ readonly limit: number }>): Promise<CommandResult> {
+async function listOperations({ session, options, terminal }: Invocation<Limit>): Promise<CommandResult> {
   const { hasOutbox, hasInbox } = await findComponents(session);
   const logs = [
     hasOutbox ? await (await session.outbox()).operations.list(options) : [],

@@ -1,10 +1,8 @@
 import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
 import { wholeNumber, withRate } from '../arguments.js';
-import { Failure } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { formatTime, pluralize, table } from '../print/format.js';
 import {
   type DedupeWindowOptions,
   filterOf,
@@ -15,7 +13,7 @@ import {
   withFilter,
   withSelection,
 } from '../selection.js';
-import { type ProgressOptions, progressReporter } from '../terminal.js';
+import { Failure, formatTime, type ProgressOptions, pluralize, progressReporter, table } from '../terminal.js';
 
 interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, ProgressOptions, DedupeWindowOptions {
   readonly all?: boolean;

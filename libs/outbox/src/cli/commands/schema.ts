@@ -1,11 +1,11 @@
+import { latestVersion, type SchemaComponent } from '../../core/schema/component.js';
 import { inboxSchemaSql } from '../../core/schema/inbox-schema.js';
-import { latestVersion, type SchemaComponent } from '../../core/schema/schema-component.js';
-import { migrate, pendingSteps, readVersion } from '../../core/schema/schema-guard.js';
-import { outboxSchemaSql } from '../../core/schema/schema-sql.js';
+import { migrate, pendingSteps, readVersion } from '../../core/schema/migrate.js';
+import { outboxSchemaSql } from '../../core/schema/outbox-schema.js';
 import { withChange } from '../arguments.js';
-import { UsageError } from '../cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { type ChangeOptions, runConfirmed } from '../confirm.js';
+import { UsageError } from '../terminal.js';
 
 interface MigrateOptions extends ChangeOptions {
   readonly inbox?: boolean;

@@ -7,12 +7,12 @@ import {
   DEFAULT_THRESHOLDS,
   type DestinationCondition,
   worstOf,
-} from '../../operations/health/destination-health.js';
+} from '../../operations/health/health.service.js';
 import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacles.js';
 import { type RelayHealth, type RelayState, relayHealthOf } from '../../wal/relay-state.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
-import { formatTime, printable, table } from '../print/format.js';
+import { formatTime, printable, table } from '../terminal.js';
 
 interface StatusOptions {
   readonly maxAge?: number;

@@ -1,6 +1,5 @@
 import type ts from 'typescript';
-import { descendants, type SourceText } from './source-text.js';
-import type { Sources } from './sources.js';
+import { descendants, type Sources, type SourceText } from './source-text.js';
 import { CannotEdit } from './steps.js';
 
 export interface DataSourceLiteral {

@@ -1,13 +1,21 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import type { Addition } from './additions.js';
+import { basename, dirname, join } from 'node:path';
+import type ts from 'typescript';
+import { type Addition, addToList, importFor, LIBRARY, withImports } from './additions.js';
+import { chooseDataSources, type DataSourceLiteral, findDataSources } from './data-source-options.js';
 import { EXAMPLE_FOLDER, exampleFiles } from './example.js';
 import { loadTypeScript, type Project } from './project.js';
-import { setUpBootstrap } from './set-up-bootstrap.js';
-import { type MigrationSetup, setUpMigrations } from './set-up-migrations.js';
 import { importerOf, setUpModules } from './set-up-modules.js';
-import { readSources } from './sources.js';
-import { CannotEdit, type Step } from './steps.js';
+import {
+  callersOf,
+  descendants,
+  hasInboxRoutes,
+  mentions,
+  readSources,
+  type Sources,
+  type SourceText,
+} from './source-text.js';
+import { CannotEdit, type Setup, type Step } from './steps.js';
 
 export interface FileChange {
   /** Relative to the working directory. */
@@ -76,4 +84,148 @@ export function planChanges(project: Project, { modulePath, example, retention }
 function exampleModule({ isEsm }: Project): Addition {
   const module = `./${EXAMPLE_FOLDER}/outbox-example.module${isEsm ? '.js' : ''}`;
   return { code: 'OutboxExampleModule', imports: [['OutboxExampleModule', module]] };
+}
+
+/** The statement `const app = await NestFactory.create(…)`. */
+interface Creation {
+  readonly statement: ts.Node;
+  readonly variable: string;
+  readonly servesHttp: boolean;
+}
+
+/** Enables shutdown hooks, and the inbox's body parser if there are inbox routes, where the application is created. */
+function setUpBootstrap({ all }: Sources): Setup {
+  const entries = all.filter((source) => mentions([source], 'NestFactory'));
+  // Other files that create an application are often scripts, which end by themselves.
+  const mains = entries.filter(({ path }) => basename(path) === 'main.ts');
+  const main = mains.length === 1 ? mains[0] : undefined;
+  const creation = main && creationIn(main);
+  const otherEntries = main === undefined ? [] : entries.filter((entry) => entry !== main);
+  const ofApplication = all.filter((source) => !otherEntries.includes(source));
+  const additions = missingCalls(ofApplication, creation?.variable ?? 'app');
+  if (additions.length === 0) return { manually: [], edit: () => [] };
+
+  const place = main?.path ?? (entries.map(({ path }) => path).join(' or ') || 'the file that creates the application');
+  const step: Step = {
+    instruction: `In ${place}, before the application listens:`,
+    code: withImports(additions, additions.map(({ code }) => code).join('\n')),
+    isRequired: false,
+  };
+  return {
+    manually: [step],
+    edit: () => {
+      if (main === undefined || creation === undefined) return [step];
+      if (!creation.servesHttp && hasInboxRoutes(all)) return [step];
+      insertAfter(main, creation.statement, additions);
+      return [];
+    },
+  };
+}
+
+function missingCalls(sources: readonly SourceText[], app: string): Addition[] {
+  const additions: Addition[] = [];
+  const keepsRawBody = sources.some(
+    (source) =>
+      mentions([source], 'enableInboxRoutes') || (mentions([source], 'NestFactory') && mentions([source], 'rawBody')),
+  );
+  if (!keepsRawBody && hasInboxRoutes(sources)) {
+    additions.push({ code: `enableInboxRoutes(${app});`, imports: [['enableInboxRoutes', LIBRARY]] });
+  }
+  // An application with its own signal handler would be closed twice.
+  if (!mentions(sources, 'enableShutdownHooks', 'SIGTERM')) {
+    additions.push({ code: `${app}.enableShutdownHooks();`, imports: [] });
+  }
+  return additions;
+}
+
+/** Undefined unless the file creates one application, and keeps it in a variable of its own. */
+function creationIn({ compiler, tree }: SourceText): Creation | undefined {
+  const [call, ...others] = descendants(tree)
+    .filter(compiler.isCallExpression)
+    .filter(({ expression }) => /^NestFactory\.create\w*$/.test(expression.getText()));
+  if (call === undefined || others.length > 0 || !compiler.isAwaitExpression(call.parent)) return undefined;
+  const declaration = call.parent.parent;
+  if (!compiler.isVariableDeclaration(declaration) || !compiler.isIdentifier(declaration.name)) return undefined;
+  const statement = declaration.parent.parent;
+  if (!compiler.isVariableStatement(statement)) return undefined;
+  return { statement, variable: declaration.name.text, servesHttp: call.expression.getText() === 'NestFactory.create' };
+}
+
+function insertAfter(source: SourceText, statement: ts.Node, additions: readonly Addition[]): void {
+  const end = source.compiler.getTrailingCommentRanges(source.before, statement.end)?.at(-1)?.end ?? statement.end;
+  const indent = source.indentAt(statement.getStart());
+  importFor(source, additions);
+  source.insert(end, additions.map(({ code }) => `\n${indent}${code}`).join(''));
+}
+
+const FUNCTIONS = ['inboxMigrations', 'outboxMigrations'];
+
+export interface MigrationSetup extends Setup {
+  /** Whether the added migrations run at startup or through TypeORM's CLI; undefined if none are added. */
+  readonly migratedBy: 'start' | 'command' | undefined;
+}
+
+/** Registers the migrations with every DataSource that has a list, because TypeORM reverts only those that it knows. */
+function setUpMigrations(sources: Sources): MigrationSetup {
+  const literals = findDataSources(sources);
+  const withList = literals.filter(({ hasMigrations }) => hasMigrations);
+  const unregistered = FUNCTIONS.filter((name) => callersOf(sources.all, name).length === 0);
+  const reminders = withList.flatMap((literal) => reminderFor(literal, literals, sources));
+  if (unregistered.length === 0) return { manually: reminders, edit: () => reminders, migratedBy: undefined };
+
+  const additions = unregistered.map(spreadOf);
+  const targets = withList.length > 0 ? withList : literals;
+  const paths = [...new Set(targets.map(({ source }) => source.path))];
+  const places = paths.length > 0 ? paths : ["each file with DataSource options, including that of TypeORM's CLI"];
+  return {
+    manually: [...places.map((place) => stepFor(place, additions)), ...reminders],
+    edit: () => [...chooseDataSources(literals).flatMap((literal) => register(literal, additions)), ...reminders],
+    migratedBy: targets.some((one) => isFirstList(one) || one.migrationsRun === 'migrationsRun: true')
+      ? 'start'
+      : 'command',
+  };
+}
+
+function register(literal: DataSourceLiteral, additions: readonly Addition[]): Step[] {
+  const { source, options, hasMigrations, migrations } = literal;
+  const isEditable = source.path.endsWith('.ts') && (migrations !== undefined || !hasMigrations);
+  if (!isEditable) return [stepFor(source.path, additions)];
+  const calls = additions.map(({ code }) => code);
+  importFor(source, additions);
+  if (migrations !== undefined) {
+    addToList(source, migrations, calls);
+  } else {
+    const property = `migrations: [${calls.join(', ')}]`;
+    addToList(source, options, isFirstList(literal) ? [property, 'migrationsRun: true'] : [property]);
+  }
+  return [];
+}
+
+/** Nothing but the library's migrations can run at startup then. */
+function isFirstList({ hasMigrations, migrationsRun }: DataSourceLiteral): boolean {
+  return !hasMigrations && migrationsRun === undefined;
+}
+
+/** For a list that lacks what another DataSource has. A call in a file without a DataSource may be a list that all share. */
+function reminderFor({ source }: DataSourceLiteral, literals: readonly DataSourceLiteral[], { all }: Sources): Step[] {
+  const missing = FUNCTIONS.filter((name) => {
+    const callers = callersOf(all, name);
+    const isShared = callers.some((caller) => !literals.some((literal) => literal.source === caller));
+    return callers.length > 0 && !callers.includes(source) && !isShared;
+  });
+  if (missing.length === 0) return [];
+  const instruction = `In ${source.path}, add to the "migrations" of the DataSource, unless it inherits them or is another database:`;
+  return [{ ...stepFor(source.path, missing.map(spreadOf)), instruction, isRequired: false }];
+}
+
+function stepFor(place: string, additions: readonly Addition[]): Step {
+  return {
+    instruction: `In ${place}, add to the "migrations" of the DataSource:`,
+    code: withImports(additions, `migrations: [/* yours, */ ${additions.map(({ code }) => code).join(', ')}],`),
+    isRequired: true,
+  };
+}
+
+function spreadOf(name: string): Addition {
+  return { code: `...${name}()`, imports: [[name, LIBRARY]] };
 }

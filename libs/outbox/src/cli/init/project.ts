@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type ts from 'typescript';
-import { UsageError } from '../cli-error.js';
+import { UsageError } from '../terminal.js';
 
 const NEEDED = ['@nestjs/core', '@nestjs/typeorm', 'typeorm', 'pg'];
 

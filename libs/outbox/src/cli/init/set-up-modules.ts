@@ -1,8 +1,7 @@
 import type ts from 'typescript';
 import { type Addition, addToList, importFor, LIBRARY, withImports } from './additions.js';
 import type { Project } from './project.js';
-import type { SourceText } from './source-text.js';
-import { callersOf, hasInboxRoutes, mentions, type Sources } from './sources.js';
+import { callersOf, hasInboxRoutes, mentions, type Sources, type SourceText } from './source-text.js';
 import { CannotEdit, indent, type Setup, type Step } from './steps.js';
 
 const MODULES = ['InboxModule', 'OutboxModule'] as const;

@@ -1,4 +1,4 @@
-import { Failure } from '../cli-error.js';
+import { Failure } from '../terminal.js';
 
 export interface Setup {
   /** The whole part as steps, for when no file is written. */

@@ -1,4 +1,4 @@
-import { type EventClass, type EventDefinition, requireEventDefinition } from '../event/event-definition.js';
+import { type EventClass, type EventDefinition, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError } from '../support/errors.js';
 import type {
   DestinationOptions,

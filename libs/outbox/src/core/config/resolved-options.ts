@@ -1,8 +1,7 @@
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../support/errors.js';
 import { wholeNumber } from '../support/options.js';
-import { resolveHooks } from './hooks.js';
-import type { DispatcherOptions, OutboxModuleOptions } from './module-options.js';
+import { type DispatcherOptions, type OutboxModuleOptions, resolveHooks } from './module-options.js';
 import { oneOf, optionalFunction, resolveDatabaseTimeout } from './option-checks.js';
 import { resolveRetention } from './resolve-retention.js';
 import { type DiscoveredRouting, type Routing, resolveRouting } from './resolve-routing.js';

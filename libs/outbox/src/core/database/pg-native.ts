@@ -1,5 +1,5 @@
 import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
-import type { SqlRow } from './sql-client.js';
+import type { SqlRow } from './sql.js';
 
 // TypeORM selects pg-native whenever it is installed. This file has what the store needs to work with both clients.
 

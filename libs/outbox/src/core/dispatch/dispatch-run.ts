@@ -10,8 +10,7 @@ import type { Published } from './finalize/settle-outcomes.js';
 import { publishChains, releaseChains } from './publish/publish-chains.js';
 import { type Job, PublishWindow } from './publish/publish-window.js';
 import type { Claim, ClaimAnswer } from './queue/delivery-store.js';
-import { destinationReceiver } from './retry/receiver-store.js';
-import { failureOf } from './retry/retry-rule.js';
+import { destinationReceiver, failureOf } from './retry/receiver-store.js';
 import type { RunOptions, RunParts } from './run-parts.js';
 
 const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };

@@ -1,5 +1,4 @@
-import type { SqlClient } from '../database/sql-client.js';
-import type { OutboxNames } from '../database/table-names.js';
+import type { OutboxNames, SqlClient } from '../database/sql.js';
 import { listMarksSql, markUnconfiguredSql } from './queue/destinations.sql.js';
 
 /** Destinations that exist in the database, but were missing from the configuration of a starting dispatcher. */

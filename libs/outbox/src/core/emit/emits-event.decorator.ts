@@ -1,14 +1,15 @@
 import type { StandardSchema } from '../event/event-schema.js';
 import 'reflect-metadata';
-import { Inject, type InjectionToken } from '@nestjs/common';
+import { Inject, type InjectionToken, type OnModuleInit } from '@nestjs/common';
+import type { DiscoveryService } from '@nestjs/core';
 import type { EntityManager } from 'typeorm';
+import type { ResolvedOptions } from '../config/resolved-options.js';
 import { outboxToken } from '../config/tokens.js';
-import { type EventClass, requireEventDefinition } from '../event/event-definition.js';
-import type { EventFields } from '../event/outbox-event.decorator.js';
+import { type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
-import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './emit-options.js';
 import { type Emission, OutboxService } from './outbox.service.js';
+import { adviseOnRoute, EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
 
 /** The result of a mapping: an event, its fields, a list of either, or nothing to emit no event. */
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
@@ -199,7 +200,7 @@ function addSpec(prototype: object, spec: EmitsEventSpec): void {
 }
 
 /** All declarations of a class, inherited ones included. */
-export function specsOf(prototype: object): readonly EmitsEventSpec[] {
+function specsOf(prototype: object): readonly EmitsEventSpec[] {
   return (Reflect.getMetadata(SPECS, prototype) as readonly EmitsEventSpec[] | undefined) ?? [];
 }
 
@@ -253,5 +254,30 @@ function construct(eventClass: EventClass, spec: EmitsEventSpec): object {
       `@EmitsEvent(${eventClass.name}) on ${spec.className}.${spec.method}: the class cannot be constructed without arguments. Return an instance from the mapping.`,
       error,
     );
+  }
+}
+
+/** Fails startup if a method with `@EmitsEvent` emits an event that has no route. */
+export class EmitsEventExplorer implements OnModuleInit {
+  constructor(
+    private readonly discovery: DiscoveryService,
+    private readonly options: ResolvedOptions,
+    private readonly dataSource: InjectionToken | undefined,
+  ) {}
+
+  onModuleInit(): void {
+    const token = outboxToken(OutboxService, this.dataSource);
+    for (const { metatype } of [...this.discovery.getProviders(), ...this.discovery.getControllers()]) {
+      if (typeof metatype !== 'function' || typeof metatype.prototype !== 'object' || metatype.prototype === null)
+        continue;
+      for (const spec of specsOf(metatype.prototype)) {
+        const { type } = requireEventDefinition(spec.eventClass);
+        if (outboxToken(OutboxService, spec.options.dataSource) !== token || this.options.routes.destinationsOf(type))
+          continue;
+        throw new ConfigurationError(
+          `${spec.className}.${spec.method}() emits "${type}" (${spec.eventClass.name}), but no route names it. ${adviseOnRoute(type, this.options)}`,
+        );
+      }
+    }
   }
 }

@@ -1,9 +1,8 @@
 import type { ResolvedOptions } from '../config/resolved-options.js';
-import { newEventId } from '../event/envelope.js';
-import type { EventQueue, QueuedEvent } from '../event/event-queue.js';
-import { orderingKey } from '../event/ordering-key.js';
-import { withMarks } from '../event/sensitive/mask.js';
-import type { CheckedErasure } from '../manual-changes/event-erasure.js';
+import { newEventId, orderingKey } from '../event/envelope.js';
+import type { EventQueue, QueuedEvent } from '../event/handlers.js';
+import { withMarks } from '../event/sensitive.js';
+import type { CheckedErasure } from '../manual-changes/erasure.js';
 import type { OutboxService } from './outbox.service.js';
 
 /** Stores received events like emitted ones. They have no class and no route, and their size was checked on arrival. */

@@ -1,7 +1,7 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
+import { findEventDefinition } from '../event/definition.js';
 import type { EventHeaders } from '../event/envelope.js';
-import { findEventDefinition } from '../event/event-definition.js';
 import {
   type CheckedErasure,
   checkErasure,
@@ -9,7 +9,7 @@ import {
   type ErasureRequest,
   type EventErasure,
   type EventOrigin,
-} from '../manual-changes/event-erasure.js';
+} from '../manual-changes/erasure.js';
 import type { Signal } from '../support/background.js';
 import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
 import { UnknownOptions } from '../support/options.js';
@@ -20,8 +20,7 @@ import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
-import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, storeOptionsOf } from './emit-options.js';
-import { prepareEvent } from './prepare-event.js';
+import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, prepareEvent, storeOptionsOf } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
 import {
   type CancelTarget,

@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
-import type { EventDefinition } from '../event/event-definition.js';
+import type { EventDefinition } from '../event/definition.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
-import { isPlainObject } from '../event/json-object.js';
+import { isPlainObject } from '../event/json.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';

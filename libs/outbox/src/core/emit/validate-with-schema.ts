@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
-import type { EventDefinition } from '../event/event-definition.js';
+import type { EventDefinition } from '../event/definition.js';
 import { applySchema, type StandardSchema } from '../event/event-schema.js';
-import { isObject } from '../event/json-object.js';
-import { marksOf } from '../event/sensitive/sensitive.decorator.js';
+import { isObject } from '../event/json.js';
+import { marksOf } from '../event/sensitive.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 

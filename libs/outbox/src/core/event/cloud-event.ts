@@ -1,8 +1,7 @@
 import { fullFormats } from 'ajv-formats/dist/formats.js';
 import { InvalidEventError } from '../support/errors.js';
 import { type EventEnvelope, type EventHeaders, type ReceivedEvent, TRACE_HEADERS } from './envelope.js';
-import { peekJson } from './exact-json.js';
-import { isObject } from './json-object.js';
+import { isObject, peekJson } from './json.js';
 
 /** Digits of a padded sequence: CloudEvents asks that `sequence` sorts as text, and 19 hold every bigint. */
 const SEQUENCE_DIGITS = 19;

@@ -1,8 +1,7 @@
 import { Logger } from '@nestjs/common';
 import { getMetadataStorage } from 'class-validator';
 import { ConfigurationError } from '../support/errors.js';
-import { maskText, sensitiveValues } from './sensitive/mask.js';
-import type { FieldPath } from './sensitive/sensitive.decorator.js';
+import { type FieldPath, maskText, sensitiveValues } from './sensitive.js';
 
 /** The members of the Standard Schema interface that the library uses. zod, valibot and others implement it. */
 export interface StandardSchema<Input = unknown, Output = unknown> {

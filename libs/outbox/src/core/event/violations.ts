@@ -1,6 +1,5 @@
 import { type ValidationError, validate } from 'class-validator';
-import { maskText, sensitiveValues } from './sensitive/mask.js';
-import { sensitivePaths } from './sensitive/sensitive.decorator.js';
+import { maskText, sensitivePaths, sensitiveValues } from './sensitive.js';
 
 export interface Violation {
   /** Every segment ends with a dot: `lines.0.count.`. */

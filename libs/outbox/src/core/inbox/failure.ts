@@ -1,11 +1,16 @@
 import { Logger } from '@nestjs/common';
+import { hasErrorCode } from '../database/sql-state.js';
+import type { EventClass, EventDefinition } from '../event/definition.js';
 import type { ReceivedEvent } from '../event/envelope.js';
-import type { EventClass, EventDefinition } from '../event/event-definition.js';
 import { instantiate } from '../event/instantiate.js';
-import { isObject } from '../event/json-object.js';
-import { maskText, sensitiveValues } from '../event/sensitive/mask.js';
-import { type FieldPath, marksOf, sensitivePaths } from '../event/sensitive/sensitive.decorator.js';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
+import { isObject } from '../event/json.js';
+import { type FieldPath, marksOf, maskText, sensitivePaths, sensitiveValues } from '../event/sensitive.js';
+import {
+  DestinationUnavailableError,
+  InboxConflictError,
+  InboxRefusedError,
+  InboxUnavailableError,
+} from '../support/errors.js';
 import { describeError, logLine, storableText } from '../support/log-text.js';
 
 /** Why a handler did not process a message. */
@@ -85,4 +90,40 @@ function pathsOf(eventClass: EventClass, payload: unknown): readonly FieldPath[]
     // The handler reports a payload that cannot be converted. The marks of the class itself still apply.
   }
   return marksOf(eventClass.prototype);
+}
+
+/** The inbox cannot take any event at present. Applications see it as an InboxUnavailableError. */
+export class InboxOutageError extends InboxUnavailableError {
+  override readonly name = 'InboxUnavailableError';
+}
+
+/** An outage in which the database cannot be reached or refuses writes. */
+export class DatabaseOutageError extends InboxOutageError {}
+
+/** The database has rejected the transaction of one event, and can take others. */
+export class ContentionError extends InboxUnavailableError {
+  override readonly name = 'InboxUnavailableError';
+}
+
+/** The error for an event that the database did not take. Without a cause, another delivery of it is in progress. */
+export function toUnavailableError(message: string, retryAfterSeconds: number, cause: unknown): InboxUnavailableError {
+  if (cause === undefined) return new InboxUnavailableError(message, retryAfterSeconds);
+  if (isLimitedToEvent(cause)) return new ContentionError(message, retryAfterSeconds, cause);
+  return new DatabaseOutageError(message, retryAfterSeconds, cause);
+}
+
+/** Whether the sender's other events would fail too. Any other InboxUnavailableError concerns only its own event. */
+export function concernsEveryEvent(error: InboxUnavailableError): boolean {
+  return error instanceof InboxOutageError || error instanceof DestinationUnavailableError;
+}
+
+/** Serialization failure, deadlock, lock not available, a canceled statement, and SQLite's busy timeout. */
+const CONTENTION = /^(40001|40P01|55P03|57014)$|^SQLITE_(BUSY|LOCKED)/;
+
+/** Data exception, integrity constraint violation, program limit exceeded. */
+const CONTENT = /^(22|23|54)...$/;
+
+/** Whether a database error concerns one event's transaction, so that the database can still take other events. */
+function isLimitedToEvent(error: unknown): boolean {
+  return hasErrorCode(error, CONTENTION) || hasErrorCode(error, CONTENT);
 }

@@ -1,11 +1,11 @@
 import type { ListenerForm } from '../config/module-options.js';
-import type { EventDefinition } from '../event/event-definition.js';
+import type { EventDefinition } from '../event/definition.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import type { InboxService } from './inbox.service.js';
+import type { ResolvedInboxOptions } from './inbox-options.js';
 import type { InboxShutdown } from './inbox-shutdown.js';
 import type { InboxSource } from './inbox-source.js';
-import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
 
 export interface InboxServices {
   readonly options: ResolvedInboxOptions;

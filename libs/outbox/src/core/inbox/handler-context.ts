@@ -1,5 +1,4 @@
-import { runCausedBy } from '../event/causation.js';
-import type { EventHeaders } from '../event/envelope.js';
+import { type EventHeaders, runCausedBy } from '../event/envelope.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { InboxMessage } from './inbox-message.js';
 

@@ -5,7 +5,7 @@ import { InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
 import { waitFor } from '../support/timing.js';
 import type { Failure } from './failure.js';
-import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
+import type { ResolvedInboxOptions } from './inbox-options.js';
 
 /** Bounds the wait for other modules, in case one of them waits for the message that is being held. */
 const LONGEST_HOLD_MS = 15_000;

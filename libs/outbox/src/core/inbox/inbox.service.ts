@@ -6,7 +6,7 @@ import {
   type EraseFromInbox,
   type ErasureRequest,
   type InboxErasureResult,
-} from '../manual-changes/event-erasure.js';
+} from '../manual-changes/erasure.js';
 import { unlessAbandoned } from '../support/abandonment.js';
 import {
   ConnectionError,
@@ -18,13 +18,13 @@ import {
 } from '../support/errors.js';
 import { monotonicMs, waitFor } from '../support/timing.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
-import { interruptStatement } from '../transaction/connection/backend-probe.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';
+import { interruptStatement } from '../transaction/connection/connection-watchdog.js';
 import type { TransactionContext } from '../transaction/transaction-context.js';
+import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
 import { type InboxMessage, type InboxResult, toProcessedEntry } from './inbox-message.js';
-import { toUnavailableError } from './outage-errors.js';
-import type { ResolvedInboxOptions } from './resolve-inbox-options.js';
+import type { ResolvedInboxOptions } from './inbox-options.js';
 import { StaleEvents } from './stale-events.js';
 import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from './store/inbox-store.js';
 

@@ -1,9 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EntityManager } from 'typeorm';
-import { isPerEventHeader } from '../event/causation.js';
-import type { EventHeaders, ReceivedEvent } from '../event/envelope.js';
-import type { BatchDelivery, BatchOutcome } from '../event/event-handlers.js';
-import { copyJson, isPlainObject } from '../event/json-object.js';
+import { type EventHeaders, isPerEventHeader, type ReceivedEvent } from '../event/envelope.js';
+import type { BatchDelivery, BatchOutcome } from '../event/handlers.js';
+import { copyJson, isPlainObject } from '../event/json.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { type AroundHandler, runAround, runInEventContext } from '../inbox/handler-context.js';
 import { positionOf } from '../inbox/stale-events.js';

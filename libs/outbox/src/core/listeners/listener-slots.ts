@@ -1,4 +1,4 @@
-import type { HandlerSlots } from '../event/event-handlers.js';
+import type { HandlerSlots } from '../event/handlers.js';
 import { runDetached } from '../support/background.js';
 import { monotonicMs } from '../support/timing.js';
 

@@ -5,14 +5,12 @@ import type { EntityManager } from 'typeorm';
 import type { ListenerForm } from '../config/module-options.js';
 import { isInaccessible } from '../database/sql-state.js';
 import type { ReceivedEvent } from '../event/envelope.js';
-import type { HandlerAttempt, ListenerAttempt } from '../event/event-handlers.js';
+import type { HandlerAttempt, ListenerAttempt } from '../event/handlers.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../inbox/apply-event.js';
-import { logFailure, maskReceived } from '../inbox/failure.js';
+import { ContentionError, DatabaseOutageError, logFailure, maskReceived } from '../inbox/failure.js';
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
-import type { GlobalEnhancerWatch } from '../inbox/nest/global-enhancer-watch.js';
-import type { HandlerCall } from '../inbox/nest/handler-caller.js';
-import { ContentionError, DatabaseOutageError } from '../inbox/outage-errors.js';
+import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
 import {
   ConfigurationError,
   DestinationUnavailableError,

@@ -1,5 +1,4 @@
-import type { SqlClient } from '../database/sql-client.js';
-import type { OutboxNames } from '../database/table-names.js';
+import type { OutboxNames, SqlClient } from '../database/sql.js';
 import { READ_ACCESS_SQL, scheduledDestinationsSql } from './scheduled.sql.js';
 
 /** Whether the role may use the tables of scheduled events and dedupe keys, and whether any role has used them. */

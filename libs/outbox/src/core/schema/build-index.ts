@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import type { QueryRunner } from 'typeorm';
+import { literal } from '../database/sql.js';
 import { isLockTimeout } from '../database/sql-state.js';
-import { literal } from '../database/table-names.js';
 import { describeError } from '../support/log-text.js';
 import { pause } from '../support/timing.js';
+import type { Queryable } from './component.js';
 import { SESSIONS_IN_WORDS } from './lock-tables.js';
 import { type MigrationWait, withSessionSettings } from './migration-wait.js';
-import type { Queryable } from './schema-component.js';
 import type { IndexBuild } from './step-plan.js';
 
 const RETRY_MS = 500;

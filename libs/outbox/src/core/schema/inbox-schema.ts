@@ -1,13 +1,12 @@
 import { identifier, resolveSchema } from '../config/resolve-tables.js';
-import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/table-names.js';
+import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/sql.js';
 import { ConfigurationError } from '../support/errors.js';
+import { componentKey, postgresDialect, type SchemaComponent, sqliteDialect } from './component.js';
 import { processedEvents } from './migrations/inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './migrations/inbox-0001-processed-events-sqlite.js';
 import { appliedSequences } from './migrations/inbox-0002-applied-sequences.js';
 import { aggregateDigests } from './migrations/inbox-0003-aggregate-digests.js';
-import { componentKey, type SchemaComponent } from './schema-component.js';
-import { postgresDialect, sqliteDialect } from './schema-dialect.js';
-import { componentSql, type SchemaSqlOptions } from './schema-sql.js';
+import { componentSql, type SchemaSqlOptions } from './outbox-schema.js';
 import { componentMigrations, type MigrationClass } from './typeorm-migrations.js';
 
 /** Leaves room for the suffixes of index names. */

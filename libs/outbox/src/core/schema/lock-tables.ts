@@ -1,4 +1,4 @@
-import { literal } from '../database/table-names.js';
+import { literal } from '../database/sql.js';
 
 /** How long a migration waits for other sessions, in milliseconds: the session's `lock_timeout`, or five minutes. */
 export const WAIT_LIMIT_MS = `(select coalesce(nullif(setting::int, 0), 300000) from pg_settings where name = 'lock_timeout')`;

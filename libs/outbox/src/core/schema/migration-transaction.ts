@@ -2,9 +2,9 @@ import type { DataSource, QueryRunner } from 'typeorm';
 import { isLockTimeout } from '../database/sql-state.js';
 import { describeError } from '../support/log-text.js';
 import { depthOf } from '../transaction/connection/pg-client.js';
+import type { SchemaComponent } from './component.js';
 import { SESSIONS_IN_WORDS } from './lock-tables.js';
 import { changedSettings, type MigrationWait, type Settings, setForTransaction } from './migration-wait.js';
-import type { SchemaComponent } from './schema-component.js';
 
 const RETRY_MS = 1000;
 

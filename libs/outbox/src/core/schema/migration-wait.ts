@@ -4,8 +4,8 @@ import { SchemaVersionError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
 import { monotonicMs, pause, systemRandom } from '../support/timing.js';
 import { clientOf } from '../transaction/connection/pg-client.js';
+import type { Queryable } from './component.js';
 import { WAIT_LIMIT_MS } from './lock-tables.js';
-import type { Queryable } from './schema-component.js';
 
 const REPORT_EVERY_MS = 10_000;
 

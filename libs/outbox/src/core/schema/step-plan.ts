@@ -1,4 +1,4 @@
-import type { SchemaComponent, SchemaStep } from './schema-component.js';
+import type { SchemaComponent, SchemaStep } from './component.js';
 
 const QUOTED = '"(?:[^"]|"")*"';
 const CREATE_INDEX = new RegExp(`^create index (${QUOTED}) on (${QUOTED}\\.${QUOTED}) `);

@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { applyStep, revertStep } from './apply-step.js';
-import { outboxComponent } from './outbox-component.js';
-import { hasDefaultNames, type SchemaComponent, type SchemaStep } from './schema-component.js';
-import { type OutboxSchemaOptions, resolveOutboxNames } from './schema-sql.js';
+import { hasDefaultNames, type SchemaComponent, type SchemaStep } from './component.js';
+import { applyStep, revertStep } from './migrate.js';
+import { type OutboxSchemaOptions, outboxComponent, resolveOutboxNames } from './outbox-schema.js';
 
 /** A migration class for the `migrations` option of a DataSource. */
 export type MigrationClass = new () => MigrationInterface;

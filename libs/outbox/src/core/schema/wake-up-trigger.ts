@@ -1,6 +1,6 @@
-import { type OutboxNames } from '../database/table-names.js';
+import { type OutboxNames } from '../database/sql.js';
 import { wakeUpChannel } from '../database/wake-up-channel.js';
-import { type OutboxSchemaOptions, resolveOutboxNames } from './schema-sql.js';
+import { type OutboxSchemaOptions, resolveOutboxNames } from './outbox-schema.js';
 
 /**
  * Returns idempotent SQL for a trigger that wakes dispatchers after inserts into the delivery table. Only writers

@@ -1,6 +1,6 @@
 import { type Attributes, type Counter, context, SpanKind, trace } from '@opentelemetry/api';
+import { findEventDefinition } from '../event/definition.js';
 import type { EventHeaders } from '../event/envelope.js';
-import { findEventDefinition } from '../event/event-definition.js';
 import { DestinationTelemetry } from './destination-telemetry.js';
 import {
   ATTRIBUTES,

@@ -1,13 +1,15 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConnectionError } from '../support/errors.js';
-import { checkOut } from './connection/check-out.js';
+import { outsideTransaction } from './ambient-context.js';
+import { checkOut, runExclusively } from './connection/check-out.js';
 import { ConnectionState } from './connection/connection-state.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
+import { withDefaultTypes } from './connection/default-types.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
-import { runExclusively } from './connection/single-connection.js';
-import { runInScope } from './scope/scope.js';
+import { ambientScope, runInScope } from './scope/scope.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
 import { unfinishedWorkError } from './transaction-errors.js';
+import { enclosingPlainTransaction } from './typeorm/plain-transaction.js';
 import { trackTransaction } from './typeorm/runner-hooks.js';
 
 /** A PostgreSQL transaction isolation level. */
@@ -82,4 +84,25 @@ async function rollBack(runner: QueryRunner): Promise<void> {
       return;
     }
   }
+}
+
+/** Lends `work` a connection of the application's pool that is outside any transaction, with deadlines. */
+export function withConnection<T>(
+  dataSource: DataSource,
+  work: (runner: QueryRunner) => Promise<T>,
+  lockLimitMs = 0,
+): Promise<T> {
+  const lend = (): Promise<T> =>
+    outsideTransaction(async () => {
+      const runner = await checkOut(dataSource);
+      try {
+        return await withWatchdog(runner, () => withDefaultTypes(runner, () => work(runner)), lockLimitMs);
+      } finally {
+        await runner.release();
+      }
+    });
+  // SQLite has no second connection: a caller inside a transaction would wait for itself.
+  const isInTransaction =
+    ambientScope(dataSource)?.transaction.holdsRunner || enclosingPlainTransaction(dataSource)?.state === 'open';
+  return isInTransaction ? lend() : runExclusively(dataSource, lend);
 }

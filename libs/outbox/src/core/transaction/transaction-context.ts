@@ -1,9 +1,9 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } from '../support/errors.js';
+import { hasSingleConnection } from './connection/check-out.js';
 import { hasLostConnection } from './connection/connection-state.js';
 import { setDatabaseTimeout } from './connection/database-timeout.js';
 import { dataSourceOf } from './connection/pg-client.js';
-import { hasSingleConnection } from './connection/single-connection.js';
 import { type TransactionClient, transactionClientFor } from './connection/transaction-client.js';
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 import { runJoinedCall } from './scope/joined-call.js';

@@ -1,18 +1,10 @@
-import { Body, ConflictException, Get, Inject, Post, Query, Req, Res } from '@nestjs/common';
+import { Body, ConflictException, Get, Post, Query, Req, Res } from '@nestjs/common';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
-import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { CHANGE, Fields, Operator } from './fields.js';
-import { Replies } from './replies.js';
+import { ApiController, CHANGE, Fields } from './api-controller.js';
 
 const LONGEST_LIST = 100;
 
-export class BlockedKeyController {
-  constructor(
-    @Inject(SERVICES) private readonly services: DashboardServices,
-    @Inject(Operator) private readonly operator: Operator,
-    @Inject(Replies) private readonly replies: Replies,
-  ) {}
-
+export class BlockedKeyController extends ApiController {
   @Get()
   async list(@Query() query: unknown, @Res() response: unknown): Promise<void> {
     const filter = Fields.of(query, BLOCKED_KEY_FILTER).filter(BLOCKED_KEY_FILTER);

@@ -1,25 +1,16 @@
 import { hash } from 'node:crypto';
-import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { Body, ConflictException, Get, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
-import type { RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
-import type { DeadLetterDetails } from '../../operations/dead-letters/dead-letter-store.js';
+import type { DeadLetterDetails, RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
-import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { CHANGE, Fields, Operator } from './fields.js';
-import { Replies } from './replies.js';
+import { ApiController, CHANGE, Fields } from './api-controller.js';
 
 const PAGE_SIZE = 50;
 const LARGEST_PAGE = 200;
 const MAX_CHANGED = 1_000_000_000;
 
 /** Lists, redrives and discards dead letters. A payload is sent only when it is requested by id. */
-export class DeadLetterController {
-  constructor(
-    @Inject(SERVICES) private readonly services: DashboardServices,
-    @Inject(Operator) private readonly operator: Operator,
-    @Inject(Replies) private readonly replies: Replies,
-  ) {}
-
+export class DeadLetterController extends ApiController {
   @Get()
   async list(@Query() query: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.of(query, [...DEAD_LETTER_FILTER, 'after', 'limit']);

@@ -1,15 +1,7 @@
-import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
-import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { CHANGE, Fields, Operator } from './fields.js';
-import { Replies } from './replies.js';
+import { Body, ConflictException, Post, Req, Res } from '@nestjs/common';
+import { ApiController, CHANGE, Fields } from './api-controller.js';
 
-export class DestinationController {
-  constructor(
-    @Inject(SERVICES) private readonly services: DashboardServices,
-    @Inject(Operator) private readonly operator: Operator,
-    @Inject(Replies) private readonly replies: Replies,
-  ) {}
-
+export class DestinationController extends ApiController {
   @Post('pause')
   async pause(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.of(body, ['destination', ...CHANGE]);

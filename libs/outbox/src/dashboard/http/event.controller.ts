@@ -1,23 +1,15 @@
-import { Body, ConflictException, Get, Inject, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { Body, ConflictException, Get, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import { EVENT_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { parseCause, parseId } from '../../operations/input/typed-text.js';
 import { EVENT_NOT_FOUND } from '../../operations/search/event-log.service.js';
 import { EventFilter } from '../../operations/search/event-views.js';
-import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { CHANGE, Fields, Operator } from './fields.js';
-import { Replies } from './replies.js';
+import { ApiController, CHANGE, Fields } from './api-controller.js';
 
 const MOST_GROUPS = 100;
 const LONGEST_SEARCH_MS = 60_000;
 
 /** Search, timelines and failure groups. A payload is sent only when it is requested by its event id. */
-export class EventController {
-  constructor(
-    @Inject(SERVICES) private readonly services: DashboardServices,
-    @Inject(Operator) private readonly operator: Operator,
-    @Inject(Replies) private readonly replies: Replies,
-  ) {}
-
+export class EventController extends ApiController {
   @Get()
   async search(@Query() query: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.of(query, [...EVENT_FILTER, 'after', 'timeBudgetMs']);

@@ -3,7 +3,6 @@ import {
   Body,
   ConflictException,
   Get,
-  Inject,
   Logger,
   NotFoundException,
   Param,
@@ -14,22 +13,15 @@ import {
 } from '@nestjs/common';
 import { logLine } from '../../core/support/log-text.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
-import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { CHANGE, Fields, Operator } from './fields.js';
-import { Replies } from './replies.js';
+import { type DashboardServices } from '../dashboard-services.js';
+import { ApiController, CHANGE, Fields } from './api-controller.js';
 
 const LONGEST_LIST = 100;
 const LARGEST_REDRIVE = 1000;
 
 /** The consuming side of this application. Changes go into the audit log and the application's log. */
-export class InboxController {
+export class InboxController extends ApiController {
   private readonly logger = new Logger('OutboxDashboard');
-
-  constructor(
-    @Inject(SERVICES) private readonly services: DashboardServices,
-    @Inject(Operator) private readonly operator: Operator,
-    @Inject(Replies) private readonly replies: Replies,
-  ) {}
 
   @Get()
   async read(@Query() query: unknown, @Res() response: unknown): Promise<void> {

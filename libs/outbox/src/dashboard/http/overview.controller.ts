@@ -6,8 +6,7 @@ import { DashboardFigures, readCounts } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
-import { Fields, Operator } from './fields.js';
-import { Replies } from './replies.js';
+import { Fields, Operator, Replies } from './api-controller.js';
 
 /** The routes that an open page polls. */
 export class OverviewController {

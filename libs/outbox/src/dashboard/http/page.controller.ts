@@ -4,7 +4,7 @@ import { Get, Inject, NotFoundException, Param, Req, Res } from '@nestjs/common'
 import { HttpAdapterHost } from '@nestjs/core';
 import type { ResolvedDashboardOptions } from '../dashboard-options.js';
 import { OPTIONS } from '../dashboard-services.js';
-import { Replies } from './replies.js';
+import { Replies } from './api-controller.js';
 
 const FOLDER = new URL('../page/', import.meta.url);
 

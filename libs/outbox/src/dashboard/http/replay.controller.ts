@@ -3,8 +3,7 @@ import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
-import { CHANGE, Fields, Operator } from './fields.js';
-import { Replies } from './replies.js';
+import { CHANGE, Fields, Operator, Replies } from './api-controller.js';
 
 export class ReplayController {
   constructor(

@@ -1,9 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import type { AbstractHttpAdapter } from '@nestjs/core';
-import { peekJson, quoteRoundedNumbers } from '../../core/event/exact-json.js';
-import { decodeText } from '../../formats/body.js';
-import { FORM, isJson, mediaTypeOf } from '../../formats/headers.js';
+import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
+import { decodeText, FORM, isJson, mediaTypeOf } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
 import { decompress, reportLargeBody } from './inbound-request.js';
 

@@ -1,9 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
-import { quoteRoundedNumbers } from '../../core/event/exact-json.js';
+import { quoteRoundedNumbers } from '../../core/event/json.js';
 import type { PlatformResponse } from '../../core/support/rewrite-status.js';
-import { decodeText } from '../../formats/body.js';
-import { isJson } from '../../formats/headers.js';
+import { decodeText, isJson } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
 import { decompress, headerOf, type InboundRequest, mediaTypeOfRequest, reportLargeBody } from './inbound-request.js';
 

@@ -1,10 +1,25 @@
 import { promisify } from 'node:util';
 import zlib from 'node:zlib';
 import { Logger, PayloadTooLargeException } from '@nestjs/common';
-import { InboxOutageError } from '../../core/inbox/outage-errors.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
+import { InboxOutageError } from '../../core/inbox/failure.js';
+import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { InboxRefusedError } from '../../core/support/errors.js';
 import { logLine } from '../../core/support/log-text.js';
-import { isJson, mediaTypeOf } from '../../formats/headers.js';
+import {
+  decodeBody,
+  decodeHeaderValue,
+  headerTexts,
+  idInHeader,
+  isJson,
+  mediaTypeOf,
+  prefixedAttributes,
+  requireSingleId,
+  withExactNumbers,
+} from '../../formats/message.js';
+import { type ReceivedMessage, readCloudEvent } from '../../formats/read-cloud-event.js';
+import { readWithSource } from '../../formats/read-with-source.js';
+import type { WebhookVerifier } from '../../formats/webhook-verifier.js';
 
 /** The members of Express and Fastify requests that the inbox uses. */
 export interface InboundRequest {
@@ -27,7 +42,7 @@ export function headerOf(request: InboundRequest, name: string): string | undefi
 }
 
 /** Each occurrence of a header, which `headers` joins with commas. */
-export function occurrencesOf(request: InboundRequest, name: string): readonly string[] {
+function occurrencesOf(request: InboundRequest, name: string): readonly string[] {
   const { rawHeaders = [] } = request.raw ?? request;
   return rawHeaders.filter((_, index) => index % 2 === 1 && rawHeaders[index - 1]?.toLowerCase() === name);
 }
@@ -47,7 +62,7 @@ export interface RawBodyLimits {
  * @throws InboxRefusedError 415, 413 or 400; InboxUnavailableError when the application was not set up to keep the
  *   bytes, because then the message may be fine and must not be lost.
  */
-export function requireRawBody(
+function requireRawBody(
   request: InboundRequest,
   platform: string,
   limits: RawBodyLimits,
@@ -124,4 +139,71 @@ export function reportLargeBody(error: unknown, url: string | undefined, limit: 
   // The query can hold a token.
   const fields = { path: url?.split('?')[0], maxBodyBytes: limit };
   new Logger('Inbox').warn(logLine('request refused, its body is larger than the limit', fields));
+}
+
+const ID_HEADERS = ['ce-id', 'webhook-id', 'svix-id', 'x-github-delivery'];
+
+export interface ReadSettings {
+  /** `express` or `fastify`. */
+  readonly platform: string;
+  readonly verifier: WebhookVerifier;
+  readonly limits: RawBodyLimits;
+}
+
+/**
+ * Verifies the signature of a request, and only then parses its body: as a CloudEvent, or with the handler's source.
+ *
+ * @throws InboxRefusedError, or InboxUnavailableError if the application does not keep raw bodies.
+ */
+export function readRequest(
+  request: InboundRequest,
+  source: InboxSource | undefined,
+  { platform, verifier, limits }: ReadSettings,
+): ReceivedEvent | Promise<ReceivedEvent> {
+  const bytes = requireRawBody(request, platform, limits, source ? 'any' : 'json');
+  if (source === undefined) return readCloudEventRequest(request, bytes, verifier);
+  const headers = headerTexts(request.headers);
+  if (!source.verify) verifier.verify(headers, bytes);
+  requireUnambiguousIds(request);
+  request.body = withExactNumbers(request.body, bytes);
+  return readWithSource(source, { source: 'HTTP', contentType: headers['content-type'] ?? '', headers, body: bytes });
+}
+
+function readCloudEventRequest(request: InboundRequest, bytes: Buffer, verifier: WebhookVerifier): ReceivedEvent {
+  const body = decodeBody(bytes);
+  const signedId = verifier.verify(headerTexts(request.headers), bytes);
+  requireUnambiguousIds(request);
+  const event = readCloudEvent(messageOf(request, body, signedId));
+  requireSameId(request, event.id, signedId);
+  return event;
+}
+
+function requireUnambiguousIds(request: InboundRequest): void {
+  for (const name of ID_HEADERS) {
+    if (request.headers[name]?.includes(',')) requireSingleId(occurrencesOf(request, name));
+  }
+}
+
+function messageOf(request: InboundRequest, body: string, signedId: string | undefined): ReceivedMessage {
+  return {
+    mediaType: mediaTypeOfRequest(request),
+    body,
+    attributeLocation: 'ce- headers',
+    attributes: () => {
+      const headers = Object.keys(request.headers).map((name) => [name, headerOf(request, name) ?? ''] as const);
+      const encoded = prefixedAttributes(headers, 'ce-');
+      if (encoded.id !== undefined && encoded.id !== signedId) encoded.id = idInHeader(encoded.id);
+      return Object.fromEntries(
+        Object.entries(encoded).map(([name, value]) => [name, decodeHeaderValue(`ce-${name}`, value)]),
+      );
+    },
+  };
+}
+
+/** The signature covers webhook-id, not the ce- headers; what is deduplicated must be what was signed. */
+function requireSameId(request: InboundRequest, id: string, signedId: string | undefined): void {
+  const header = headerOf(request, 'webhook-id');
+  if (header === undefined || header === id) return;
+  if (signedId === undefined && idInHeader(header) === id) return;
+  throw new InboxRefusedError('webhook-id is not the id of the CloudEvent.', 400);
 }

@@ -1,14 +1,9 @@
 import Stripe from 'stripe';
-import { parseTimestamp } from '../../core/event/declared-dates.js';
+import { parseTimestamp } from '../../core/event/instantiate.js';
 import type { InboxSource, TimestampedSourceOptions } from '../../core/inbox/inbox-source.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { warnAboutUnknownOptions } from '../../core/support/options.js';
-import {
-  mapped,
-  secretsOf,
-  TIMESTAMPED_OPTION_NAMES,
-  toleranceSecondsOf,
-} from '../../formats/sources/source-options.js';
+import { mapped, secretsOf, TIMESTAMPED_OPTION_NAMES, toleranceSecondsOf } from '../../formats/sources.js';
 
 /** Stripe webhooks, verified with the `stripe` package. The payload is the whole event, snapshot or thin. */
 export function stripeSource(options: TimestampedSourceOptions): InboxSource {

@@ -7,8 +7,8 @@ import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../c
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { isDead } from '../../formats/cloud-event-message.js';
-import { resolveEncoding } from '../../formats/encoding/custom-encoding.js';
-import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/encoding/custom-message.js';
+import { type CustomMessage, type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
+import { resolveEncoding } from '../../formats/encode-batch.js';
 import { AddressPolicy, guardedLookup, parseTarget, TargetRefusedError } from './address-policy.js';
 import { type HttpTlsOptions, requireSecureContext } from './client-tls.js';
 import { type CredentialOptions, type PerEvent, requireStaticHeaders } from './credentials.js';

@@ -1,19 +1,21 @@
+import { createHash } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { isIP } from 'node:net';
 import type { Agent } from 'undici';
+import type { EventEnvelope } from '../../core/event/envelope.js';
+import { describeError } from '../../core/support/log-text.js';
 import { halfJitterMs, systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
 import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
-import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
+import type { Endpoint, OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/cloud-event-message.js';
-import type { PreparedEvent } from '../../formats/encoding/custom-message.js';
+import type { PreparedEvent } from '../../formats/custom-message.js';
 import { parseTarget, TargetRefusedError } from './address-policy.js';
 import { mayBeCertificateRejection } from './client-tls.js';
 import { type Credentials, loadCredentials } from './credentials.js';
-import { Endpoints } from './endpoints.js';
-import { type ExchangeResult, exchange, isTimeout } from './exchange.js';
-import { exchangeOutcome } from './exchange-outcome.js';
+import { type Ending, type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
 import { proxyConnector } from './proxy-connector.js';
+import { classifyResponse } from './response-outcome.js';
 import { buildConnector, createAgent } from './undici.js';
 
 const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
@@ -161,5 +163,123 @@ export class HttpTransport implements Transport {
       'webhook-id': id,
     };
     return signer === undefined ? own : { ...own, ...signer.sign(id, wallClockMs(), body) };
+  }
+}
+
+const DIGEST_LENGTH = 12;
+/** The host of a labelled event whose URL is invalid or cannot be loaded. Its outcome still gets the label. */
+const NO_HOST = '(none)';
+
+export type Target = URL | TargetRefusedError;
+
+/** Resolves the `url` function once per attempt: `locate()` and the request share the result. */
+export class Endpoints {
+  private readonly located = new WeakMap<EventEnvelope, Promise<Target>>();
+
+  constructor(
+    private readonly url: (event: OutgoingEvent) => string | Promise<string>,
+    private readonly options: Pick<ResolvedHttpOptions, 'endpoint' | 'addressPolicy' | 'connections'>,
+  ) {}
+
+  /** @throws what a function from the options throws. */
+  async locate(event: OutgoingEvent): Promise<Endpoint | undefined> {
+    const labelling = this.labelOf(event);
+    const resolving = labelling.then(() => this.resolve(event));
+    this.located.set(event.envelope, resolving);
+    const target = await resolving.catch(() => undefined); // The publish reports the error.
+    const label = await labelling;
+    const maxCallsToHost = this.options.connections;
+    if (target instanceof URL) return { label: label ?? defaultLabel(target), host: target.origin, maxCallsToHost };
+    return label === undefined ? undefined : { label, host: NO_HOST, maxCallsToHost };
+  }
+
+  /** Whether the dispatcher asked for the endpoint of this attempt. A transport that wraps this one may not pass that on. */
+  isLocated({ envelope }: OutgoingEvent): boolean {
+    return this.located.has(envelope);
+  }
+
+  /** @throws what a function from the options throws. */
+  targetOf(event: OutgoingEvent): Promise<Target> {
+    const resolving = this.located.get(event.envelope) ?? this.resolve(event);
+    this.located.delete(event.envelope);
+    return resolving;
+  }
+
+  private async labelOf(event: OutgoingEvent): Promise<string | undefined> {
+    return String((await this.options.endpoint?.(event)) ?? '') || undefined;
+  }
+
+  private async resolve(event: OutgoingEvent): Promise<Target> {
+    try {
+      return parseTarget(await this.url(event), this.options.addressPolicy);
+    } catch (error) {
+      if (error instanceof TargetRefusedError) return error;
+      throw error;
+    }
+  }
+}
+
+/** Paths and queries carry tokens, so only a digest of them is shown. */
+function defaultLabel({ origin, pathname, search }: URL): string {
+  const digest = createHash('sha256').update(`${origin}${pathname}${search}`).digest('hex');
+  return `${origin}#${digest.slice(0, DIGEST_LENGTH)}`;
+}
+
+type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs'>;
+
+/**
+ * Maps the result of a request to the outcome of its event.
+ *
+ * @param origin Scheme, host and port: the only parts of the URL that an error may show, because paths and queries
+ *   carry tokens.
+ */
+function exchangeOutcome(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
+  const outcome = classify(result, origin, options);
+  return result.ending.kind === 'failed' ? withCause(outcome, result.ending.error) : outcome;
+}
+
+function classify(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
+  const { head, ending } = result;
+  if (!result.wasSent) return unsentOutcome(ending, origin);
+  if (head === undefined) {
+    return {
+      kind: 'retry',
+      error: `${origin} may have received the event, but did not respond: ${describe(ending)}`,
+      mayBeOutage: true,
+    };
+  }
+  const outcome = options.classify(head) ?? classifyResponse(head, origin, options.maxRetryAfterMs);
+  // A response that breaks off may come from a receiver that crashed. One that this side cut short does not.
+  if (outcome.kind === 'delivered' && ending.kind !== 'complete' && ending.kind !== 'too-long') {
+    return {
+      kind: 'retry',
+      error: `${origin} responded ${head.status}, but the response was incomplete: ${describe(ending)}`,
+      mayBeOutage: true,
+    };
+  }
+  return outcome;
+}
+
+/** The outcome of a request that was never sent. Trying again costs the event no attempt. */
+function unsentOutcome(ending: Ending, origin: string): PublishOutcome {
+  if (ending.kind === 'aborted') return held;
+  if (ending.kind === 'failed' && ending.error instanceof TargetRefusedError) {
+    return { kind: 'dead', error: `${origin}: ${ending.error.message}` };
+  }
+  return { kind: 'unreachable', error: `${origin} cannot be reached: ${describe(ending)}`, scope: 'host' };
+}
+
+function describe(ending: Ending): string {
+  switch (ending.kind) {
+    case 'timeout':
+      return 'the request timed out.';
+    case 'aborted':
+      return 'the request was aborted.';
+    case 'too-long':
+      return 'the body is longer than maxResponseBytes.';
+    case 'failed':
+      return describeError(ending.error);
+    case 'complete':
+      return 'the response was complete.';
   }
 }

@@ -1,5 +1,4 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { queryRows } from '../query-rows.js';
 import { listOperationsSql } from './audit.sql.js';

@@ -1,7 +1,5 @@
-import { SqlClient } from '../../core/database/sql-client.js';
-import { OutboxNames } from '../../core/database/table-names.js';
-import { checkFilter } from '../../core/manual-changes/check-filter.js';
-import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
+import { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import { BLOCKED_KEY_FILTER, checkFilter } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
 import { wholeNumber } from '../../core/support/options.js';

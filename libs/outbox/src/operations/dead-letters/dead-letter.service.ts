@@ -1,20 +1,166 @@
-import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
-import { checkDeliveryIds, checkFilter } from '../../core/manual-changes/check-filter.js';
-import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { EventHeaders } from '../../core/event/envelope.js';
+import { maskStoredEvent } from '../../core/event/sensitive.js';
+import { checkDeliveryIds, checkFilter, DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import {
   type ChangedDeliveries,
   type Confirmed,
+  changedIn,
   checkChange,
   type ManualChange,
 } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
 import { wholeNumber } from '../../core/support/options.js';
-import {
-  type DeadLetter,
-  type DeadLetterDetails,
-  type DeadLetterFilter,
-  PostgresDeadLetterStore,
-} from './dead-letter-store.js';
+import { auditValues } from '../audit/record-operation.js';
+import { queryRows } from '../query-rows.js';
+import * as sql from './dead-letters.sql.js';
+
+/** An event whose delivery to one destination has failed permanently. */
+export interface DeadLetter {
+  /** Id of the delivery, by which it is redriven or discarded. */
+  readonly id: string;
+  readonly eventId: string;
+  readonly destination: string;
+  /** The label of its endpoint, for a destination with a `url` function. */
+  readonly endpoint?: string;
+  readonly type: string | undefined;
+  readonly aggregateType: string | undefined;
+  readonly aggregateId: string | undefined;
+  readonly attempts: number;
+  readonly error: string | undefined;
+  readonly createdAt: Date;
+  /** True if it blocks later events of its aggregate. */
+  readonly blocksKey: boolean;
+}
+
+/** A failed attempt or a redrive in a delivery's history. */
+export interface AttemptRecord {
+  readonly at: Date;
+  /** The number of the failed attempt; undefined for a redrive. */
+  readonly attempt: number | undefined;
+  readonly error: string | undefined;
+  /** The operator who redrove it; undefined for an attempt. */
+  readonly redrivenBy: string | undefined;
+}
+
+/** A dead letter with its history and event. The event's fields are undefined if it is no longer in the event log. */
+export interface DeadLetterDetails extends DeadLetter {
+  /** The newest 20, oldest first. */
+  readonly history: readonly AttemptRecord[];
+  /** The audit log id of its last redrive or replay, or 0. */
+  readonly redrives: number;
+  /** How many later events of the aggregate wait behind it. */
+  readonly followers: number;
+  readonly emittedAt: Date | undefined;
+  readonly version: number | undefined;
+  readonly sequence: bigint | undefined;
+  readonly headers: EventHeaders | undefined;
+  /** JSON text. */
+  readonly payload: string | undefined;
+}
+
+/** Selects dead letters. All given conditions must hold. */
+export interface DeadLetterFilter {
+  readonly destination?: string;
+  /** The label of an endpoint. */
+  readonly endpoint?: string;
+  readonly ids?: readonly string[];
+  readonly type?: string;
+  readonly aggregateType?: string;
+  readonly aggregateId?: string;
+  /** The cause of a group of `EventLogService.failures()`. */
+  readonly cause?: string;
+  /** Compared with the time at which the delivery was queued. */
+  readonly createdBefore?: Date;
+  readonly createdAfter?: Date;
+}
+
+/** The size and rate of a redrive. */
+export interface RedriveRequest extends Confirmed {
+  /** Maximum number of dead letters, oldest first. */
+  readonly limit: number;
+  /** Interval between deliveries in ms; 0 makes all due immediately. */
+  readonly spacingMs: number;
+}
+
+/** Storage operations on dead letters. They must not change pending or completed deliveries. */
+export interface DeadLetterStore {
+  /** Lists dead letters with an id greater than `after`, oldest first. */
+  list(filter: DeadLetterFilter, limit: number, after?: string): Promise<readonly DeadLetter[]>;
+  /** Queues the dead letters again and resets their attempts. */
+  redrive(filter: DeadLetterFilter, change: ManualChange, request?: RedriveRequest): Promise<ChangedDeliveries>;
+  /** Discards the dead letters and unblocks their aggregates. The events stay in the event log. */
+  discard(
+    filter: DeadLetterFilter,
+    change: ManualChange,
+    limit?: number,
+    confirmedIds?: readonly string[],
+  ): Promise<ChangedDeliveries>;
+}
+
+interface DetailsRow extends Omit<DeadLetterDetails, 'history' | 'sequence'> {
+  readonly history?: readonly (Omit<AttemptRecord, 'at'> & { readonly at: string })[];
+  readonly sequence?: string;
+}
+
+const EVERYTHING_AT_ONCE: RedriveRequest = { limit: Number.MAX_SAFE_INTEGER, spacingMs: 0 };
+
+export class PostgresDeadLetterStore implements DeadLetterStore {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+  ) {}
+
+  async list(filter: DeadLetterFilter, limit: number, after?: string): Promise<readonly DeadLetter[]> {
+    return queryRows(this.client, sql.listDeadLettersSql(this.names), sql.LIST_DEAD.values(filter, { limit, after }));
+  }
+
+  async count(filter: DeadLetterFilter): Promise<number> {
+    const { rows } = await this.client.query(sql.countDeadLettersSql(this.names), sql.MATCH_DEAD.values(filter, {}));
+    return Number(rows[0]?.total);
+  }
+
+  async ids(filter: DeadLetterFilter): Promise<readonly string[]> {
+    const { rows } = await this.client.query(sql.listDeadLetterIdsSql(this.names), sql.MATCH_DEAD.values(filter, {}));
+    return rows.map(({ id }) => String(id));
+  }
+
+  async oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined> {
+    const { rows } = await this.client.query(sql.oldestDeadLetterSql(this.names), sql.MATCH_DEAD.values(filter, {}));
+    return (rows[0]?.oldest as Date | null) ?? undefined; // a timestamptz
+  }
+
+  async show(id: string): Promise<DeadLetterDetails | undefined> {
+    const [row] = await queryRows<DetailsRow>(this.client, sql.showDeadLetterSql(this.names), [id]);
+    if (row === undefined) return undefined;
+    const { history = [], sequence } = row;
+    return {
+      ...row,
+      history: history.map(({ at, attempt, error, redrivenBy }) => ({ at: new Date(at), attempt, error, redrivenBy })),
+      sequence: sequence === undefined ? undefined : BigInt(sequence),
+    };
+  }
+
+  async redrive(
+    filter: DeadLetterFilter,
+    change: ManualChange,
+    { limit, spacingMs, confirmedIds } = EVERYTHING_AT_ONCE,
+  ): Promise<ChangedDeliveries> {
+    const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}) };
+    const values = sql.REDRIVE_DEAD.values(filter, { ...auditValues(change, details), limit, confirmedIds, spacingMs });
+    return changedIn((await this.client.query(sql.redriveDeadLettersSql(this.names), values)).rows);
+  }
+
+  async discard(
+    filter: DeadLetterFilter,
+    change: ManualChange,
+    limit = EVERYTHING_AT_ONCE.limit,
+    confirmedIds?: readonly string[],
+  ): Promise<ChangedDeliveries> {
+    const values = sql.DISCARD_DEAD.values(filter, { ...auditValues(change, filter), limit, confirmedIds });
+    return changedIn((await this.client.query(sql.discardDeadLettersSql(this.names), values)).rows);
+  }
+}
 
 const MAX_LISTED = 10_000;
 /** PostgreSQL's largest integer. */

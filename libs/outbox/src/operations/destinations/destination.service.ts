@@ -1,18 +1,11 @@
-import { SqlClient } from '../../core/database/sql-client.js';
-import { OutboxNames } from '../../core/database/table-names.js';
+import { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
-import {
-  listDestinationsSql,
-  listFailingEndpointsSql,
-  PAUSE_OR_RESUME,
-  pauseDestinationSql,
-  resumeDestinationSql,
-} from './destinations.sql.js';
+import * as sql from './destinations.sql.js';
 
 /** The state of a destination, shared by all dispatchers. */
 export interface DestinationState {
@@ -77,7 +70,7 @@ export class DestinationService {
     options: { readonly destination?: string; readonly limit?: number } = {},
   ): Promise<readonly FailingEndpoint[]> {
     const limit = wholeNumber('limit', options.limit, 100, 1, 100_000);
-    return queryRows(this.client, listFailingEndpointsSql(this.names), [options.destination, limit]);
+    return queryRows(this.client, sql.listFailingEndpointsSql(this.names), [options.destination, limit]);
   }
 
   /**
@@ -88,7 +81,7 @@ export class DestinationService {
    */
   async pause(destination: string, change: ManualChange): Promise<boolean> {
     await this.check('pause', destination, change);
-    return this.apply(pauseDestinationSql(this.names), destination, change);
+    return this.apply(sql.pauseDestinationSql(this.names), destination, change);
   }
 
   /**
@@ -99,13 +92,13 @@ export class DestinationService {
    */
   async resume(destination: string, change: ManualChange): Promise<boolean> {
     await this.check('resume', destination, change);
-    const isResumed = await this.apply(resumeDestinationSql(this.names), destination, change);
+    const isResumed = await this.apply(sql.resumeDestinationSql(this.names), destination, change);
     this.emitted.announce(destination);
     return isResumed;
   }
 
   private async apply(statement: string, destination: string, change: ManualChange): Promise<boolean> {
-    const values = PAUSE_OR_RESUME.values({ destination, ...auditValues(change, { destination }) });
+    const values = sql.PAUSE_OR_RESUME.values({ destination, ...auditValues(change, { destination }) });
     return (await this.client.query(statement, values)).rows.length > 0;
   }
 
@@ -127,7 +120,7 @@ interface DestinationRow extends Omit<DestinationState, 'pause'> {
 }
 
 export async function listDestinations(client: SqlClient, names: OutboxNames): Promise<readonly DestinationState[]> {
-  const rows = await queryRows<DestinationRow>(client, listDestinationsSql(names));
+  const rows = await queryRows<DestinationRow>(client, sql.listDestinationsSql(names));
   return rows.map(({ pausedAt, pausedBy = '', pauseReason = '', ...state }) => ({
     ...state,
     pause: pausedAt && { at: pausedAt, by: pausedBy, reason: pauseReason },

@@ -1,28 +1,16 @@
 import type { DataSource } from 'typeorm';
 import { detectPooler } from '../../core/database/detect-pooler.js';
-import { DataSourceClient, SqlRow } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import { DataSourceClient, type OutboxNames, SqlRow } from '../../core/database/sql.js';
 import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
-import { withConnection } from '../../core/transaction/connection/with-connection.js';
+import { withConnection } from '../../core/transaction/owned-transaction.js';
 import { NAME_SLOT_SQL } from '../../wal/control/replication-slot.sql.js';
 import { DestinationState, listDestinations } from '../destinations/destination.service.js';
 import { isEmptySql } from '../partitions/convert-log.sql.js';
 import { type LogLayout, readLogLayout } from '../partitions/log-layout.js';
 import { queryRows } from '../query-rows.js';
-import {
-  queuedDestinationsSql,
-  READ_CLOCK_SQL,
-  READ_CONNECTIONS_SQL,
-  READ_DEFAULT_GRANTS_SQL,
-  READ_DURABILITY_SQL,
-  READ_GRANTS_SQL,
-  READ_INDEXES_SQL,
-  READ_SESSION_SQL,
-  readAgesSql,
-  readVacuumSql,
-} from './inspection.sql.js';
+import * as sql from './inspection.sql.js';
 import { readRelaySurroundingsSql } from './replication.sql.js';
 
 interface IndexState {
@@ -73,52 +61,52 @@ export class DatabaseInspection {
   }
 
   async clock(): Promise<Date> {
-    return (await this.one<{ now: Date }>(READ_CLOCK_SQL)).now;
+    return (await this.one<{ now: Date }>(sql.READ_CLOCK_SQL)).now;
   }
 
   /** Equal for two connections to the same database, whatever address they use. */
   async identity(): Promise<string> {
-    return (await this.one<{ identity: string }>(READ_SESSION_SQL)).identity;
+    return (await this.one<{ identity: string }>(sql.READ_SESSION_SQL)).identity;
   }
 
   /** The schema of the application's own tables; null if there is none, as on SQLite. */
   async applicationSchema(): Promise<string | null> {
     const { options } = this.dataSource;
     if (options.type !== 'postgres') return null;
-    return options.schema || (await this.one<{ schema: string | null }>(READ_SESSION_SQL)).schema;
+    return options.schema || (await this.one<{ schema: string | null }>(sql.READ_SESSION_SQL)).schema;
   }
 
   /** False on SQLite. */
   async isStandby(): Promise<boolean> {
     if (this.dataSource.options.type !== 'postgres') return false;
-    return (await this.one<{ isStandby: boolean }>(READ_SESSION_SQL)).isStandby;
+    return (await this.one<{ isStandby: boolean }>(sql.READ_SESSION_SQL)).isStandby;
   }
 
   /** Includes partitions and sequences; empty on SQLite. @param relations quoted and qualified. */
   async grants(relations: readonly string[], roles: readonly string[]): Promise<readonly Grant[]> {
     if (this.dataSource.options.type !== 'postgres') return [];
-    return this.all(READ_GRANTS_SQL, [relations, roles]);
+    return this.all(sql.READ_GRANTS_SQL, [relations, roles]);
   }
 
   /** The statements that keep new tables beside `relations` from being granted to `roles`. */
   async defaultGrantRevocations(relations: readonly string[], roles: readonly string[]): Promise<readonly string[]> {
-    const rows = await this.all<{ statement: string }>(READ_DEFAULT_GRANTS_SQL, [relations, roles]);
+    const rows = await this.all<{ statement: string }>(sql.READ_DEFAULT_GRANTS_SQL, [relations, roles]);
     return rows.map(({ statement }) => statement);
   }
 
   /** `used` counts the connections to all databases. */
   connections(): Promise<{ readonly allowed: number; readonly used: number; readonly listening: number }> {
-    return this.one(READ_CONNECTIONS_SQL);
+    return this.one(sql.READ_CONNECTIONS_SQL);
   }
 
   /** Keyed by the names of the settings. */
   async durability(): Promise<SqlRow> {
-    return (await this.client.query(READ_DURABILITY_SQL, [])).rows[0] ?? {};
+    return (await this.client.query(sql.READ_DURABILITY_SQL, [])).rows[0] ?? {};
   }
 
   /** @param names quoted and qualified. */
   async indexes(names: readonly string[]): Promise<readonly IndexState[]> {
-    return this.all(READ_INDEXES_SQL, [names]);
+    return this.all(sql.READ_INDEXES_SQL, [names]);
   }
 
   logLayout(names: OutboxNames): Promise<LogLayout> {
@@ -137,17 +125,17 @@ export class DatabaseInspection {
     /** 0 if no other transaction is open. */
     readonly oldestTransactionMs: number;
   }> {
-    return this.one(readVacuumSql(names));
+    return this.one(sql.readVacuumSql(names));
   }
 
   /** An age is undefined if there is no event or no dead letter. */
   ages(names: OutboxNames): Promise<{ readonly oldestEventMs?: number; readonly oldestDeadMs?: number }> {
-    return this.one(readAgesSql(names));
+    return this.one(sql.readAgesSql(names));
   }
 
   /** The destinations with pending deliveries or dead letters. */
   async queuedDestinations(names: OutboxNames): Promise<readonly string[]> {
-    const rows = await this.all<{ destination: string }>(queuedDestinationsSql(names));
+    const rows = await this.all<{ destination: string }>(sql.queuedDestinationsSql(names));
     return rows.map(({ destination }) => destination);
   }
 

@@ -1,17 +1,15 @@
 import type { DataSource } from 'typeorm';
 import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
-import { applicationPoolSize, DataSourceClient } from '../../core/database/sql-client.js';
-import { type OutboxNames, relationsOf } from '../../core/database/table-names.js';
-import type { ResolvedInboxOptions } from '../../core/inbox/resolve-inbox-options.js';
+import { applicationPoolSize, DataSourceClient, type OutboxNames, relationsOf } from '../../core/database/sql.js';
+import type { ResolvedInboxOptions } from '../../core/inbox/inbox-options.js';
+import type { SchemaComponent, SchemaVersion } from '../../core/schema/component.js';
 import { resolveInboxNames } from '../../core/schema/inbox-schema.js';
-import { outboxComponent } from '../../core/schema/outbox-component.js';
-import type { SchemaComponent, SchemaVersion } from '../../core/schema/schema-component.js';
-import { readVersion } from '../../core/schema/schema-guard.js';
+import { readVersion } from '../../core/schema/migrate.js';
+import { outboxComponent } from '../../core/schema/outbox-schema.js';
 import { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import type { InboxDatabase } from '../choose-inbox-database.js';
-import { TableRecovery } from '../recovery/table-recovery.js';
-import { outboxTables } from '../recovery/table-set.js';
+import { outboxTables, TableRecovery } from '../recovery/table-recovery.js';
 import { DatabaseInspection } from './database-inspection.js';
 import { ReplicationInspection } from './replication-inspection.js';
 

@@ -1,13 +1,7 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
 import { queryRows } from '../query-rows.js';
-import {
-  READ_PUBLICATION_SQL,
-  READ_REPLICATED_TABLE_SQL,
-  READ_REPLICATION_ROLE_SQL,
-  READ_REPLICATION_SETTINGS_SQL,
-  READ_REPLICATION_SLOT_SQL,
-} from './replication.sql.js';
+import * as sql from './replication.sql.js';
 
 interface ReplicationSettings {
   /** `logical` is what slots with an output plugin need. */
@@ -83,14 +77,14 @@ export class ReplicationInspection {
   constructor(private readonly client: SqlClient) {}
 
   async settings(): Promise<ReplicationSettings> {
-    const row = await this.one<ReplicationSettings>(READ_REPLICATION_SETTINGS_SQL, []);
+    const row = await this.one<ReplicationSettings>(sql.READ_REPLICATION_SETTINGS_SQL, []);
     if (row === undefined) throw new UnexpectedStateError('the server returned no replication settings');
     return row;
   }
 
   /** Undefined: there is no such slot on the server. */
   async slot(name: string): Promise<SlotState | undefined> {
-    return this.one(READ_REPLICATION_SLOT_SQL, [name]);
+    return this.one(sql.READ_REPLICATION_SLOT_SQL, [name]);
   }
 
   /**
@@ -99,12 +93,12 @@ export class ReplicationInspection {
    * @param table quoted and qualified.
    */
   async publication(name: string, table: string): Promise<PublicationState | undefined> {
-    return this.one(READ_PUBLICATION_SQL, [name, table]);
+    return this.one(sql.READ_PUBLICATION_SQL, [name, table]);
   }
 
   /** Undefined: there is no such table. @param table quoted and qualified. */
   async table(table: string): Promise<ReplicatedTable | undefined> {
-    return this.one(READ_REPLICATED_TABLE_SQL, [table]);
+    return this.one(sql.READ_REPLICATED_TABLE_SQL, [table]);
   }
 
   /**
@@ -114,7 +108,7 @@ export class ReplicationInspection {
    * @param table quoted and qualified.
    */
   async role(name: string | undefined, table: string): Promise<ReplicationRole | undefined> {
-    return this.one(READ_REPLICATION_ROLE_SQL, [name ?? null, table]);
+    return this.one(sql.READ_REPLICATION_ROLE_SQL, [name ?? null, table]);
   }
 
   private async one<Row>(text: string, values: readonly unknown[]): Promise<Row | undefined> {

@@ -1,5 +1,4 @@
-import type { ResolvedDestination } from '../../core/config/resolve-destination.js';
-import { retryDelayMs } from '../../core/config/retry-schedule.js';
+import { type ResolvedDestination, retryDelayMs } from '../../core/config/resolve-destination.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { coversDay, startOfDay } from '../partitions/log-layout.js';
 import type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';

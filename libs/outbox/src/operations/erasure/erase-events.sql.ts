@@ -1,8 +1,7 @@
-import { namedParameters } from '../../core/database/parameters.js';
+import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
 import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID, DONE, isUnread } from '../../core/database/sql-fragments.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
-import { ERASED } from '../../core/manual-changes/event-erasure.js';
+import { ERASED } from '../../core/manual-changes/erasure.js';
 import { AUDIT_TYPES } from '../audit/record-operation.js';
 
 // Results are text, because the caller's connection may have custom type parsers.
@@ -24,7 +23,7 @@ function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string)
 }
 
 /**
- * The same for events of background routes (see stored-event.ts). One that is stored as text is returned in
+ * The same for events of background routes (see apply-event.ts). One that is stored as text is returned in
  * `json` if it contains $3, and the caller decides: PostgreSQL may be unable to parse it. Reads the whole log.
  */
 export function findReceivedSql(names: OutboxNames): string {

@@ -1,5 +1,5 @@
-import type { InboxNames } from '../../core/database/table-names.js';
-import { ERASED } from '../../core/manual-changes/event-erasure.js';
+import type { InboxNames } from '../../core/database/sql.js';
+import { ERASED } from '../../core/manual-changes/erasure.js';
 
 // These run on PostgreSQL and SQLite. Those with an aggregate's digest read the whole table and lock only its rows.
 

@@ -1,27 +1,15 @@
 import type { EntityManager } from 'typeorm';
 import { toRawMessage } from '../../brokers/shared/parking/failed-message-store.js';
-import { withQuestionMarks } from '../../core/database/parameters.js';
-import { rowsOf, type SqlRow } from '../../core/database/sql-client.js';
-import type { InboxNames } from '../../core/database/table-names.js';
+import { type InboxNames, rowsOf, type SqlRow, withQuestionMarks } from '../../core/database/sql.js';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
-import type { EventQueue } from '../../core/event/event-queue.js';
+import type { EventQueue } from '../../core/event/handlers.js';
 import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
-import type { CheckedErasure, ErasedMessages, EraseFromInbox } from '../../core/manual-changes/event-erasure.js';
+import type { CheckedErasure, ErasedMessages, EraseFromInbox } from '../../core/manual-changes/erasure.js';
 import { operationValues } from '../../core/manual-changes/manual-change.js';
-import type { RawMessage } from '../../formats/raw-message.js';
-import { peekMessage } from '../../formats/sources/read-message.js';
-import { inboxTables, requireVisibleRows } from '../recovery/table-set.js';
-import {
-  attributeMessageSql,
-  countErasableSql,
-  eraseFailuresSql,
-  eraseOperationSql,
-  eraseParkedSql,
-  eraseResultsSql,
-  listMessageOperationsSql,
-  listUnattributedSql,
-  recordInboxErasureSql,
-} from './erase-messages.sql.js';
+import type { RawMessage } from '../../formats/message.js';
+import { peekMessage } from '../../formats/read-message.js';
+import { inboxTables, requireVisibleRows } from '../recovery/table-recovery.js';
+import * as queries from './erase-messages.sql.js';
 
 /** Erases an aggregate from the tables of an inbox, and from the outboxes in which its background routes store events. */
 export function inboxErasure(
@@ -56,26 +44,26 @@ export class MessageErasure {
     const query = this.queryIn(manager);
     const digest = aggregateDigest(request);
     const { own, unknown } = await readUnattributed(query, request, read);
-    const [counts] = await query(countErasableSql, digest, digest);
+    const [counts] = await query(queries.countErasableSql, digest, digest);
     const unattributed = unknown + Number(counts?.unattributed);
     if (request.dryRun)
       return { parked: own.length + Number(counts?.parked), results: Number(counts?.results), unattributed };
 
-    for (const id of own) await query(attributeMessageSql, digest, id);
+    for (const id of own) await query(queries.attributeMessageSql, digest, id);
     // Results come first: finding them takes longest, and a message may be parked meanwhile.
-    const results = await query(eraseResultsSql, digest);
-    const failing = await query(eraseFailuresSql, digest);
-    const parked = await query(eraseParkedSql, digest);
+    const results = await query(queries.eraseResultsSql, digest);
+    const failing = await query(queries.eraseFailuresSql, digest);
+    const parked = await query(queries.eraseParkedSql, digest);
 
     const ids = new Set([...failing, ...results].map((row) => row.message_id ?? row.event_id));
-    for (const entry of await query(listMessageOperationsSql)) {
+    for (const entry of await query(queries.listMessageOperationsSql)) {
       const { messageIds = [] }: { messageIds?: string[] } = JSON.parse(String(entry.details));
-      if (messageIds.some((id) => ids.has(id))) await query(eraseOperationSql, entry.id);
+      if (messageIds.some((id) => ids.has(id))) await query(queries.eraseOperationSql, entry.id);
     }
 
     const erased = { parked: parked.length, results: results.length, unattributed };
     const entry = operationValues(request, { aggregateType: request.aggregateType, ...erased });
-    await query(recordInboxErasureSql, ...entry, erased.parked + erased.results);
+    await query(queries.recordInboxErasureSql, ...entry, erased.parked + erased.results);
     return erased;
   }
 
@@ -96,7 +84,7 @@ async function readUnattributed(
   const own: unknown[] = [];
   let unknown = 0;
   for (let after: unknown = 0; after !== undefined; ) {
-    const rows = await query(listUnattributedSql, after);
+    const rows = await query(queries.listUnattributedSql, after);
     for (const row of rows) {
       const digest = aggregateDigest(read(toRawMessage(row)));
       if (digest === undefined) unknown += 1;

@@ -1,36 +1,14 @@
-import type { EntityManager } from 'typeorm';
-import { rowsOf, type SqlRow } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
-import { peekJson } from '../../core/event/exact-json.js';
-import { memberAt } from '../../core/event/json-object.js';
-import { orderingKey } from '../../core/event/ordering-key.js';
-import type {
-  CheckedErasure,
-  ErasedEvents,
-  EventErasure,
-  EventOrigin,
-} from '../../core/manual-changes/event-erasure.js';
+import type { DataSource, EntityManager } from 'typeorm';
+import { type OutboxNames, rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql.js';
+import { orderingKey } from '../../core/event/envelope.js';
+import { memberAt, peekJson } from '../../core/event/json.js';
+import type { CheckedErasure, ErasedEvents, EventErasure, EventOrigin } from '../../core/manual-changes/erasure.js';
+import { outsideTransaction } from '../../core/transaction/ambient-context.js';
+import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
+import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
 import { auditValues } from '../audit/record-operation.js';
-import { outboxTables, requireVisibleRows } from '../recovery/table-set.js';
-import {
-  countUnattributedSql,
-  ERASE_OPERATIONS,
-  eraseDeliveriesSql,
-  eraseLoggedSql,
-  eraseOperationsSql,
-  eraseQuotesSql,
-  eraseReceiverErrorsSql,
-  eraseScheduledSql,
-  findCausedSql,
-  findDeliveriesSql,
-  findEmittedSql,
-  findReceivedSql,
-  findScheduledSql,
-  lockDeliveriesSql,
-  RECORD_ERASURE,
-  recordErasureSql,
-} from './erase-events.sql.js';
-import { erasureLockOf, SHARE_ERASURE_LOCK_SQL } from './erasure-lock.js';
+import { outboxTables, requireVisibleRows } from '../recovery/table-recovery.js';
+import * as queries from './erase-events.sql.js';
 
 type Query = (sql: (names: OutboxNames) => string, values: readonly unknown[]) => Promise<SqlRow[]>;
 
@@ -60,48 +38,54 @@ export class PostgresEventErasure implements EventErasure {
     if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
 
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
-    const scheduledSql = request.dryRun ? findScheduledSql : eraseScheduledSql;
+    const scheduledSql = request.dryRun ? queries.findScheduledSql : queries.eraseScheduledSql;
     const scheduled = isEmitted ? (await query(scheduledSql, [ids])).length : 0;
     if (request.dryRun) {
-      const deliveries = await query(findDeliveriesSql, [ids, [], key]);
+      const deliveries = await query(queries.findDeliveriesSql, [ids, [], key]);
       return { events: ids.length - scheduled, scheduled, ...countsOf(deliveries), ...counts };
     }
 
     await manager.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(this.names)]);
-    await query(eraseQuotesSql, [ids]);
-    const [logged] = await query(eraseLoggedSql, [ids]);
+    await query(queries.eraseQuotesSql, [ids]);
+    const [logged] = await query(queries.eraseLoggedSql, [ids]);
     const log: ErasedLog = JSON.parse(String(logged?.result));
-    const deliveries = await query(lockDeliveriesSql, [ids, log.fences, key]);
-    const archived = await query(eraseDeliveriesSql, [columnOf(deliveries, 'id'), ids]);
+    const deliveries = await query(queries.lockDeliveriesSql, [ids, log.fences, key]);
+    const archived = await query(queries.eraseDeliveriesSql, [columnOf(deliveries, 'id'), ids]);
 
     const endpoints = columnOf(deliveries, 'endpoint');
     const deliveryIds = columnOf([...deliveries, ...archived], 'id');
-    await query(eraseReceiverErrorsSql, [[...log.destinations, ...columnOf(deliveries, 'destination')], endpoints]);
+    await query(queries.eraseReceiverErrorsSql, [
+      [...log.destinations, ...columnOf(deliveries, 'destination')],
+      endpoints,
+    ]);
     await query(
-      eraseOperationsSql,
-      ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds: ids, deliveryIds, endpoints }),
+      queries.eraseOperationsSql,
+      queries.ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds: ids, deliveryIds, endpoints }),
     );
 
     const erased = { events: log.count, scheduled, ...countsOf(deliveries), ...counts };
     const entry = auditValues(request, { aggregateType, ...erased });
-    await query(recordErasureSql, RECORD_ERASURE.values({ ...entry, affected: erased.events + erased.scheduled }));
+    await query(
+      queries.recordErasureSql,
+      queries.RECORD_ERASURE.values({ ...entry, affected: erased.events + erased.scheduled }),
+    );
     return erased;
   }
 }
 
 async function findEmitted(query: Query, request: CheckedErasure): Promise<Selection> {
-  const own = columnOf(await query(findEmittedSql, [request.aggregateType, request.aggregateId]), 'id');
-  return withCaused(request, own, async (ids) => columnOf(await query(findCausedSql, [ids]), 'id'));
+  const own = columnOf(await query(queries.findEmittedSql, [request.aggregateType, request.aggregateId]), 'id');
+  return withCaused(request, own, async (ids) => columnOf(await query(queries.findCausedSql, [ids]), 'id'));
 }
 
 async function findReceived(query: Query, { aggregateType, aggregateId }: CheckedErasure): Promise<Selection> {
-  const rows = await query(findReceivedSql, [aggregateType, aggregateId, JSON.stringify(aggregateId)]);
+  const rows = await query(queries.findReceivedSql, [aggregateType, aggregateId, JSON.stringify(aggregateId)]);
   const own = rows.filter(({ json }) => {
     if (json === null) return true;
     const event = peekJson(String(json));
     return memberAt(event, 'aggregateType') === aggregateType && memberAt(event, 'aggregateId') === aggregateId;
   });
-  const [unattributed] = await query(countUnattributedSql, []);
+  const [unattributed] = await query(queries.countUnattributedSql, []);
   return { ids: columnOf(own, 'id'), counts: { unattributed: Number(unattributed?.count) } };
 }
 
@@ -141,4 +125,35 @@ export async function withCaused(
   const count = found.size - own.length;
   if (count === 0) return { ids: own, counts: {} };
   return includeCaused ? { ids: [...found], counts: { caused: count } } : { ids: own, counts: { causedLeft: count } };
+}
+
+// One advisory lock for each event log keeps a replay from queuing an event that is being erased. Locking the events
+// would need the UPDATE privilege, which a role with an append-only log lacks.
+
+/** Takes the lock $1 until the transaction ends. Erasures share it, and wait only for a replay. */
+const SHARE_ERASURE_LOCK_SQL = 'select from pg_advisory_xact_lock_shared(hashtextextended($1, 0))';
+
+/** Waits until no erasure is open. If the process then stops, the server frees the lock after ten seconds. */
+const EXCLUDE_ERASURES_SQL = `select set_config('idle_in_transaction_session_timeout', '10s', true)
+from pg_advisory_xact_lock(hashtextextended($1, 0))`;
+
+function erasureLockOf(names: OutboxNames): string {
+  return `erasure of ${names.event}`;
+}
+
+/** Runs each statement in a transaction of its own, while no erasure is open and with a snapshot that follows the last. */
+export class BetweenErasuresClient implements SqlClient {
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly names: OutboxNames,
+  ) {}
+
+  query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
+    return outsideTransaction(() =>
+      runOwnTransaction(this.dataSource, 'READ COMMITTED', async (manager) => {
+        await manager.query(EXCLUDE_ERASURES_SQL, [erasureLockOf(this.names)]);
+        return { rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))) };
+      }),
+    );
+  }
 }

@@ -1,5 +1,4 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import { monotonicMs } from '../../core/support/timing.js';
 import { queryRows } from '../query-rows.js';
 import { readBacklogSql } from './health.sql.js';

@@ -1,20 +1,191 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
 import type { DestinationBacklog } from './backlog.service.js';
-import {
-  assessDestination,
-  DEFAULT_THRESHOLDS,
-  type DestinationHealth,
-  type HealthStatus,
-  type HealthThresholds,
-  worstOf,
-} from './destination-health.js';
-import { readVitalSigns } from './vital-signs.js';
+import { FAILING_AFTER, MOST_ENDPOINTS_COUNTED } from './health.sql.js';
+import { readVitalSigns, type VitalSigns } from './vital-signs.js';
+
+const UNCONFIGURED_REASON =
+  'events are scheduled for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or cancel them';
+
+/** Thresholds at which a destination is reported as unhealthy. */
+export interface HealthThresholds {
+  /**
+   * The status is `down` when events have been due for this long without any call. 1,000 to a day; default 60,000
+   * ms.
+   */
+  readonly stalledAfterMs?: number;
+  /**
+   * The status is `degraded` when the oldest undelivered event exceeds this age. 1,000 to a week; default 300,000 ms.
+   */
+  readonly laggingAfterMs?: number;
+}
+
+/** `degraded`: an operator should check the reasons. `down`: events are due, but none is delivered. */
+export type HealthStatus = 'up' | 'degraded' | 'down';
+
+/**
+ * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: refusals such as 503, which spend
+ * no attempts. `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
+ * failing endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
+ * scheduled for a destination that no running dispatcher has.
+ */
+export type DestinationCondition =
+  | 'database'
+  | 'paused'
+  | 'unreachable'
+  | 'failing'
+  | 'undecided'
+  | 'stopped'
+  | 'unconfigured'
+  | 'endpoints'
+  | 'lagging'
+  | 'dead letters'
+  | 'expired leases';
+
+/** The health of one destination. */
+export interface DestinationHealth {
+  readonly destination: string;
+  readonly status: HealthStatus;
+  /** Human-readable reasons for the status; empty if it is `up`. */
+  readonly reasons: readonly string[];
+  /** The reasons as fixed values, in the same order. `check()` always sets it. */
+  readonly conditions?: readonly DestinationCondition[];
+  /** The last error of a failing destination, or else the newest error of a retrying event or dead letter. */
+  readonly lastError?: string | undefined;
+  /** Age of the oldest event that is not delivered, in ms; undefined when there is none. */
+  readonly oldestMs: number | undefined;
+  /** Number of its dead letters. */
+  readonly dead: number;
+}
+
+export const DEFAULT_THRESHOLDS: Required<HealthThresholds> = { stalledAfterMs: 60_000, laggingAfterMs: 300_000 };
+
+/** Deliveries are recorded once a second, so a destination with more recent progress may still be delivering. */
+const PROGRESS_DELAY_MS = 2000;
+
+/** At default settings, the fifth attempt comes three minutes after the first. */
+const KEEPS_FAILING_AFTER = 5;
+/** The conditions that `externalEndpoints` leaves out. */
+const CAUSED_BY_ENDPOINTS: readonly DestinationCondition[] = ['failing', 'endpoints', 'lagging', 'dead letters'];
+
+export interface AssessedHealth extends DestinationHealth {
+  readonly conditions: readonly DestinationCondition[];
+}
+
+/** The assessment behind the health check, the dashboard and `outbox status`. Exact counts replace the sampled ones. */
+export function assessDestination(
+  signs: VitalSigns,
+  { stalledAfterMs, laggingAfterMs }: Required<HealthThresholds>,
+  backlog: readonly DestinationBacklog[],
+  obstacles: readonly Obstacle[] = [],
+): AssessedHealth {
+  const { destination, isPaused, mostAttempts } = signs;
+  const counted = backlog.find((entry) => entry.destination === destination);
+  const { dead, expiredLeases } = counted ?? signs;
+  const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
+  const lastError = signs.error ?? signs.eventError;
+  const error = lastError ?? 'reason unknown';
+  const idleMs = idleMsOf(signs, oldestMs);
+  const isStalled = !isPaused && idleMs > stalledAfterMs;
+  const found = new Map<DestinationCondition, string>();
+  if (obstacles.length > 0) found.set('database', obstacles.map(describeObstacle).join(' '));
+  if (isPaused) found.set('paused', 'paused by an operator');
+  if (isUnreachable(signs)) found.set('unreachable', `cannot be reached: ${error}`);
+  else {
+    if (isFailing(signs)) found.set('failing', `all recent attempts failed: ${error}`);
+    else if (isUndecided(signs)) found.set('undecided', undecidedReason(signs, error));
+    else if (mostAttempts >= KEEPS_FAILING_AFTER)
+      found.set('failing', `an event has failed ${mostAttempts} attempts, and is still retried: ${error}`);
+    if (isStalled) found.set('stopped', stoppedReason(signs, idleMs));
+  }
+  if (isOrphaned(signs, stalledAfterMs)) found.set('unconfigured', UNCONFIGURED_REASON);
+  if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
+  if ((oldestMs ?? 0) > laggingAfterMs)
+    found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
+  if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
+  if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
+  if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
+  const status = isStalled || worstOf(obstacles) === 'down' ? 'down' : found.size > 0 ? 'degraded' : 'up';
+  return {
+    destination,
+    status,
+    conditions: [...found.keys()],
+    reasons: [...found.values()],
+    lastError,
+    oldestMs,
+    dead,
+  };
+}
+
+/** An older dispatcher opens the circuit breaker without evidence. After `maxOutageMs`, it stays closed in an outage. */
+function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): boolean {
+  if (failures > 0) return isDown || failingMs === undefined;
+  return isDown && failingMs !== undefined && oldestMs !== undefined;
+}
+
+/** A recent delivery shows that the destination is served, even by a dispatcher of an earlier release. */
+function isOrphaned(signs: VitalSigns, stalledAfterMs: number): boolean {
+  return signs.hasScheduledOrphans && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
+}
+
+function isFailing({ failedAttempts, progressMs = Number.POSITIVE_INFINITY }: VitalSigns): boolean {
+  return failedAttempts >= FAILING_AFTER && progressMs > PROGRESS_DELAY_MS;
+}
+
+function isUndecided({ failingMs, failures, isDown, oldestMs }: VitalSigns): boolean {
+  return !isDown && failingMs !== undefined && failures > 0 && oldestMs !== undefined;
+}
+
+/** For how long events that should have been delivered have waited without any delivery. */
+function idleMsOf(signs: VitalSigns, oldestMs = 0): number {
+  const { dueMs = 0, untriedDueMs = 0, progressMs = Number.POSITIVE_INFINITY } = signs;
+  // Probes reschedule events, so none stays due for long during an outage.
+  if (isUnreachable(signs)) return Math.min(Math.max(dueMs, oldestMs), progressMs);
+  // Failed events stay due while they wait for a probe. They may be bad events, so only the others count.
+  if (signs.failures > 0) return Math.min(untriedDueMs, progressMs);
+  // A call that runs or has just failed shows that a dispatcher is at work.
+  return signs.isInFlight ? 0 : Math.min(dueMs, progressMs, signs.failureMs ?? Number.POSITIVE_INFINITY);
+}
+
+/** The reasons, followed by the last error unless one of them quotes it. */
+export function explainHealth({ reasons, lastError }: Pick<DestinationHealth, 'reasons' | 'lastError'>): string {
+  const isNew = lastError !== undefined && !reasons.some((reason) => reason.endsWith(`: ${lastError}`));
+  return [...reasons, ...(isNew ? [`last error: ${lastError}`] : [])].join('; ');
+}
+
+export function worstOf(parts: readonly { readonly status: HealthStatus }[]): HealthStatus {
+  const has = (status: HealthStatus): boolean => parts.some((one) => one.status === status);
+  if (has('down')) return 'down';
+  return has('degraded') ? 'degraded' : 'up';
+}
+
+function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
+  const cause = `nothing accepted for ${inWords(failingMs)}, which can be an outage or bad events`;
+  return `${cause}; they wait without spending attempts, up to maxOutageMs: ${error}`;
+}
+
+/** An open circuit breaker explains the delay without a missing dispatcher. */
+function stoppedReason({ failures }: VitalSigns, idleMs: number): string {
+  const idle = `nothing delivered for ${inWords(idleMs)}`;
+  if (failures > 0) return `${idle} although other events are due`;
+  return `${idle} although events are due: check that a dispatcher is running`;
+}
+
+function endpointsReason({ count, names }: VitalSigns['failingEndpoints']): string {
+  const atLeast = count >= MOST_ENDPOINTS_COUNTED ? 'at least ' : '';
+  const subject = count === 1 ? '1 endpoint or host is' : `${atLeast}${count} endpoints or hosts are`;
+  const others = count > names.length ? ` and ${count - names.length} more` : '';
+  return `${subject} failing: ${names.join(', ')}${others}`;
+}
+
+function inWords(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
+}
 
 /** The health of the outbox and each of its destinations. */
 export interface OutboxHealth {

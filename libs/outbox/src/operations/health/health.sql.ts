@@ -1,5 +1,5 @@
+import type { InboxNames, OutboxNames } from '../../core/database/sql.js';
 import { DEAD, DONE, hasPendingDelivery, IS_FAILING, LANES, PENDING, POLL } from '../../core/database/sql-fragments.js';
-import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
 
 /** Fewer failures in a row than this are normal. */

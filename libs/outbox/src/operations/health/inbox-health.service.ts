@@ -1,5 +1,4 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
-import type { InboxNames } from '../../core/database/table-names.js';
+import type { InboxNames, SqlClient } from '../../core/database/sql.js';
 import type { ConsumerHealth } from '../../core/inbox/consumer-health.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';

@@ -1,6 +1,5 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
-import type { SqlClient } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import type { BacklogFigures, OutboxTelemetry, RelayFigures } from '../../core/telemetry/outbox-telemetry.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { relayHealthOf } from '../../wal/relay-state.js';

@@ -1,5 +1,4 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { queryRows } from '../query-rows.js';
 import { readOverdueSql, readVitalSignsSql } from './health.sql.js';

@@ -1,25 +1,30 @@
 import { Logger } from '@nestjs/common';
+import { readBrokerMessage } from '../../brokers/shared/broker-message.js';
 import type {
   FailedMessageStore,
   ParkedGroup,
   ParkedMessage,
   ParkedMessageFilter,
 } from '../../brokers/shared/parking/failed-message-store.js';
-import { MASK, maskFields } from '../../core/event/sensitive/mask.js';
-import { marksOf } from '../../core/event/sensitive/sensitive.decorator.js';
-import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
+import { brokerServicesOf } from '../../brokers/shared/parking/failed-messages.js';
+import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
+import { MASK, marksOf, maskFields } from '../../core/event/sensitive.js';
+import type { InboxHandlers, RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
 import { receivedPaths } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
+import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
+import { isRealType } from '../../core/inbox/inbox-source.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
-import { checkFilter } from '../../core/manual-changes/check-filter.js';
-import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
+import { checkFilter, PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
-import { peekMessage } from '../../formats/sources/read-message.js';
+import type { RawMessage } from '../../formats/message.js';
+import { peekMessage } from '../../formats/read-message.js';
+import { isNestPacket } from '../../formats/sources.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation } from '../audit/operation-log.service.js';
-import { redriveMessage } from './redrive-message.js';
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -121,4 +126,73 @@ function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[]): str
 function takesMarkedClass({ knownClasses = [] }: GuardedHandler, { eventType }: ParkedMessage): boolean {
   const candidates = knownClasses.filter(({ type }) => eventType === undefined || type === eventType);
   return candidates.some(({ eventClass }) => marksOf(eventClass.prototype).length > 0);
+}
+
+/** The `@Ctx()` value for a parked message that is redriven. */
+export class ParkedMessageContext {
+  constructor(readonly message: RawMessage) {}
+}
+
+/**
+ * Takes a parked message through its handler. If that fails, the message is parked again with the new reason.
+ *
+ * @returns whether it is done: processed, a duplicate, or of a type that its consumer ignores.
+ * @throws ConfigurationError if the application has no handler for it; the error of a guard or interceptor.
+ */
+async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, caller: HandlerCaller): Promise<boolean> {
+  const candidates = candidatesFor(parked, handlers);
+  if (candidates.length === 0) throw noHandlerError(parked);
+  let isIgnoredByAll = true;
+  for (const { method, handler } of candidates) {
+    const instance = handlers.instanceOf(method.controller);
+    if (instance === undefined) throw noHandlerError(parked);
+    const message = new InboundMessage(handler, parkedAsSender(parked, handler, caller));
+    try {
+      await caller.prepare(instance, method)(message, payloadOf(parked), new ParkedMessageContext(parked));
+    } catch (error) {
+      throw caller.watch.explain(error, handler.where) ?? error;
+    }
+    const isAdmitted = message.event !== undefined;
+    if (isAdmitted) return message.outcome !== undefined;
+    isIgnoredByAll &&= message.outcome === 'ignored';
+  }
+  return isIgnoredByAll;
+}
+
+/** A message that was parked without a type may be readable now, so each event handler of its consumer gets to see it. */
+function candidatesFor({ consumer, eventType }: ParkedMessage, handlers: InboxHandlers): readonly RegisteredHandler[] {
+  const own = handlers.all.filter(({ method, handler }) => method.subscription && handler.consumer === consumer);
+  const takers = own.filter(({ handler }) => handler.types?.has(eventType ?? '') ?? true);
+  if (takers.length > 0 || isRealType(eventType)) return takers;
+  return own.filter(({ method }) => !method.subscription?.isRequest);
+}
+
+function noHandlerError({ id, source, consumer, eventType }: ParkedMessage): ConfigurationError {
+  return new ConfigurationError(
+    `parked message ${id} (${source}) is for consumer "${consumer}", for which this application has no handler for the type ${JSON.stringify(eventType ?? '')}. Redrive it in the application that has the handler, or discard it.`,
+  );
+}
+
+function parkedAsSender(parked: ParkedMessage, { inbox, where }: GuardedHandler, caller: HandlerCaller): Sender {
+  return {
+    read: (source) => readBrokerMessage(parked, source),
+    attemptOf: async ({ consumer }, event, manager) => ({
+      number: await brokerServicesOf(inbox).failures.attemptNumber(manager(), consumer, event.id),
+      signal: inbox.shutdown.signal,
+    }),
+    fail(failure) {
+      const explanation = caller.watch.explain(failure.error, where);
+      if (explanation !== undefined) new Logger('Inbox').warn(explanation.message);
+      return brokerServicesOf(inbox).failures.decide(failure, parked, false);
+    },
+  };
+}
+
+/** What a handler gets as `@Payload()`; for a format that needs a source, what the server would have passed. */
+function payloadOf(message: ParkedMessage): unknown {
+  const event = peekMessage(message);
+  if (event !== undefined) return event.payload;
+  const text = message.body.toString('utf8');
+  const body = peekJson(quoteRoundedNumbers(text)) ?? text;
+  return isNestPacket(body) ? body.data : body;
 }

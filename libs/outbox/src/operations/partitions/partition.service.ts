@@ -1,11 +1,10 @@
-import type { Turn } from '../../core/database/sql-client.js';
+import type { Turn } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, fullJitterMs, systemRandom, waitFor } from '../../core/support/timing.js';
 import { coversDay, type LogLayout, type LogPartition, startOfDay } from './log-layout.js';
-import { PostgresLogConversion } from './postgres-log-conversion.js';
-import { type PartitionContents, PostgresPartitionStore } from './postgres-partition-store.js';
+import { type PartitionContents, PostgresLogConversion, PostgresPartitionStore } from './postgres-partition-store.js';
 
 /**
  * Emits fail once their ids exceed the temporary bound constraint. If the process dies before the swap, maintenance has

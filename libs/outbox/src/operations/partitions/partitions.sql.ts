@@ -1,5 +1,5 @@
+import type { OutboxNames } from '../../core/database/sql.js';
 import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/sql-fragments.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
 
 /**
  * How the event log $1 (qualified name) is stored: a row for each partition, one without a name where there is none.

@@ -1,6 +1,22 @@
-import type { SqlClient, Turn, Turns } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import {
+  literal,
+  type OutboxNames,
+  type SqlClient,
+  type SqlRow,
+  type Turn,
+  type Turns,
+} from '../../core/database/sql.js';
+import { sqlStateOf } from '../../core/database/sql-state.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
+import {
+  BOUND_CONSTRAINT,
+  CARRY_OVER_SQL,
+  findOtherIdSql,
+  isEmptySql,
+  LOG_OBSTACLES_SQL,
+  READ_BOUND_SQL,
+} from './convert-log.sql.js';
 import {
   coversDay,
   dayName,
@@ -10,20 +26,7 @@ import {
   lowestIdAt,
   readLogLayout,
 } from './log-layout.js';
-import {
-  attachPartitionSql,
-  createPartitionSql,
-  dropPartitionSql,
-  lockDefaultSql,
-  lockPartitionSql,
-} from './partition-ddl.js';
-import {
-  countInDefaultSql,
-  countPartitionContentsSql,
-  moveFromDefaultSql,
-  mustPartitionStaySql,
-  TAKE_OVER_OWNER_SQL,
-} from './partitions.sql.js';
+import * as sql from './partitions.sql.js';
 
 /** Moving this many events blocks inserts into the default partition for some tenths of a second. */
 const MOST_MOVED = 10_000;
@@ -82,7 +85,7 @@ export class PostgresPartitionStore {
       const name = this.names.partition(dayName(startMs));
       const partition = this.names.table(name);
       await client.query(createPartitionSql(this.names, partition), []);
-      const { rows: takeOver } = await client.query(TAKE_OVER_OWNER_SQL, [this.names.event, partition]);
+      const { rows: takeOver } = await client.query(sql.TAKE_OVER_OWNER_SQL, [this.names.event, partition]);
       for (const { statement } of takeOver) await client.query(String(statement), []);
       const moved = from === undefined ? 0 : await this.move(client, from, partition, fromId, toId);
       await client.query(attachPartitionSql(this.names, partition, fromId, toId), []);
@@ -103,7 +106,7 @@ export class PostgresPartitionStore {
       if (by !== undefined) return { outcome: 'in use', by } as const;
       if (!(await this.has(client, partition))) return { outcome: 'absent' } as const;
       await client.query(lockPartitionSql(this.names, table), []);
-      const { rows } = await client.query(mustPartitionStaySql(this.names, table), values);
+      const { rows } = await client.query(sql.mustPartitionStaySql(this.names, table), values);
       if (rows[0]?.must_stay !== false) return undefined;
       await client.query(dropPartitionSql(table), []);
       return { outcome: 'dropped' } as const;
@@ -120,14 +123,14 @@ export class PostgresPartitionStore {
   }
 
   private async countIn(client: SqlClient, table: string, fromId: string, toId: string): Promise<number> {
-    const { rows } = await client.query(countInDefaultSql(this.names, table), [fromId, toId, MOST_MOVED + 1]);
+    const { rows } = await client.query(sql.countInDefaultSql(this.names, table), [fromId, toId, MOST_MOVED + 1]);
     return Number(rows[0]?.present);
   }
 
   /** Locks the default partition first, because an event inserted after the move would make the attach fail. */
   private async move(client: SqlClient, from: string, to: string, fromId: string, toId: string): Promise<number> {
     await client.query(lockDefaultSql(from), []);
-    const { rows } = await client.query(moveFromDefaultSql(this.names, from, to), [fromId, toId]);
+    const { rows } = await client.query(sql.moveFromDefaultSql(this.names, from, to), [fromId, toId]);
     return Number(rows[0]?.moved);
   }
 
@@ -138,7 +141,7 @@ export class PostgresPartitionStore {
     values: readonly unknown[],
   ): Promise<PartitionContents | undefined> {
     if (!(await this.has(this.client, partition))) return undefined;
-    const { rows } = await this.client.query(countPartitionContentsSql(this.names, table), values);
+    const { rows } = await this.client.query(sql.countPartitionContentsSql(this.names, table), values);
     const [row] = rows;
     return {
       undelivered: Number(row?.undelivered),
@@ -157,4 +160,194 @@ function holdsAnything(contents: PartitionContents): boolean {
 function idsOf({ name, from, to }: LogPartition): [from: string, to: string] {
   if (to === undefined) throw new TypeError(`partition ${name} has no upper bound`);
   return [from === undefined ? LOWEST_ID : lowestIdAt(from.getTime()), lowestIdAt(to.getTime())];
+}
+
+const CHECK_VIOLATION = '23514';
+
+/** `promised`: the constraint was added. `in use`: a long transaction holds a lock on the log; try again later. */
+type BoundOutcome = 'promised' | 'partitioned already' | 'in use';
+
+type SwapOutcome = 'partitioned' | 'partitioned already' | 'not prepared' | 'in use';
+
+/** The steps that partition the event log while emits continue. Each can be repeated. */
+export class PostgresLogConversion {
+  private readonly legacy: string;
+
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+    private readonly turns: Turns,
+  ) {
+    this.legacy = names.table(names.partition('legacy'));
+  }
+
+  /** Reads the whole log and locks nothing. @throws ConfigurationError that lists every obstacle. */
+  async requirePossible(): Promise<void> {
+    const { rows: obstacles } = await this.client.query(LOG_OBSTACLES_SQL, [this.names.event]);
+    const { rows: others } = await this.client.query(findOtherIdSql(this.names), []);
+    const problems = [
+      ...obstacles.map(({ obstacle, advice }) => `${obstacle}: ${advice}`),
+      ...others.map(
+        ({ id }) =>
+          `event ${id} has an id that is not a version 7 UUID and has no usable timestamp: write events with emit(), and wait until retention has removed those with other ids`,
+      ),
+    ];
+    if (problems.length === 0) return;
+    // If another process has partitioned the log meanwhile, its partitions were reported as obstacles.
+    if ((await readLogLayout(this.client, this.names)).isPartitioned) return;
+    throw new ConfigurationError(
+      `the event log ${this.names.event} cannot be partitioned: ${problems.join('; ')}. Nothing was changed.`,
+    );
+  }
+
+  /** Adds an unvalidated check constraint: all ids are before `untilMs`. Emits fail from then on unless it is removed. */
+  addBound(untilMs: number, lockTimeoutMs: number): Promise<Turn<BoundOutcome>> {
+    return this.turns.take(lockTimeoutMs, async (client): Promise<BoundOutcome> => {
+      if (await this.isInUse(client, lockTimeoutMs)) return 'in use';
+      if ((await readLogLayout(client, this.names)).isPartitioned) return 'partitioned already';
+      await client.query(addBoundSql(this.names, lowestIdAt(untilMs)), []);
+      return 'promised';
+    });
+  }
+
+  /** Validates the constraint while emits continue. @throws ConfigurationError if an id violates it. */
+  async validateBound(lockTimeoutMs: number): Promise<Turn<void>> {
+    try {
+      return await this.turns.take(lockTimeoutMs, async (client) => {
+        // The constraint is gone if another process has replaced the log; `swap` reports that.
+        const { rows } = await client.query(READ_BOUND_SQL, [this.names.event, '']);
+        if (rows.length > 0) await client.query(validateBoundSql(this.names), []);
+      });
+    } catch (error) {
+      if (sqlStateOf(error) !== CHECK_VIOLATION) throw error;
+      throw new ConfigurationError(
+        `the event log ${this.names.event} contains ids with future timestamps: the clock of an emitting process was days ahead. Remove these events once they are delivered, and try again. Nothing was changed.`,
+        error,
+      );
+    }
+  }
+
+  /** Replaces the log with a partitioned table, whose first partition is the old log. */
+  swap(untilMs: number, lockTimeoutMs: number): Promise<Turn<SwapOutcome>> {
+    const { names, legacy } = this;
+    return this.turns.take(lockTimeoutMs, async (client): Promise<SwapOutcome> => {
+      if (await this.isInUse(client, lockTimeoutMs)) return 'in use';
+      await client.query(lockLogSql(names), []);
+      if ((await readLogLayout(client, names)).isPartitioned) return 'partitioned already';
+      const untilId = lowestIdAt(untilMs);
+      const { rows: bounds } = await client.query(READ_BOUND_SQL, [names.event, untilId]);
+      if (bounds[0]?.is_proven !== true || bounds[0].is_of_bound !== true) return 'not prepared';
+
+      await client.query(EMPTY_SEARCH_PATH_SQL, []);
+      const { rows: carriedOver } = await client.query(CARRY_OVER_SQL, [names.event, legacy]);
+      await inOrder(client, replaceLogSql(names, legacy, names.index('event', 'legacy')));
+      const { rows } = await client.query(isEmptySql(names, legacy), []);
+      const isEmpty = rows[0]?.is_empty === true;
+      if (!isEmpty) await inOrder(client, attachLegacySql(names, legacy, untilId));
+      const rest = names.table(names.partition('default'));
+      await client.query(createDefaultSql(names, rest), []);
+      await inOrder(client, statementsOf(carriedOver));
+      const { rows: takeOver } = await client.query(sql.TAKE_OVER_OWNER_SQL, [names.event, rest]);
+      await inOrder(client, statementsOf(takeOver));
+      if (isEmpty) await client.query(dropPartitionSql(legacy), []);
+      return 'partitioned';
+    });
+  }
+
+  /** Drops the constraint. @returns whether it existed. */
+  dropBound(lockTimeoutMs: number): Promise<Turn<boolean>> {
+    return this.turns.take(lockTimeoutMs, async (client) => {
+      if ((await readLogLayout(client, this.names)).isPartitioned) return false;
+      const { rows } = await client.query(READ_BOUND_SQL, [this.names.event, '']);
+      if (rows.length === 0) return false;
+      await client.query(dropBoundSql(this.names.event), []);
+      return true;
+    });
+  }
+
+  private async isInUse(client: SqlClient, lockTimeoutMs: number): Promise<boolean> {
+    return (await findLongLockHolder(client, [this.names.event], lockTimeoutMs)) !== undefined;
+  }
+}
+
+function statementsOf(rows: readonly SqlRow[]): string[] {
+  return rows.map(({ statement }) => String(statement));
+}
+
+async function inOrder(client: SqlClient, statements: readonly string[]): Promise<void> {
+  for (const statement of statements) await client.query(statement, []);
+}
+
+// DDL and lock statements. They cannot be prepared, so they are not in a `.sql.ts` file.
+
+/** Creates a standalone table, because attaching it later does not block emits. */
+function createPartitionSql(names: OutboxNames, partition: string): string {
+  return `create table ${partition} (like ${names.event} including all)`;
+}
+
+/** Makes inserts into the default partition wait until the new partition is attached. */
+function lockDefaultSql(defaultPartition: string): string {
+  return `lock table only ${defaultPartition} in access exclusive mode`;
+}
+
+/** Blocks only the default partition, which PostgreSQL scans for rows in the new range. */
+function attachPartitionSql(names: OutboxNames, partition: string, fromId: string, toId: string): string {
+  return `alter table ${names.event} attach partition ${partition} for values from (${literal(fromId)}) to (${literal(toId)})`;
+}
+
+/** Locks the parent first, as every other statement does, to avoid deadlocks. */
+function lockPartitionSql(names: OutboxNames, partition: string): string {
+  return `lock table only ${names.event}, only ${partition} in access exclusive mode`;
+}
+
+/** Needs the locks of `lockPartitionSql`. */
+function dropPartitionSql(partition: string): string {
+  return `drop table ${partition}`;
+}
+
+// The conversion of an unpartitioned log.
+
+/** Locks the log exclusively for a moment, and reads no rows. Replaces an earlier bound. */
+function addBoundSql({ event }: OutboxNames, untilId: string): string {
+  return `alter table ${event} drop constraint if exists ${BOUND_CONSTRAINT},
+  add constraint ${BOUND_CONSTRAINT} check (id < ${literal(untilId)}) not valid`;
+}
+
+/** Scans the log without blocking emits. */
+function validateBoundSql({ event }: OutboxNames): string {
+  return `alter table ${event} validate constraint ${BOUND_CONSTRAINT}`;
+}
+
+/** Locks the log exclusively for a moment. */
+function dropBoundSql(table: string): string {
+  return `alter table ${table} drop constraint if exists ${BOUND_CONSTRAINT}`;
+}
+
+/** Blocks all access until the transaction ends, so no later statement of it may scan the log. */
+function lockLogSql({ event }: OutboxNames): string {
+  return `lock table ${event} in access exclusive mode`;
+}
+
+/** Makes `pg_get_viewdef` qualify every name. */
+const EMPTY_SEARCH_PATH_SQL = `set local search_path = ''`;
+
+/** @param legacy the old log, qualified. @param legacyName the same, quoted only. */
+function replaceLogSql({ event }: OutboxNames, legacy: string, legacyName: string): readonly string[] {
+  return [
+    `alter table ${event} rename to ${legacyName}`,
+    `create table ${event} (like ${legacy} including all) partition by range (id)`,
+    dropBoundSql(event),
+  ];
+}
+
+/** Needs no scan, because the bound constraint has been validated. */
+function attachLegacySql({ event }: OutboxNames, legacy: string, untilId: string): readonly string[] {
+  return [
+    `alter table ${event} attach partition ${legacy} for values from (minvalue) to (${literal(untilId)})`,
+    dropBoundSql(legacy),
+  ];
+}
+
+function createDefaultSql({ event }: OutboxNames, partition: string): string {
+  return `create table ${partition} partition of ${event} default`;
 }

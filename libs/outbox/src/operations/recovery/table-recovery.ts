@@ -1,15 +1,8 @@
-import type { DataSource } from 'typeorm';
-import { DataSourceClient, type SqlClient, Turns } from '../../core/database/sql-client.js';
+import type { DataSource, EntityManager } from 'typeorm';
+import { DataSourceClient, type InboxNames, type OutboxNames, type SqlClient, Turns } from '../../core/database/sql.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { pause } from '../../core/support/timing.js';
-import {
-  countOvertakingSql,
-  countReusedIdsSql,
-  findLostRelayModeSql,
-  READ_TABLE_STATES_SQL,
-  restoreOrderSql,
-  restoreRelayModeSql,
-} from './recovery.sql.js';
-import type { StateTable, TableSet } from './table-set.js';
+import * as queries from './recovery.sql.js';
 
 /** The longest wait for open transactions, and so the longest that other writers wait behind a repair that has not begun. */
 const LOCK_TIMEOUT_MS = 3000;
@@ -94,14 +87,14 @@ export class TableRecovery {
   /** How many queued events would overtake older ones of their aggregate. */
   async countOvertaking(): Promise<number> {
     if (this.set.outbox === undefined) return 0;
-    const { rows } = await this.client.query(countOvertakingSql(this.set.outbox), []);
+    const { rows } = await this.client.query(queries.countOvertakingSql(this.set.outbox), []);
     return Number(rows[0]?.count);
   }
 
   async countReusedIds(): Promise<number> {
     const { outbox } = this.set;
     if (outbox === undefined || !isReadable(await this.readCatalog(), outbox.archive)) return 0;
-    const { rows } = await this.client.query(countReusedIdsSql(outbox), []);
+    const { rows } = await this.client.query(queries.countReusedIdsSql(outbox), []);
     return Number(rows[0]?.count);
   }
 
@@ -118,7 +111,7 @@ export class TableRecovery {
     const { outbox } = this.set;
     const advanced = behind.map(({ table }) => table);
     if (outbox !== undefined && (await this.hasLostRelayMode(rows))) {
-      await this.inTurn((client) => client.query(restoreRelayModeSql(outbox), [outbox.relayMode]));
+      await this.inTurn((client) => client.query(queries.restoreRelayModeSql(outbox), [outbox.relayMode]));
       advanced.push(outbox.relay);
     }
     const hasWrongIds = (await this.countOvertaking()) > 0 || (await this.countReusedIds()) > 0;
@@ -128,7 +121,7 @@ export class TableRecovery {
       for (const identity of identities) await client.query(lockSql(identity), []);
       for (const identity of identities) await client.query(advanceSql(identity), [identity.table]);
       if (outbox === undefined) return 0;
-      return Number((await client.query(restoreOrderSql(outbox), [])).rows[0]?.count);
+      return Number((await client.query(queries.restoreOrderSql(outbox), [])).rows[0]?.count);
     });
     return { advanced, reordered };
   }
@@ -145,11 +138,11 @@ export class TableRecovery {
   private async hasLostRelayMode(rows: readonly StateRow[]): Promise<boolean> {
     const { outbox } = this.set;
     if (outbox === undefined || !isReadable(rows, outbox.relay)) return false;
-    return (await this.client.query(findLostRelayModeSql(outbox), [])).rows.length > 0;
+    return (await this.client.query(queries.findLostRelayModeSql(outbox), [])).rows.length > 0;
   }
 
   private async readCatalog(): Promise<readonly StateRow[]> {
-    const { rows } = await this.client.query(READ_TABLE_STATES_SQL, [this.set.tables.map(({ name }) => name)]);
+    const { rows } = await this.client.query(queries.READ_TABLE_STATES_SQL, [this.set.tables.map(({ name }) => name)]);
     // The columns are those of the statement.
     return rows as unknown as readonly StateRow[];
   }
@@ -214,4 +207,54 @@ function advanceSql({ column, storedIn }: Identity): string {
 /** Blocks writers, and `select … for update`, to the end of the transaction. */
 function lockSql({ table }: Identity): string {
   return `lock table ${table} in exclusive mode`;
+}
+
+export interface StateTable {
+  /** Quoted and qualified. */
+  readonly name: string;
+  /** Whether no event can be delivered or applied without it. */
+  readonly isEssential: boolean;
+  /** Another table that stores the ids which this one has generated. */
+  readonly archive?: string;
+  /** A privilege without which a dispatcher delivers nothing, although health can still read the queue. */
+  readonly dispatcherNeeds?: 'select' | 'update';
+}
+
+export interface TableSet {
+  readonly tables: readonly StateTable[];
+  /** Undefined for an inbox, which has no queue. */
+  readonly outbox?: OutboxNames;
+}
+
+const essential = (name: string): StateTable => ({ name, isEssential: true });
+const other = (name: string): StateTable => ({ name, isEssential: false });
+
+export function outboxTables(names: OutboxNames): TableSet {
+  return {
+    outbox: names,
+    tables: [
+      { ...essential(names.delivery), archive: names.archive, dispatcherNeeds: 'update' },
+      { ...essential(names.event), dispatcherNeeds: 'select' },
+      { ...essential(names.destination), dispatcherNeeds: 'update' },
+      essential(names.lane),
+      ...[names.scheduled, names.aggregate, names.dedupe, names.receiver].map(other),
+      ...[names.archive, names.operation, names.relay].map(other),
+    ],
+  };
+}
+
+export function inboxTables(names: InboxNames): TableSet {
+  return { tables: [essential(names.processed), ...[names.failed, names.sequence, names.audit].map(other)] };
+}
+
+/** For an erasure, which would otherwise report success for the rows that it can see. @throws ConfigurationError */
+export async function requireVisibleRows(manager: EntityManager, { tables }: TableSet): Promise<void> {
+  const hidden: { name: string }[] = await manager.query(
+    `select name from (${queries.READ_TABLE_STATES_SQL}) states where hidden > 0`,
+    [tables.map(({ name }) => name)],
+  );
+  if (hidden.length === 0) return;
+  throw new ConfigurationError(
+    `row-level security may hide rows of ${hidden.map(({ name }) => name).join(', ')} from this role, so the erasure was refused. Erase as the owner of the tables, or add a policy that allows every row.`,
+  );
 }

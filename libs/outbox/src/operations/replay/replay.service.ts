@@ -1,23 +1,13 @@
-import { SqlClient } from '../../core/database/sql-client.js';
-import { OutboxNames } from '../../core/database/table-names.js';
-import { orderingKey } from '../../core/event/ordering-key.js';
-import { checkFilter } from '../../core/manual-changes/check-filter.js';
-import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
+import { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import { orderingKey } from '../../core/event/envelope.js';
+import { checkFilter, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { queryRows } from '../query-rows.js';
-import {
-  beginReplaySql,
-  PREVIEW_REPLAY,
-  previewReplaySql,
-  QUEUE_REPLAYED,
-  queueReplayedSql,
-  SELECT_REPLAYED,
-  selectReplayedSql,
-} from './replay.sql.js';
+import * as sql from './replay.sql.js';
 
 const FILTER = [...REPLAY_FILTER, 'includeDiscarded'] as const;
 const DEFAULT_AT_MOST = 100_000;
@@ -90,8 +80,8 @@ export class ReplayService {
    */
   async preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]> {
     const checked = checkFilter('preview', filter, FILTER);
-    const values = PREVIEW_REPLAY.values(checked, { includeDiscarded: checked.includeDiscarded === true });
-    return queryRows(this.client, previewReplaySql(this.names), values);
+    const values = sql.PREVIEW_REPLAY.values(checked, { includeDiscarded: checked.includeDiscarded === true });
+    return queryRows(this.client, sql.previewReplaySql(this.names), values);
   }
 
   /**
@@ -108,8 +98,8 @@ export class ReplayService {
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
     const includeDiscarded = checked.includeDiscarded === true;
-    const values = SELECT_REPLAYED.values(checked, { includeDiscarded, limit: atMost + 1 });
-    const selected = await queryRows<ReplayedDelivery>(this.client, selectReplayedSql(this.names), values);
+    const values = sql.SELECT_REPLAYED.values(checked, { includeDiscarded, limit: atMost + 1 });
+    const selected = await queryRows<ReplayedDelivery>(this.client, sql.selectReplayedSql(this.names), values);
     if (selected.length > atMost) {
       throw new ConfigurationError(
         `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
@@ -125,7 +115,7 @@ export class ReplayService {
     change: ManualChange,
     { perSecond, onProgress, signal = new AbortController().signal }: ReplayOptions & { readonly perSecond: number },
   ): Promise<number> {
-    const { rows } = await this.client.query(beginReplaySql(this.names), operationValues(change, filter));
+    const { rows } = await this.client.query(sql.beginReplaySql(this.names), operationValues(change, filter));
     const operation = Number(rows[0]?.id);
     const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
     let queued = 0;
@@ -140,14 +130,14 @@ export class ReplayService {
   }
 
   private async queueBatch(operation: number, by: string, deliveries: readonly ReplayedDelivery[]): Promise<number> {
-    const values = QUEUE_REPLAYED.values({
+    const values = sql.QUEUE_REPLAYED.values({
       eventIds: deliveries.map(({ eventId }) => eventId),
       destinations: deliveries.map(({ destination }) => destination),
       orderingKeys: deliveries.map((one) => (one.isOrdered ? orderingKey(one.aggregateType, one.aggregateId) : null)),
       operation,
       by,
     });
-    const { rows } = await this.betweenErasures.query(queueReplayedSql(this.names), values);
+    const { rows } = await this.betweenErasures.query(sql.queueReplayedSql(this.names), values);
     return Number(rows[0]?.queued);
   }
 }

@@ -1,6 +1,6 @@
 import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import type { ResolvedRetention } from '../../core/config/resolve-retention.js';
-import type { ResolvedInboxRetention } from '../../core/inbox/resolve-inbox-options.js';
+import type { ResolvedInboxRetention } from '../../core/inbox/inbox-options.js';
 import { Recurrence } from '../../core/support/background.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
 import type { ShutdownOrder } from '../../core/support/shutdown.js';

@@ -1,6 +1,5 @@
-import { SqlClient, Turns } from '../../core/database/sql-client.js';
+import { OutboxNames, SqlClient, Turns } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
-import { OutboxNames } from '../../core/database/table-names.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { readLogLayout } from '../partitions/log-layout.js';
 import {

@@ -1,11 +1,9 @@
 import type { DataSource } from 'typeorm';
-import { SqlClient, SqlRow } from '../../core/database/sql-client.js';
-import { OutboxNames } from '../../core/database/table-names.js';
-import { parseTimestamp } from '../../core/event/declared-dates.js';
+import { OutboxNames, SqlClient, SqlRow } from '../../core/database/sql.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
-import { maskStoredEvent } from '../../core/event/sensitive/mask.js';
-import { checkEventIds, checkFilter } from '../../core/manual-changes/check-filter.js';
-import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
+import { parseTimestamp } from '../../core/event/instantiate.js';
+import { maskStoredEvent } from '../../core/event/sensitive.js';
+import { checkEventIds, checkFilter, PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import type { Signal } from '../../core/support/background.js';
@@ -14,19 +12,7 @@ import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
-import {
-  CANCEL_EVENT,
-  COUNT_PENDING,
-  COUNT_RETRYING,
-  cancelScheduledSql,
-  countPendingSql,
-  countRetryingSql,
-  DISCARD_PENDING,
-  discardPendingSql,
-  groupFailuresSql,
-  RETRY_NOW,
-  retryNowSql,
-} from './event-actions.sql.js';
+import * as sql from './event-actions.sql.js';
 import { EventSearch, hasKey, withoutJit } from './event-search.js';
 import {
   type DiscardedPending,
@@ -156,13 +142,13 @@ export class EventLogService {
     options: { readonly destination?: string; readonly endpoint?: string; readonly limit?: number } = {},
   ): Promise<readonly FailureGroup[]> {
     const limit = wholeNumber('limit', options.limit, 100, 1, 100_000);
-    return queryRows(this.client, groupFailuresSql(this.names), [options.destination, limit, options.endpoint]);
+    return queryRows(this.client, sql.groupFailuresSql(this.names), [options.destination, limit, options.endpoint]);
   }
 
   /** How many deliveries `retryNow` would change. */
   async countRetrying(filter: RetryFilter): Promise<number> {
-    const values = COUNT_RETRYING.values(checkFilter('countRetrying', filter, RETRY_FILTER), {});
-    return Number((await this.client.query(countRetryingSql(this.names), values)).rows[0]?.total);
+    const values = sql.COUNT_RETRYING.values(checkFilter('countRetrying', filter, RETRY_FILTER), {});
+    return Number((await this.client.query(sql.countRetryingSql(this.names), values)).rows[0]?.total);
   }
 
   /**
@@ -174,8 +160,8 @@ export class EventLogService {
   async retryNow(filter: RetryFilter, change: ManualChange): Promise<number> {
     checkChange('retryNow', change);
     const checked = checkFilter('retryNow', filter, RETRY_FILTER);
-    const values = RETRY_NOW.values(checked, auditValues(change, checked));
-    const { count, destinations } = changedIn((await this.client.query(retryNowSql(this.names), values)).rows);
+    const values = sql.RETRY_NOW.values(checked, auditValues(change, checked));
+    const { count, destinations } = changedIn((await this.client.query(sql.retryNowSql(this.names), values)).rows);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
   }
@@ -188,8 +174,8 @@ export class EventLogService {
 
   /** @internal As `countPending`, with the ids for `confirmedIds`. */
   async findPending(filter: PendingFilter): Promise<FoundPending> {
-    const values = COUNT_PENDING.values(checkedPendingFilter('countPending', filter), {});
-    const [row] = (await this.client.query(countPendingSql(this.names), values)).rows;
+    const values = sql.COUNT_PENDING.values(checkedPendingFilter('countPending', filter), {});
+    const [row] = (await this.client.query(sql.countPendingSql(this.names), values)).rows;
     return { ids: row?.ids as string[], ...skippedCounts(row) }; // a text[]
   }
 
@@ -209,8 +195,8 @@ export class EventLogService {
     checkChange('discardPending', change);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const { confirmedIds } = options;
-    const values = DISCARD_PENDING.values(checked, { ...auditValues(change, checked), limit, confirmedIds });
-    const [row] = (await this.client.query(discardPendingSql(this.names), values)).rows;
+    const values = sql.DISCARD_PENDING.values(checked, { ...auditValues(change, checked), limit, confirmedIds });
+    const [row] = (await this.client.query(sql.discardPendingSql(this.names), values)).rows;
     for (const destination of JSON.parse(String(row?.destinations))) this.emitted.announce(destination);
     return { discarded: Number(row?.discarded), ...skippedCounts(row) };
   }
@@ -219,8 +205,8 @@ export class EventLogService {
   async cancel(eventId: string, change: ManualChange): Promise<boolean> {
     checkEventIds([eventId]);
     checkChange('cancel', change);
-    const values = CANCEL_EVENT.values({ eventId, ...auditValues(change, { eventId }) });
-    return (await this.client.query(cancelScheduledSql(this.names), values)).rows.length > 0;
+    const values = sql.CANCEL_EVENT.values({ eventId, ...auditValues(change, { eventId }) });
+    return (await this.client.query(sql.cancelScheduledSql(this.names), values)).rows.length > 0;
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { FailureCause } from '../../core/database/failure-cause.js';
-import type { AttemptRecord } from '../dead-letters/dead-letter-store.js';
+import type { AttemptRecord } from '../dead-letters/dead-letter.service.js';
 
 export const EVENT_STATES: readonly (EventState | 'parked')[] = [
   'scheduled',

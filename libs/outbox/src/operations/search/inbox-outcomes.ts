@@ -1,13 +1,6 @@
-import type { SqlClient, SqlRow } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import type { OutboxNames, SqlClient, SqlRow } from '../../core/database/sql.js';
 import type { ConsumerOutcome } from './event-views.js';
-import {
-  countParkedSql,
-  FIND_INBOXES_SQL,
-  type InboxTables,
-  listParkedEventIdsSql,
-  readInboxOutcomesSql,
-} from './inbox-outcomes.sql.js';
+import * as queries from './inbox-outcomes.sql.js';
 
 /** A database with a schema for each tenant can have thousands. */
 export const MOST_INBOXES = 20;
@@ -19,7 +12,7 @@ export const MOST_INBOXES = 20;
 export class InboxOutcomes {
   private constructor(
     private readonly client: SqlClient,
-    private readonly readable: readonly InboxTables[],
+    private readonly readable: readonly queries.InboxTables[],
     /** The inboxes that this role has no grant on. */
     readonly denied: readonly string[],
     /** True if the database has more than `MOST_INBOXES`. */
@@ -27,7 +20,7 @@ export class InboxOutcomes {
   ) {}
 
   static async find(client: SqlClient, names: OutboxNames): Promise<InboxOutcomes> {
-    const { rows } = await client.query(FIND_INBOXES_SQL, [names.event, MOST_INBOXES + 1]);
+    const { rows } = await client.query(queries.FIND_INBOXES_SQL, [names.event, MOST_INBOXES + 1]);
     const inboxes = rows
       .slice(0, MOST_INBOXES)
       .map((row) => ({ processed: String(row.processed), failed: String(row.failed), isGranted: row.is_granted }));
@@ -40,7 +33,7 @@ export class InboxOutcomes {
   async of(eventIds: readonly string[]): Promise<ReadonlyMap<string, readonly ConsumerOutcome[]>> {
     const outcomes = new Map<string, ConsumerOutcome[]>();
     if (eventIds.length === 0) return outcomes;
-    for (const row of await this.queryEach(readInboxOutcomesSql, [eventIds])) {
+    for (const row of await this.queryEach(queries.readInboxOutcomesSql, [eventIds])) {
       const id = String(row.event_id);
       const outcome = JSON.parse(String(row.outcome));
       outcomes.set(id, [...(outcomes.get(id) ?? []), { ...outcome, at: new Date(outcome.at) }]);
@@ -49,18 +42,18 @@ export class InboxOutcomes {
   }
 
   async parkedEventIds(): Promise<string[]> {
-    return (await this.queryEach(listParkedEventIdsSql, [])).map((row) => String(row.message_id));
+    return (await this.queryEach(queries.listParkedEventIdsSql, [])).map((row) => String(row.message_id));
   }
 
   /** Stops at `limit`. Undefined if no inbox can be read. */
   async countParked(limit: number): Promise<number | undefined> {
     if (this.readable.length === 0) return undefined;
-    const rows = await this.queryEach(countParkedSql, [limit]);
+    const rows = await this.queryEach(queries.countParkedSql, [limit]);
     const total = rows.reduce((sum, row) => sum + Number(row.total), 0);
     return Math.min(total, limit);
   }
 
-  private async queryEach(sql: (tables: InboxTables) => string, values: readonly unknown[]): Promise<SqlRow[]> {
+  private async queryEach(sql: (tables: queries.InboxTables) => string, values: readonly unknown[]): Promise<SqlRow[]> {
     let rows: SqlRow[] = [];
     for (const tables of this.readable) rows = rows.concat((await this.client.query(sql(tables), values)).rows);
     return rows;

@@ -1,6 +1,5 @@
-import type { SqlClient, Turns } from '../../core/database/sql-client.js';
+import type { OutboxNames, SqlClient, Turns } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { waitFor } from '../../core/support/timing.js';
 import { headerKey } from './expressions.js';

@@ -20,7 +20,7 @@ export type {
   DeadLetterFilter,
   DeadLetterStore,
   RedriveRequest,
-} from '../../operations/dead-letters/dead-letter-store.js';
+} from '../../operations/dead-letters/dead-letter.service.js';
 export type { ContractCase } from '../transport-contract/index.js';
 export { storeContract } from './store-contract.js';
 export type {

@@ -1,9 +1,6 @@
 import type { ContractCase } from '../transport-contract/index.js';
-import { breakerCases } from './breaker-cases.js';
-import { claimCases } from './claim-cases.js';
-import { fencingCases } from './fencing-cases.js';
-import { orderCases } from './order-cases.js';
-import { outcomeCases } from './outcome-cases.js';
+import { claimCases, orderCases } from './claim-cases.js';
+import { breakerCases, fencingCases, outcomeCases } from './outcome-cases.js';
 import { DESTINATION, OTHER_DESTINATION, type StoreUnderTest } from './store-under-test.js';
 
 /**

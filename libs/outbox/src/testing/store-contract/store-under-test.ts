@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Claim, ClaimAnswer, ClaimRequest, Finalization } from '../../core/dispatch/queue/delivery-store.js';
 import type { BreakerStore } from '../../core/dispatch/retry/receiver-store.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
-import type { DeadLetterStore } from '../../operations/dead-letters/dead-letter-store.js';
+import type { DeadLetterStore } from '../../operations/dead-letters/dead-letter.service.js';
 
 /**
  * The queue of deliveries. Contract: the database's clock decides; every write after the claim names its token and

@@ -1,6 +1,6 @@
 import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../core/emit/store/event-store.js';
-import { splitMarks } from '../../core/event/sensitive/mask.js';
-import type { CheckedErasure, ErasedEvents, EventErasure } from '../../core/manual-changes/event-erasure.js';
+import { splitMarks } from '../../core/event/sensitive.js';
+import type { CheckedErasure, ErasedEvents, EventErasure } from '../../core/manual-changes/erasure.js';
 import { wallClockMs } from '../../core/support/timing.js';
 import { withCaused } from '../../operations/erasure/postgres-event-erasure.js';
 import type { EmittedEvent } from '../test-store.js';

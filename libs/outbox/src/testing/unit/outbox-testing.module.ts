@@ -21,25 +21,24 @@ import { ConsumerHealth } from '../../core/inbox/consumer-health.js';
 import { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import type { InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboxService } from '../../core/inbox/inbox.service.js';
-import type { InboxModuleOptions } from '../../core/inbox/inbox-options.js';
+import {
+  INBOX_OPTION_NAMES,
+  type InboxModuleOptions,
+  type ResolvedInboxOptions,
+  resolveInboxOptions,
+} from '../../core/inbox/inbox-options.js';
 import { InboxShutdown } from '../../core/inbox/inbox-shutdown.js';
 import { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
-import {
-  INBOX_OPTION_NAMES,
-  type ResolvedInboxOptions,
-  resolveInboxOptions,
-} from '../../core/inbox/resolve-inbox-options.js';
 import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
 import { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { InboxTelemetry } from '../../core/telemetry/inbox-telemetry.js';
 import { MAX_BODY_BYTES } from '../../http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from '../../http/routes/http-adapter.js';
-import { MemoryEventQueue } from './memory-event-queue.js';
 import { MemoryInboxStore } from './memory-inbox-store.js';
 import { RECORDING_OPTION_NAMES, RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
-import { TestListeners } from './test-listeners.js';
+import { MemoryEventQueue, TestListeners } from './test-listeners.js';
 
 const UNLIMITED = { limit: Number.POSITIVE_INFINITY, ceiling: Number.POSITIVE_INFINITY };
 

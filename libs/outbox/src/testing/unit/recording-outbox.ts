@@ -1,9 +1,9 @@
 import type { EntityManager } from 'typeorm';
 import type { OutboxModuleOptions } from '../../core/config/module-options.js';
 import { resolveOptions } from '../../core/config/resolved-options.js';
-import type { EmitOptions } from '../../core/emit/emit-options.js';
 import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
+import type { EmitOptions } from '../../core/emit/prepare-event.js';
 import { Signal } from '../../core/support/background.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';

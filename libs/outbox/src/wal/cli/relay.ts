@@ -1,14 +1,12 @@
 import { durationMs, withRecordedChange } from '../../cli/arguments.js';
-import { UsageError } from '../../cli/cli-error.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../../cli/command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../../cli/confirm.js';
-import { formatTime, keyValueList, table } from '../../cli/print/format.js';
+import { formatTime, keyValueList, table, UsageError } from '../../cli/terminal.js';
 import type { Relay } from '../../core/config/module-options.js';
 import { bytesInWords } from '../../operations/doctor/in-words.js';
-import { lsnText } from '../lsn.js';
 import type { RelaySwitchReport } from '../relay.service.js';
-import { type RelayState, relayHealthOf } from '../relay-state.js';
-import { WAL_ONLY_DEPRECATION } from '../wal-only-deprecation.js';
+import { lsnText, type RelayState, relayHealthOf } from '../relay-state.js';
+import { WAL_ONLY_DEPRECATION } from '../wal-event-relay.js';
 
 interface SwitchOptions extends RecordedChangeOptions {
   readonly catchUp: number;

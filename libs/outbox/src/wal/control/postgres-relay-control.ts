@@ -1,34 +1,23 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient, type SqlClient, Turns } from '../../core/database/sql-client.js';
+import { DataSourceClient, type OutboxNames, type SqlClient, Turns } from '../../core/database/sql.js';
 import { POLL, WAL, WAL_ONLY } from '../../core/database/sql-fragments.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
 import { byTheRelay, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { monotonicMs } from '../../core/support/timing.js';
-import { withConnection } from '../../core/transaction/connection/with-connection.js';
+import { withConnection } from '../../core/transaction/owned-transaction.js';
 import { sendersOf } from '../event-message.js';
-import { lsnText, parseLsn } from '../lsn.js';
 import {
   addQueued,
   NOTHING_QUEUED,
   type QueuedBySwitch,
   queueUnread,
   queueUnreadSoFar,
-} from '../reader/queue-unread.js';
+} from '../reader/postgres-reading-store.js';
 import { giveReadingBackSql, seizeReadingSql } from '../reader/take-reading.sql.js';
-import { type RelayState, readRelay, readRelayForChange } from '../relay-state.js';
+import { lsnText, parseLsn, type RelayState, readRelay, readRelayForChange } from '../relay-state.js';
 import { type Flush, RelayCatchUp } from './relay-catch-up.js';
 import type { DestinationTally, LostEvents, RelayChange, SwitchTimeouts } from './relay-change.js';
-import {
-  BLOCK_MESSAGE_EMITS_SQL,
-  beginReadingSql,
-  endReadingSql,
-  RECORD_RELAY_CHANGE,
-  recordRelayChangeSql,
-  setRelayModeSql,
-  tallyEventsSql,
-  trustPublicationSql,
-} from './relay-control.sql.js';
+import * as sql from './relay-control.sql.js';
 import { blockRowEmitsSql } from './relay-ddl.js';
 import { RelaySlots } from './relay-slots.js';
 import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from './replication-slot.sql.js';
@@ -89,12 +78,12 @@ export class PostgresRelayControl {
     if (isWalActive(state)) return { kind: 'unchanged' };
     if (state.slot !== undefined) return this.resumeExistingSlot(change);
     const result = await this.withNewSlot(isWalActive, async (client, slot) => {
-      await client.query(beginReadingSql(this.names), [slot, null]);
+      await client.query(sql.beginReadingSql(this.names), [slot, null]);
       await this.record(client, 'relay-wal', change, { slot });
       return { ...NOTHING_QUEUED, pausedMs: 0 };
     });
     // Change the mode only after the slot is recorded, so that a crash cannot leave events without a slot.
-    if (result.kind === 'changed') await this.client.query(setRelayModeSql(this.names), [WAL]);
+    if (result.kind === 'changed') await this.client.query(sql.setRelayModeSql(this.names), [WAL]);
     return result;
   }
 
@@ -104,7 +93,7 @@ export class PostgresRelayControl {
       const { slot, slotState } = await readRelay(client, this.names);
       if (slot === undefined || slotState === 'lost') return { kind: 'switch-in-progress' };
       await this.record(client, 'relay-wal', change, { slot });
-      await client.query(setRelayModeSql(this.names), [WAL]);
+      await client.query(sql.setRelayModeSql(this.names), [WAL]);
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: 0 };
     });
   }
@@ -118,7 +107,7 @@ export class PostgresRelayControl {
       const blockedAtMs = await this.blockRowEmits(client);
       // Read all rows first: they depend on the publication, which is not checked in `wal-only` mode.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
-      await client.query(setRelayModeSql(this.names), [WAL_ONLY]);
+      await client.query(sql.setRelayModeSql(this.names), [WAL_ONLY]);
       await this.record(client, 'relay-wal-only', change, { slot: state.slot ?? null });
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - blockedAtMs };
     });
@@ -134,8 +123,8 @@ export class PostgresRelayControl {
       const blockedAtMs = await this.blockMessageEmits(client);
       // The reader must assign sequences to all messages before emits assign them again.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
-      await client.query(trustPublicationSql(this.names), []);
-      await client.query(setRelayModeSql(this.names), [WAL]);
+      await client.query(sql.trustPublicationSql(this.names), []);
+      await client.query(sql.setRelayModeSql(this.names), [WAL]);
       await this.record(client, 'relay-wal', change, { slot: state.slot ?? null });
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - blockedAtMs };
     });
@@ -158,8 +147,8 @@ export class PostgresRelayControl {
       if (state.relay === 'wal-only' && !isRead && lost === undefined) return { kind: 'reader-behind' };
       const rest = isRead ? NOTHING_QUEUED : await queueUnread(client, this.names);
       const unread = addQueued(this.queuedToPoll, rest);
-      await client.query(endReadingSql(this.names), []);
-      await client.query(setRelayModeSql(this.names), [POLL]);
+      await client.query(sql.endReadingSql(this.names), []);
+      await client.query(sql.setRelayModeSql(this.names), [POLL]);
       await this.record(client, 'relay-poll', change, { slot: state.slot ?? null }, unread.queued);
       return { kind: 'changed', ...unread, ...(lost && { lost }), pausedMs: monotonicMs() - blockedAtMs };
     });
@@ -190,13 +179,13 @@ export class PostgresRelayControl {
       await this.blockRowEmits(client);
       const unread = addQueued(ahead, await queueUnread(client, this.names));
       if (state.relay !== 'wal-only') {
-        await client.query(beginReadingSql(this.names), [slot, null]);
+        await client.query(sql.beginReadingSql(this.names), [slot, null]);
         await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
         return { ...unread, pausedMs: monotonicMs() - blockedAtMs };
       }
       // Messages written since the slot was created are not in the log, so the reader starts at the slot's beginning.
       const events = await this.recordLostEvents(client, state, beginsAt);
-      await client.query(beginReadingSql(this.names), [slot, beginsAt]);
+      await client.query(sql.beginReadingSql(this.names), [slot, beginsAt]);
       await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
       return { ...unread, lost: events, pausedMs: monotonicMs() - blockedAtMs };
     });
@@ -204,7 +193,7 @@ export class PostgresRelayControl {
 
   /** Counts each committed event once for each of its destinations. */
   async tally(since: Date): Promise<readonly DestinationTally[]> {
-    const { rows } = await this.client.query(tallyEventsSql(this.names), [since]);
+    const { rows } = await this.client.query(sql.tallyEventsSql(this.names), [since]);
     return rows.map((row) => ({
       destination: String(row.destination),
       committed: Number(row.committed),
@@ -323,7 +312,7 @@ export class PostgresRelayControl {
 
   /** Like `blockRowEmits`, for `wal-only` mode. The reader can still write to the event log. */
   private async blockMessageEmits(client: SqlClient): Promise<number> {
-    await client.query(BLOCK_MESSAGE_EMITS_SQL, [sendersOf(this.names)]);
+    await client.query(sql.BLOCK_MESSAGE_EMITS_SQL, [sendersOf(this.names)]);
     return monotonicMs();
   }
 
@@ -361,8 +350,8 @@ export class PostgresRelayControl {
     affected = 0,
   ): Promise<void> {
     const { by, reason } = change;
-    const values = RECORD_RELAY_CHANGE.values({ by, action, reason, details: JSON.stringify(details), affected });
-    await client.query(recordRelayChangeSql(this.names), values);
+    const values = sql.RECORD_RELAY_CHANGE.values({ by, action, reason, details: JSON.stringify(details), affected });
+    await client.query(sql.recordRelayChangeSql(this.names), values);
   }
 }
 

@@ -1,8 +1,6 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import { monotonicMs, pause } from '../../core/support/timing.js';
-import { parseLsn } from '../lsn.js';
-import { type RelayState, readRelay } from '../relay-state.js';
+import { parseLsn, type RelayState, readRelay } from '../relay-state.js';
 import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from './replication-slot.sql.js';
 
 const CHECK_EVERY_MS = 20;

@@ -1,4 +1,4 @@
-import type { Lsn } from '../lsn.js';
+import type { Lsn } from '../relay-state.js';
 
 export type RelayChange =
   /** `queued` counts the deliveries that the switch queued from the event log, because they may not have been read. */

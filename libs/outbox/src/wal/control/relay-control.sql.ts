@@ -1,5 +1,4 @@
-import { namedParameters } from '../../core/database/parameters.js';
-import { literal, type OutboxNames } from '../../core/database/table-names.js';
+import { literal, namedParameters, type OutboxNames } from '../../core/database/sql.js';
 import { publicationOf } from './relay-ddl.js';
 
 /** Sets the relay mode to $1. A sequence is not transactional, so every transaction sees the change at once. */

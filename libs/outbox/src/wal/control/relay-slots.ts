@@ -1,19 +1,10 @@
-import type { SqlClient } from '../../core/database/sql-client.js';
+import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
 import { isCanceled } from '../../core/database/sql-state.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
 import { RelayNotChangedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, pause } from '../../core/support/timing.js';
 import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
-import {
-  BOUND_WAITS_SQL,
-  DROP_SLOT_SQL,
-  END_SENDER_SQL,
-  FIND_SENDER_SQL,
-  findPublicationSql,
-  NAME_SLOT_SQL,
-  READ_REPLICATION_SETTINGS_SQL,
-} from './replication-slot.sql.js';
+import * as sql from './replication-slot.sql.js';
 
 /** Creating a slot waits at most this long for open write transactions. */
 const SLOT_TIMEOUT_MS = 60_000;
@@ -29,7 +20,7 @@ export class RelaySlots {
 
   /** @throws RelayNotChangedError when the server or the role does not allow the WAL to be read. */
   async requirePossible(): Promise<void> {
-    const { rows } = await this.client.query(READ_REPLICATION_SETTINGS_SQL, []);
+    const { rows } = await this.client.query(sql.READ_REPLICATION_SETTINGS_SQL, []);
     const [row] = rows;
     const problems = replicationObstacles({
       walLevel: String(row?.wal_level),
@@ -45,13 +36,13 @@ export class RelaySlots {
 
   /** The name of this outbox's slot, whether it exists or not. */
   async name(): Promise<string> {
-    const { rows } = await this.client.query(NAME_SLOT_SQL, [this.names.event]);
+    const { rows } = await this.client.query(sql.NAME_SLOT_SQL, [this.names.event]);
     return String(rows[0]?.name);
   }
 
   /** @throws RelayNotChangedError if the publication is missing or incomplete, and the role may not create it. */
   async requirePublication(name: string): Promise<void> {
-    const { rows } = await this.client.query(findPublicationSql(this.names), [name]);
+    const { rows } = await this.client.query(sql.findPublicationSql(this.names), [name]);
     if (rows[0]?.is_whole === true) return;
     try {
       // An existing publication skips events, so it is replaced.
@@ -72,13 +63,13 @@ export class RelaySlots {
    * @throws RelayNotChangedError if an open write transaction does not end in time.
    */
   async create(client: SqlClient, slot: string, lockTimeoutMs: number): Promise<string> {
-    const { rows: settings } = await client.query(READ_REPLICATION_SETTINGS_SQL, []);
+    const { rows: settings } = await client.query(sql.READ_REPLICATION_SETTINGS_SQL, []);
     const copiesSlots = settings[0]?.copies_slots === true;
     // Turn `lock_timeout` off, because it would also limit the wait for open transactions.
-    await client.query(BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, '0']);
+    await client.query(sql.BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, '0']);
     try {
       const { rows } = await client.query(createSlotSql({ copiesSlots }), [slot]);
-      await client.query(BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, `${lockTimeoutMs}ms`]);
+      await client.query(sql.BOUND_WAITS_SQL, [`${SLOT_TIMEOUT_MS}ms`, `${lockTimeoutMs}ms`]);
       return String(rows[0]?.lsn);
     } catch (error) {
       if (!isCanceled(error)) throw error;
@@ -93,11 +84,11 @@ export class RelaySlots {
   async drop(slot: string): Promise<void> {
     const giveUpAt = monotonicMs() + SENDER_ENDS_WITHIN_MS;
     for (;;) {
-      const { rows } = await this.client.query(FIND_SENDER_SQL, [slot]);
+      const { rows } = await this.client.query(sql.FIND_SENDER_SQL, [slot]);
       if (rows.length === 0) return;
       const pid = rows[0]?.active_pid;
       if (pid != null) await this.endSender(Number(pid));
-      await this.client.query(DROP_SLOT_SQL, [slot]);
+      await this.client.query(sql.DROP_SLOT_SQL, [slot]);
       if (monotonicMs() > giveUpAt) {
         throw new RelayNotChangedError(
           `the replication slot ${slot} is in use by another program and retains WAL. Stop that program, then run: select pg_drop_replication_slot('${slot}').`,
@@ -109,7 +100,7 @@ export class RelaySlots {
 
   /** Ends the connection of a reader that does not hold the lease any more. */
   async endSender(pid: number): Promise<void> {
-    await this.client.query(END_SENDER_SQL, [pid]);
+    await this.client.query(sql.END_SENDER_SQL, [pid]);
   }
 }
 

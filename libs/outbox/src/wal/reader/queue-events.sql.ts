@@ -1,5 +1,4 @@
-import { namedParameters } from '../../core/database/parameters.js';
-import type { OutboxNames } from '../../core/database/table-names.js';
+import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 import { isPublished } from '../control/relay-ddl.js';
 

@@ -1,8 +1,8 @@
-import { orderingKey } from '../../core/event/ordering-key.js';
+import { orderingKey } from '../../core/event/envelope.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
 import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type EventMessage, readEventMessage } from '../event-message.js';
-import type { Lsn } from '../lsn.js';
+import type { Lsn } from '../relay-state.js';
 import type {
   PostgresReadingStore,
   QueueResult,

@@ -5,7 +5,7 @@ import { ConfigurationError, ConnectionError } from '../../core/support/errors.j
 import { describeError } from '../../core/support/log-text.js';
 import { waitFor } from '../../core/support/timing.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
-import { type Lsn, lsnText, parseLsn } from '../lsn.js';
+import { type Lsn, lsnText, parseLsn } from '../relay-state.js';
 
 /** One decoded WAL record. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
 export type WalChange =

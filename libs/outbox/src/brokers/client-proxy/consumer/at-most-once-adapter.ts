@@ -1,11 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../core/event/exact-json.js';
+import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../core/event/json.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { bodyOf } from '../../../formats/body.js';
-import { headerTexts } from '../../../formats/headers.js';
-import type { RawMessage } from '../../../formats/raw-message.js';
-import type { BrokerMessage } from '../../shared/broker-message.js';
-import type { BrokerAdapter } from '../../shared/nest-servers/broker-adapter.js';
+import { bodyOf, headerTexts, type RawMessage } from '../../../formats/message.js';
+import type { BrokerAdapter, BrokerMessage } from '../../shared/broker-message.js';
 
 /** Members that identify the servers which provide raw message bytes: the library's, RabbitMQ's and Kafka's. */
 const OTHER_SERVERS = ['health', 'setupChannel', 'groupId'];

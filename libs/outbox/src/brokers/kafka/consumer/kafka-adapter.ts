@@ -3,7 +3,7 @@ import type { ServerState } from '../../../core/inbox/consumer-health.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
-import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/nest-servers/broker-adapter.js';
+import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
 import { failedCommitOf, type KafkaContext, KafkaMessage } from './kafka-message.js';
 import {
   type KafkaConsumer,

@@ -1,4 +1,4 @@
-import type { RawMessage } from '../../../formats/raw-message.js';
+import type { RawMessage } from '../../../formats/message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
 import { contentOf, type KafkaConsumer, type KafkaPosition, type KafkaRecord } from './kafka-server.js';
 

@@ -1,6 +1,5 @@
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { bodyOf } from '../../../formats/body.js';
-import { headerTexts, SECOND_ID_HEADER, withoutCopies } from '../../../formats/headers.js';
+import { bodyOf, headerTexts, SECOND_ID_HEADER, withoutCopies } from '../../../formats/message.js';
 
 export interface KafkaPosition {
   readonly topic: string;

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
-import type { Cluster, Redis } from 'ioredis';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
 import { wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
@@ -39,19 +38,9 @@ const OPTION_NAMES: OptionNames<RedisStreamsServerOptions> = {
   activeConsumer: true,
 };
 
-export interface ResolvedRedisStreamsServerOptions {
-  readonly createClient: () => Redis | Cluster;
-  readonly streams: readonly string[];
-  readonly group: string;
-  readonly consumer: string;
-  readonly startAt: '0' | '$';
-  readonly takeOverAfterMs: number;
-  readonly activeConsumer: boolean;
-}
+export type ResolvedRedisStreamsServerOptions = Readonly<ReturnType<typeof resolveRedisStreamsServerOptions>>;
 
-export function resolveRedisStreamsServerOptions(
-  options: RedisStreamsServerOptions,
-): ResolvedRedisStreamsServerOptions {
+export function resolveRedisStreamsServerOptions(options: RedisStreamsServerOptions) {
   warnAboutUnknownOptions('RedisStreamsServer', options, OPTION_NAMES);
   const { streams, group, startAt = '0' } = options;
   if (!Array.isArray(streams) || streams.length === 0 || streams.some((one) => typeof one !== 'string' || one === '')) {

@@ -1,16 +1,13 @@
+import { type Cluster, Command, type Redis } from 'ioredis';
 import { groupBy } from '../../../core/support/group-by.js';
 import { logLine } from '../../../core/support/log-text.js';
-import { waitFor } from '../../../core/support/timing.js';
-import { ActiveConsumer } from '../../shared/message-server/active-consumer.js';
+import { waitFor, withDeadline } from '../../../core/support/timing.js';
+import { ActiveConsumer, type ConsumerLease } from '../../shared/message-server/active-consumer.js';
+import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
-import {
-  type Claimed,
-  GroupConnection,
-  SCAN_BOUNDARY,
-  type StreamEntry,
-  toConsumedMessage,
-} from './group-connection.js';
+import { Link } from '../../shared/sending/link.js';
+import { closeClient, openClient } from '../redis-client.js';
 import {
   type RedisStreamsServerOptions,
   type ResolvedRedisStreamsServerOptions,
@@ -162,4 +159,185 @@ export class RedisStreamsServer extends MessageServer {
       },
     });
   }
+}
+
+const BLOCK_MS = 1000;
+/** The cursor with which a scan of the pending entries starts and ends. */
+const SCAN_BOUNDARY = '0-0';
+
+/** Gives the lease KEYS[1] to ARGV[1] for ARGV[2] ms, unless another consumer has it. */
+const HOLD_LEASE = `if (redis.call('GET', KEYS[1]) or ARGV[1]) ~= ARGV[1] then return 0 end
+redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+return 1`;
+
+/** Redis 6.2 returns null in place of a deleted entry. */
+type EntryReply = readonly [id: Buffer, fields: Buffer[] | null] | null;
+
+type PendingReply = readonly [id: string, consumer: string, idleMs: number, deliveries: number];
+
+export interface Claimed {
+  readonly entries: readonly StreamEntry[];
+  /** Pending entries that are no longer in the stream. */
+  readonly deletedIds: readonly string[];
+}
+
+/**
+ * The commands of one consumer of a group, each with a deadline. Any failure replaces the connection, because it may be
+ * dead or lead to a demoted primary.
+ */
+export class GroupConnection {
+  private readonly link: Link<Redis | Cluster>;
+
+  constructor(
+    private readonly settings: ResolvedRedisStreamsServerOptions,
+    private readonly timeoutMs: number,
+  ) {
+    this.link = new Link({
+      open: () => {
+        const client = settings.createClient();
+        client.on('close', () => this.link.discard(client));
+        return openClient(client, timeoutMs);
+      },
+      close: closeClient,
+    });
+  }
+
+  get client(): Redis | Cluster | undefined {
+    return this.link.current;
+  }
+
+  /** Returns false if the group already exists. */
+  createGroup(stream: string, startAt: string, signal: AbortSignal): Promise<boolean> {
+    return this.request(async (client) => {
+      try {
+        // ioredis does not apply keyPrefix to XGROUP. A raw command stays correct if a later version does.
+        const key = `${keyPrefixOf(client)}${stream}`;
+        await client.sendCommand(new Command('xgroup', ['CREATE', key, this.settings.group, startAt, 'MKSTREAM']));
+        return true;
+      } catch (error) {
+        if (error instanceof Error && error.message.startsWith('BUSYGROUP')) return false;
+        throw error;
+      }
+    }, signal);
+  }
+
+  /** Returns up to `count` new entries of each stream. Blocks the connection while there are none. */
+  read(streams: readonly string[], count: number, signal: AbortSignal): Promise<StreamEntry[]> {
+    const { group, consumer } = this.settings;
+    const positions = ['STREAMS', ...streams, ...streams.map(() => '>')];
+    const args = ['GROUP', group, consumer, 'COUNT', count, 'BLOCK', BLOCK_MS, ...positions];
+    const send = async (client: Redis | Cluster): Promise<StreamEntry[]> => {
+      const reply = await client.callBuffer('xreadgroup', ...args);
+      const byKey = (reply ?? []) as [Buffer, EntryReply[]][]; // ioredis does not type stream replies
+      return byKey.flatMap(([key, entries]) => toEntries(String(key).slice(keyPrefixOf(client).length), entries));
+    };
+    return this.request(send, signal, BLOCK_MS);
+  }
+
+  /** Claims one page of abandoned entries. Ids are claimed first, because Redis 6.2 otherwise omits those of deleted entries. */
+  takeOver(
+    stream: string,
+    from: string,
+    count: number,
+    signal: AbortSignal,
+  ): Promise<Claimed & { readonly cursor: string }> {
+    const { group, consumer, takeOverAfterMs } = this.settings;
+    return this.request(async (client) => {
+      const page = await client.xautoclaim(stream, group, consumer, takeOverAfterMs, from, 'COUNT', count, 'JUSTID');
+      const [cursor, ids, removed = []] = page as [string, string[], string[]?]; // the third came with Redis 7
+      const { entries, deletedIds } = await this.claim(client, stream, ids, new Set(ids));
+      return { cursor, entries, deletedIds: [...removed, ...deletedIds] };
+    }, signal);
+  }
+
+  /** Claims the oldest pending entries that are not `known`, whichever consumer has them. */
+  claimOldest(stream: string, known: ReadonlySet<string>, count: number, signal: AbortSignal): Promise<Claimed> {
+    return this.request(async (client) => {
+      const pending = await client.xpending(stream, this.settings.group, '-', '+', known.size + count);
+      const rows = (pending as PendingReply[]).filter(([id]) => !known.has(id)).slice(0, count); // as in read()
+      const ids = rows.map(([id]) => id);
+      // Reading has counted the first delivery, and each claim counts another.
+      const redelivered = rows.filter(([, , , deliveries]) => deliveries > 1).map(([id]) => id);
+      return this.claim(client, stream, ids, new Set(redelivered));
+    }, signal);
+  }
+
+  leaseOf(stream: string): ConsumerLease {
+    const { group, consumer, takeOverAfterMs } = this.settings;
+    const holdFor = async (ms: number): Promise<boolean> =>
+      Number(await this.request((client) => client.eval(HOLD_LEASE, 1, `${stream}:active:${group}`, consumer, ms))) ===
+      1;
+    return { hold: () => holdFor(takeOverAfterMs), release: async () => void (await holdFor(1)) };
+  }
+
+  /** Resets the idle time of entries. With JUSTID, Redis does not count a delivery. */
+  async renew(stream: string, ids: readonly string[]): Promise<void> {
+    const { group, consumer } = this.settings;
+    await this.request((client) => client.call('xclaim', [stream, group, consumer, 0, ...ids, 'JUSTID']));
+  }
+
+  async acknowledge(stream: string, ids: readonly string[], signal?: AbortSignal): Promise<void> {
+    await this.request((client) => client.xack(stream, this.settings.group, ...ids), signal);
+  }
+
+  close(): Promise<void> {
+    return this.link.close();
+  }
+
+  private async claim(
+    client: Redis | Cluster,
+    stream: string,
+    ids: readonly string[],
+    redelivered: ReadonlySet<string>,
+  ): Promise<Claimed> {
+    const { group, consumer } = this.settings;
+    const reply = ids.length === 0 ? [] : await client.callBuffer('xclaim', stream, group, consumer, 0, ...ids);
+    const claimed = toEntries(stream, reply as EntryReply[]); // as in read()
+    const entries = claimed.map((entry) => ({ ...entry, isRedelivered: redelivered.has(entry.id) }));
+    const found = new Set(entries.map(({ id }) => id));
+    return { entries, deletedIds: ids.filter((id) => !found.has(id)) };
+  }
+
+  private async request<T>(
+    send: (client: Redis | Cluster) => Promise<T>,
+    signal?: AbortSignal,
+    blockMs = 0,
+  ): Promise<T> {
+    const client = await this.link.get(signal);
+    try {
+      return await withDeadline('Redis', blockMs + this.timeoutMs, send(client), signal);
+    } catch (error) {
+      // At shutdown, running handlers still need the connection. A blocked read must end, or it would receive entries.
+      if (!signal?.aborted || blockMs > 0) this.link.discard(client);
+      throw error;
+    }
+  }
+}
+
+function keyPrefixOf(client: Redis | Cluster): string {
+  return client.options.keyPrefix ?? '';
+}
+
+function toEntries(stream: string, replies: readonly EntryReply[]): StreamEntry[] {
+  return replies.flatMap((reply) => (reply?.[1] ? [{ stream, id: String(reply[0]), fields: reply[1] }] : []));
+}
+
+export interface StreamEntry {
+  readonly stream: string;
+  readonly id: string;
+  /** Names and values, alternating. */
+  readonly fields: readonly Buffer[];
+  /** Whether a consumer has had it before. */
+  readonly isRedelivered?: boolean;
+}
+
+export function toConsumedMessage({ stream, id, fields }: StreamEntry): ConsumedMessage {
+  const headers: Record<string, string> = {};
+  let body = Buffer.alloc(0);
+  for (let index = 0; index + 1 < fields.length; index += 2) {
+    const [name, value] = [String(fields[index]), fields[index + 1] ?? Buffer.alloc(0)];
+    if (name === 'data') body = Buffer.from(value);
+    else headers[name] = value.toString('utf8');
+  }
+  return { source: `Redis stream "${stream}", entry ${id}`, contentType: headers['content-type'] ?? '', headers, body };
 }

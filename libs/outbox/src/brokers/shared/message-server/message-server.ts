@@ -3,7 +3,7 @@ import type { LoggerService } from '@nestjs/common';
 import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
 import { declaredType } from '../../../core/event/declared-type.js';
-import { peekJson } from '../../../core/event/exact-json.js';
+import { peekJson } from '../../../core/event/json.js';
 import { runDetached } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';

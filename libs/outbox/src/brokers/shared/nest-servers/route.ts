@@ -12,20 +12,18 @@ import {
   throwError,
 } from 'rxjs';
 import type { ReceivedEvent } from '../../../core/event/envelope.js';
-import type { HandlerAttempt } from '../../../core/event/event-handlers.js';
+import type { HandlerAttempt } from '../../../core/event/handlers.js';
 import type { Failure } from '../../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
-import { InboundMessage, type Outcome, type Sender } from '../../../core/inbox/inbound-message.js';
+import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../../core/inbox/inbox-source.js';
-import { attachMessages } from '../../../core/inbox/nest/attached-messages.js';
 import { valuesOf } from '../../../core/inbox/nest/inbox.interceptor.js';
 import { runIsolated } from '../../../core/support/background.js';
 import { NonRetryableError, RetryLaterError } from '../../../core/support/errors.js';
 import { describeError } from '../../../core/support/log-text.js';
-import { withExactNumbers } from '../../../formats/body.js';
-import type { AggregateQueues } from '../aggregate-queues.js';
+import { withExactNumbers } from '../../../formats/message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from '../broker-message.js';
-import { RetryLoop } from '../retry-loop.js';
+import { type AggregateQueues, RetryLoop } from '../retry-loop.js';
 
 /** A handler with its guards, interceptors and filters. Nest links the event handlers of one pattern through `next`. */
 export type NestHandler = ((...args: unknown[]) => Promise<unknown>) & { next?: unknown };

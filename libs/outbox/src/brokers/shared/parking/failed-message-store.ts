@@ -1,29 +1,9 @@
 import type { EntityManager } from 'typeorm';
 import { classify, type FailureCause } from '../../../core/database/failure-cause.js';
-import { withQuestionMarks } from '../../../core/database/parameters.js';
 import { byteaText } from '../../../core/database/pg-native.js';
-import type { SqlClient, SqlRow } from '../../../core/database/sql-client.js';
-import type { InboxNames } from '../../../core/database/table-names.js';
-import type { RawMessage } from '../../../formats/raw-message.js';
-import {
-  countFailureSql,
-  deferMessageOnSqliteSql,
-  deferMessageSql,
-  forgetFailureOnSqliteSql,
-  forgetFailureSql,
-  listParkedErrorsSql,
-  listParkedKeysOnSqliteSql,
-  listParkedKeysSql,
-  listParkedOnSqliteSql,
-  listParkedSql,
-  parkMessageOnSqliteSql,
-  parkMessageSql,
-  pruneFailuresOnSqliteSql,
-  pruneFailuresSql,
-  readFailureCountSql,
-  removeParkedOnSqliteSql,
-  removeParkedSql,
-} from './failed-messages.sql.js';
+import { type InboxNames, type SqlClient, type SqlRow, withQuestionMarks } from '../../../core/database/sql.js';
+import type { RawMessage } from '../../../formats/message.js';
+import * as queries from './failed-messages.sql.js';
 
 /** Identifies a failed message. Each consumer has at most one row for a message id. */
 export interface FailedMessageKey {
@@ -65,32 +45,32 @@ export interface ParkedGroup extends FailureCause {
 type Dialect = typeof POSTGRES;
 
 const POSTGRES = {
-  count: countFailureSql,
-  defer: deferMessageSql,
-  countOf: readFailureCountSql,
-  forget: forgetFailureSql,
-  park: parkMessageSql,
-  list: listParkedSql,
-  keys: listParkedKeysSql,
-  errors: listParkedErrorsSql,
-  remove: removeParkedSql,
-  prune: pruneFailuresSql,
+  count: queries.countFailureSql,
+  defer: queries.deferMessageSql,
+  countOf: queries.readFailureCountSql,
+  forget: queries.forgetFailureSql,
+  park: queries.parkMessageSql,
+  list: queries.listParkedSql,
+  keys: queries.listParkedKeysSql,
+  errors: queries.listParkedErrorsSql,
+  remove: queries.removeParkedSql,
+  prune: queries.pruneFailuresSql,
   bindIds: (ids: readonly string[]): unknown => ids,
   bindBytes: (bytes: Buffer): unknown => byteaText(bytes),
   bindAge: (olderThanMs: number): unknown => olderThanMs,
 };
 
 const SQLITE: Dialect = {
-  count: (names) => withQuestionMarks(countFailureSql(names)),
-  defer: (names) => withQuestionMarks(deferMessageOnSqliteSql(names)),
-  countOf: (names) => withQuestionMarks(readFailureCountSql(names)),
-  forget: forgetFailureOnSqliteSql,
-  park: (names) => withQuestionMarks(parkMessageOnSqliteSql(names)),
-  list: listParkedOnSqliteSql,
-  keys: listParkedKeysOnSqliteSql,
-  errors: (names) => withQuestionMarks(listParkedErrorsSql(names)),
-  remove: removeParkedOnSqliteSql,
-  prune: pruneFailuresOnSqliteSql,
+  count: (names) => withQuestionMarks(queries.countFailureSql(names)),
+  defer: (names) => withQuestionMarks(queries.deferMessageOnSqliteSql(names)),
+  countOf: (names) => withQuestionMarks(queries.readFailureCountSql(names)),
+  forget: queries.forgetFailureOnSqliteSql,
+  park: (names) => withQuestionMarks(queries.parkMessageOnSqliteSql(names)),
+  list: queries.listParkedOnSqliteSql,
+  keys: queries.listParkedKeysOnSqliteSql,
+  errors: (names) => withQuestionMarks(queries.listParkedErrorsSql(names)),
+  remove: queries.removeParkedOnSqliteSql,
+  prune: queries.pruneFailuresOnSqliteSql,
   bindIds: (ids) => JSON.stringify(ids),
   bindBytes: (bytes) => bytes,
   bindAge: (olderThanMs) => `-${olderThanMs / 1000} seconds`,

@@ -3,6 +3,7 @@ import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type Failure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
+import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
 import { detachHooks, type UnfinishedWork } from '../../../core/support/background.js';
@@ -16,8 +17,8 @@ import {
 import { describeError, logLine, storableText } from '../../../core/support/log-text.js';
 import { fullJitterMs, monotonicMs, type Random } from '../../../core/support/timing.js';
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
-import { canBeHeld } from '../../../formats/amqp-message.js';
-import type { RawMessage } from '../../../formats/raw-message.js';
+import { canBeHeld, type RawMessage } from '../../../formats/message.js';
+import type { CrashGuard } from '../crash-guard.js';
 import type { FailedMessageStore, MessageFailure } from './failed-message-store.js';
 
 export interface RedeliveryLimits {
@@ -181,4 +182,19 @@ function storableMessage({ source, contentType, headers, body }: RawMessage): Ra
   const clean = (text: string): string => text.toWellFormed().replaceAll('\u0000', '\uFFFD');
   const entries = Object.entries(headers).map(([name, value]) => [clean(name), clean(value)]);
   return { source: clean(source), contentType: clean(contentType), headers: Object.fromEntries(entries), body };
+}
+
+/** What InboxModule adds to the services of an inbox for messages from a broker. */
+export interface BrokerServices extends InboxServices {
+  readonly failures: FailedMessages;
+  readonly crashGuard: CrashGuard;
+  readonly crashMarks: FailedMessageStore;
+}
+
+/** @throws ConfigurationError for the inbox of the testing module, which has none. */
+export function brokerServicesOf(inbox: InboxServices | BrokerServices): BrokerServices {
+  if ('failures' in inbox) return inbox;
+  throw new ConfigurationError(
+    'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
+  );
 }

@@ -1,5 +1,5 @@
+import { literal, type OutboxNames } from '../../database/sql.js';
 import { DEAD, inMs, PENDING } from '../../database/sql-fragments.js';
-import { literal, type OutboxNames } from '../../database/table-names.js';
 import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-expressions.js';
 import {
   type ClaimVariant,

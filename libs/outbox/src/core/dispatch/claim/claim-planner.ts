@@ -1,4 +1,4 @@
-import { DEFAULT_ATTEMPT_TIMES_MS } from '../../config/retry-schedule.js';
+import { DEFAULT_ATTEMPT_TIMES_MS } from '../../config/resolve-destination.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../queue/delivery-store.js';

@@ -1,8 +1,8 @@
-import type { TextRow } from '../../database/sql-client.js';
+import type { TextRow } from '../../database/sql.js';
 import { DEAD } from '../../database/sql-fragments.js';
 import type { EventEnvelope, EventHeaders } from '../../event/envelope.js';
-import { parseStoredJson } from '../../event/exact-json.js';
-import { splitMarks } from '../../event/sensitive/mask.js';
+import { parseStoredJson } from '../../event/json.js';
+import { splitMarks } from '../../event/sensitive.js';
 import { describeError } from '../../support/log-text.js';
 import type { Claim, ClaimAnswer, ClaimedDelivery, ReapedDelivery } from '../queue/delivery-store.js';
 

@@ -1,6 +1,5 @@
-import { namedParameters } from '../../database/parameters.js';
+import { namedParameters, type OutboxNames } from '../../database/sql.js';
 import { PENDING, SHARED_LANE } from '../../database/sql-fragments.js';
-import type { OutboxNames } from '../../database/table-names.js';
 
 export const RENEW_LEASES = namedParameters({
   token: 'bigint',

@@ -1,7 +1,6 @@
 import type { Completion } from '../../config/module-options.js';
-import { namedParameters } from '../../database/parameters.js';
+import { namedParameters, type OutboxNames } from '../../database/sql.js';
 import { DEAD, DONE, milliseconds, PENDING } from '../../database/sql-fragments.js';
-import type { OutboxNames } from '../../database/table-names.js';
 import { ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
 
 export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });

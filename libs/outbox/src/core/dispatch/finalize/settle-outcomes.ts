@@ -1,7 +1,6 @@
-import type { DeliveryReport, FailureReport } from '../../config/hooks.js';
-import type { ResolvedDestination } from '../../config/resolve-destination.js';
-import { retryDelayMs } from '../../config/retry-schedule.js';
-import type { OnDead } from '../../event/event-definition.js';
+import type { DeliveryReport, FailureReport } from '../../config/module-options.js';
+import { type ResolvedDestination, retryDelayMs } from '../../config/resolve-destination.js';
+import type { OnDead } from '../../event/definition.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError, NonRetryableError } from '../../support/errors.js';
 import { describeError, storableText } from '../../support/log-text.js';
@@ -9,7 +8,7 @@ import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
 import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../queue/delivery-store.js';
 import type { Postponement } from '../retry/endpoint-gate.js';
-import { deferralMs } from '../retry/retry-rule.js';
+import { deferralMs } from '../retry/receiver-store.js';
 
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 /** A postponed delivery is resumed long before this, unless only dispatchers of an earlier release are left. */

@@ -1,6 +1,5 @@
-import { capabilitiesOf } from '../../config/resolve-destination.js';
-import { HARD_LIMIT_FACTOR } from '../../config/retry-schedule.js';
-import { maskText, sensitiveValues } from '../../event/sensitive/mask.js';
+import { capabilitiesOf, HARD_LIMIT_FACTOR } from '../../config/resolve-destination.js';
+import { maskText, sensitiveValues } from '../../event/sensitive.js';
 import { abandon } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';

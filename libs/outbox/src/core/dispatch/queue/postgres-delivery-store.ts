@@ -1,24 +1,21 @@
 import type { Completion } from '../../config/module-options.js';
-import { bigints } from '../../database/parameters.js';
-import type { SqlClient, SqlSteps, Statement, Step, StepResult } from '../../database/sql-client.js';
+import {
+  bigints,
+  type OutboxNames,
+  type SqlClient,
+  type SqlSteps,
+  type Statement,
+  type Step,
+  type StepResult,
+} from '../../database/sql.js';
 import { isInaccessible, withAsciiFallback } from '../../database/sql-state.js';
-import type { OutboxNames } from '../../database/table-names.js';
 import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
 import { type ClaimFacts, factsOf, toClaimResult } from '../claim/claim-rows.js';
 import { claimValues } from '../claim/claim-steps.js';
 import { RENEW_LEASES, renewLeasesSql, SHARE_LANES, shareLanesSql } from '../claim/leases.sql.js';
 import { NarrowClaims } from '../claim/narrow-claims.js';
 import { SET_ASIDE, setAsideSql } from '../claim/set-aside.sql.js';
-import {
-  FINALIZE_DELIVERED,
-  FINALIZE_UNDELIVERED,
-  finalizeDeliveredSql,
-  finalizeUndeliveredSql,
-  finalizeWithoutHistorySql,
-  REFUND_FOLLOWERS,
-  refundFollowersSql,
-  unblockKeysSql,
-} from '../finalize/finalize.sql.js';
+import * as finalizeSql from '../finalize/finalize.sql.js';
 import type {
   Claim,
   ClaimAnswer,
@@ -30,16 +27,7 @@ import type {
   WindowRequest,
 } from './delivery-store.js';
 import { findBusySql, prepareDestinationSql, refundRateSql } from './destinations.sql.js';
-import {
-  findUntriedSql,
-  RESUME_ALL,
-  RESUME_CHOSEN,
-  RETRY_EARLY,
-  repairWaitingSql,
-  resumeAllSql,
-  resumeChosenSql,
-  retryEarlySql,
-} from './waiting-deliveries.sql.js';
+import * as waitingSql from './waiting-deliveries.sql.js';
 
 /** Waiting deliveries come in runs, so this many are examined for each one that a claim met. */
 const EXAMINED_PER_BLOCKED = 32;
@@ -57,17 +45,17 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     renew: statement('renew', renewLeasesSql(names)),
     shareLanes: statement('share-lanes', shareLanesSql(names)),
     setAside: statement('set-aside', setAsideSql(names)),
-    delivered: statement('delivered', finalizeDeliveredSql(names, completion)),
-    withoutHistory: statement('without-history', finalizeWithoutHistorySql(names)),
-    undelivered: statement('undelivered', finalizeUndeliveredSql(names)),
-    refundFollowers: statement('refund-followers', refundFollowersSql(names)),
-    findUntried: statement('find-untried', findUntriedSql(names)),
-    retryEarly: statement('retry-early', retryEarlySql(names)),
+    delivered: statement('delivered', finalizeSql.finalizeDeliveredSql(names, completion)),
+    withoutHistory: statement('without-history', finalizeSql.finalizeWithoutHistorySql(names)),
+    undelivered: statement('undelivered', finalizeSql.finalizeUndeliveredSql(names)),
+    refundFollowers: statement('refund-followers', finalizeSql.refundFollowersSql(names)),
+    findUntried: statement('find-untried', waitingSql.findUntriedSql(names)),
+    retryEarly: statement('retry-early', waitingSql.retryEarlySql(names)),
     refundRate: statement('refund-rate', refundRateSql(names)),
     findBusy: statement('find-busy', findBusySql(names)),
-    repairWaiting: statement('repair-waiting', repairWaitingSql(names)),
-    resumeChosen: statement('resume-chosen', resumeChosenSql(names)),
-    resumeAll: statement('resume-all', resumeAllSql(names)),
+    repairWaiting: statement('repair-waiting', waitingSql.repairWaitingSql(names)),
+    resumeChosen: statement('resume-chosen', waitingSql.resumeChosenSql(names)),
+    resumeAll: statement('resume-all', waitingSql.resumeAllSql(names)),
   };
 }
 
@@ -136,16 +124,16 @@ export class PostgresDeliveryStore implements DispatchStore {
   }
 
   async unblock(ids: readonly string[]): Promise<void> {
-    await this.client.query(unblockKeysSql(this.names), [ids]);
+    await this.client.query(finalizeSql.unblockKeysSql(this.names), [ids]);
   }
 
   async refundFollowers(destination: string, keys: readonly string[]): Promise<void> {
-    const values = REFUND_FOLLOWERS.values({ destination, keys: bigints(keys) });
+    const values = finalizeSql.REFUND_FOLLOWERS.values({ destination, keys: bigints(keys) });
     await this.client.execute([{ statement: this.sql.refundFollowers, values }]);
   }
 
   async retryEarly(request: EarlyRetries): Promise<string | undefined> {
-    const values = RETRY_EARLY.values({ ...request, attemptTimesMs: `{${request.attemptTimesMs}}` });
+    const values = waitingSql.RETRY_EARLY.values({ ...request, attemptTimesMs: `{${request.attemptTimesMs}}` });
     const [result] = await this.client.execute([{ statement: this.sql.retryEarly, values }]);
     return result?.rows[0]?.[0] ?? undefined;
   }
@@ -165,7 +153,7 @@ export class PostgresDeliveryStore implements DispatchStore {
       // Another tool may have emptied the tables.
       { statement: this.sql.prepare, values: [destination] },
       { statement: this.sql.repairWaiting, values: [destination] },
-      { statement: this.sql.resumeAll, values: RESUME_ALL.values({ destination, perReceiver }) },
+      { statement: this.sql.resumeAll, values: waitingSql.RESUME_ALL.values({ destination, perReceiver }) },
     ]);
     return resumed?.rows[0]?.[0] === 't';
   }
@@ -179,7 +167,7 @@ export class PostgresDeliveryStore implements DispatchStore {
   /** Rejects if a missing column or privilege prevents recording deliveries, which would resend every event forever. */
   private async checkFinalize(): Promise<void> {
     const check = ({ text }: Statement): Promise<unknown> =>
-      this.client.query(`explain ${text}`, FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));
+      this.client.query(`explain ${text}`, finalizeSql.FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));
     try {
       await check(this.sql.delivered);
     } catch (error) {
@@ -207,7 +195,7 @@ export class PostgresDeliveryStore implements DispatchStore {
       first.push({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
     const steps = [...first, ...writes];
     if (resumes?.length) {
-      const values = RESUME_CHOSEN.values({ destination, resumes: JSON.stringify(resumes) });
+      const values = waitingSql.RESUME_CHOSEN.values({ destination, resumes: JSON.stringify(resumes) });
       steps.push({ statement: this.sql.resumeChosen, values });
     }
     if (blocked) {
@@ -255,13 +243,13 @@ export class PostgresDeliveryStore implements DispatchStore {
     const { delivered, rescheduled, dead, released } = outcomes;
     const steps: Step[] = [];
     if (delivered.length > 0) {
-      const values = FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
+      const values = finalizeSql.FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
       steps.push({ statement: this.keepsHistory ? this.sql.delivered : this.sql.withoutHistory, values });
     }
     if (countOf(outcomes) > delivered.length) {
       const toJson = (list: readonly object[]): string =>
         JSON.stringify(list, (_, value) => (typeof value === 'string' ? encode(value) : value));
-      const values = FINALIZE_UNDELIVERED.values({
+      const values = finalizeSql.FINALIZE_UNDELIVERED.values({
         token,
         rescheduledIds: bigints(rescheduled.map(({ id }) => id)),
         rescheduled: toJson(rescheduled),

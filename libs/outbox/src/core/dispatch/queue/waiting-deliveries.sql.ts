@@ -1,6 +1,5 @@
-import { namedParameters } from '../../database/parameters.js';
+import { namedParameters, type OutboxNames } from '../../database/sql.js';
 import { FAILURES_IN_A_ROW, milliseconds, PENDING } from '../../database/sql-fragments.js';
-import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
 
 export const RESUME_CHOSEN = namedParameters({ destination: 'text', resumes: 'json' });

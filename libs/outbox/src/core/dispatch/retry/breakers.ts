@@ -1,4 +1,4 @@
-import type { EndpointReport } from '../../config/hooks.js';
+import type { EndpointReport } from '../../config/module-options.js';
 import type { ResolvedDestination } from '../../config/resolve-destination.js';
 import { DeliveryError } from '../../support/errors.js';
 import { storableText } from '../../support/log-text.js';
@@ -6,8 +6,7 @@ import { halfJitterMs } from '../../support/timing.js';
 import type { Endpoint } from '../../transport/transport.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { WindowRequest } from '../queue/delivery-store.js';
-import { destinationReceiver, type TripRequest, type Visit } from './receiver-store.js';
-import { deferralMs, type Failure } from './retry-rule.js';
+import { deferralMs, destinationReceiver, type Failure, type TripRequest, type Visit } from './receiver-store.js';
 
 const MOST_REPORTED = 10_000;
 

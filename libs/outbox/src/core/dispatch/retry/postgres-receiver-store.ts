@@ -1,27 +1,9 @@
-import type { SqlSteps, Statement, Step } from '../../database/sql-client.js';
+import type { OutboxNames, SqlSteps, Statement, Step } from '../../database/sql.js';
 import { withAsciiFallback } from '../../database/sql-state.js';
-import type { OutboxNames } from '../../database/table-names.js';
 import type { FailureNote, FailureStreak, ReceiverState, ReceiverStore, TripRequest } from './receiver-store.js';
-import {
-  ADD_RECEIVER,
-  addReceiverSql,
-  closeBreakerSql,
-  giveProbeBackSql,
-  NOTE_FAILURE,
-  noteDeliverySql,
-  noteFailureSql,
-  OF_RECEIVER,
-  pruneReceiversSql,
-  READ_RECEIVERS,
-  type ReceiverTable,
-  readReceiversSql,
-  TAKE_PROBE,
-  TRIP_BREAKER,
-  takeProbeSql,
-  tripBreakerSql,
-} from './receivers.sql.js';
+import * as sql from './receivers.sql.js';
 
-type MakeSql = (names: OutboxNames, table: ReceiverTable) => string;
+type MakeSql = (names: OutboxNames, table: sql.ReceiverTable) => string;
 
 export class PostgresReceiverStore implements ReceiverStore {
   private readonly statements = new Map<string, Statement>();
@@ -40,57 +22,64 @@ export class PostgresReceiverStore implements ReceiverStore {
       return this.execute(
         ...(receiver === ''
           ? []
-          : [this.step('add-receiver', addReceiverSql, receiver, ADD_RECEIVER.values(identity))]),
-        this.step('note-failure', noteFailureSql, receiver, NOTE_FAILURE.values({ ...note, receiver, ...failure })),
+          : [this.step('add-receiver', sql.addReceiverSql, receiver, sql.ADD_RECEIVER.values(identity))]),
+        this.step(
+          'note-failure',
+          sql.noteFailureSql,
+          receiver,
+          sql.NOTE_FAILURE.values({ ...note, receiver, ...failure }),
+        ),
       );
     });
     return json === undefined ? undefined : JSON.parse(json);
   }
 
   async noteDelivery(destination: string, receiver: string): Promise<FailureStreak | undefined> {
-    const values = OF_RECEIVER.values({ destination, receiver });
-    const [json] = await this.execute(this.step('note-delivery', noteDeliverySql, receiver, values));
+    const values = sql.OF_RECEIVER.values({ destination, receiver });
+    const [json] = await this.execute(this.step('note-delivery', sql.noteDeliverySql, receiver, values));
     return json === undefined ? undefined : JSON.parse(json);
   }
 
   async read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]> {
-    const values = READ_RECEIVERS.values({ destination, keys });
-    const states = await this.execute(this.step('read-receivers', readReceiversSql, '', values));
+    const values = sql.READ_RECEIVERS.values({ destination, keys });
+    const states = await this.execute(this.step('read-receivers', sql.readReceiversSql, '', values));
     return states.map((json) => JSON.parse(json));
   }
 
   async trip(request: TripRequest): Promise<number> {
     const { receiver = '', isRequested = false, deliveryId } = request;
     const [pauseMs = 0] = await withAsciiFallback((encode) => {
-      const values = TRIP_BREAKER.values({
+      const values = sql.TRIP_BREAKER.values({
         ...request,
         receiver,
         isRequested,
         deliveryId,
         error: encode(request.error),
       });
-      return this.execute(this.step('trip', tripBreakerSql, receiver, values));
+      return this.execute(this.step('trip', sql.tripBreakerSql, receiver, values));
     });
     return Number(pauseMs);
   }
 
   async close(destination: string, receiver = ''): Promise<void> {
-    await this.execute(this.step('close', closeBreakerSql, receiver, OF_RECEIVER.values({ destination, receiver })));
+    await this.execute(
+      this.step('close', sql.closeBreakerSql, receiver, sql.OF_RECEIVER.values({ destination, receiver })),
+    );
   }
 
   async takeProbe(destination: string, receiver: string, leaseMs: number): Promise<boolean> {
-    const values = TAKE_PROBE.values({ destination, receiver, leaseMs });
-    return (await this.execute(this.step('take-probe', takeProbeSql, receiver, values))).length > 0;
+    const values = sql.TAKE_PROBE.values({ destination, receiver, leaseMs });
+    return (await this.execute(this.step('take-probe', sql.takeProbeSql, receiver, values))).length > 0;
   }
 
   async giveProbeBack(destination: string, receiver = ''): Promise<void> {
-    const values = OF_RECEIVER.values({ destination, receiver });
-    await this.execute(this.step('give-probe-back', giveProbeBackSql, receiver, values));
+    const values = sql.OF_RECEIVER.values({ destination, receiver });
+    await this.execute(this.step('give-probe-back', sql.giveProbeBackSql, receiver, values));
   }
 
   /** Forgets some endpoints and hosts that have not failed for a day. */
   async prune(destinations: readonly string[]): Promise<void> {
-    await this.execute(this.step('prune-receivers', pruneReceiversSql, '', [destinations]));
+    await this.execute(this.step('prune-receivers', sql.pruneReceiversSql, '', [destinations]));
   }
 
   private step(purpose: string, makeSql: MakeSql, receiver: string, values: readonly unknown[]): Step {

@@ -7,8 +7,7 @@ import type { DispatchParts } from '../dispatch-parts.js';
 import { type Published, waitedMs } from '../finalize/settle-outcomes.js';
 import type { Claim } from '../queue/delivery-store.js';
 import type { Breakers } from './breakers.js';
-import type { FailureStreak, Visit } from './receiver-store.js';
-import { type Failure, failureOf, spendsAttempt } from './retry-rule.js';
+import { type Failure, type FailureStreak, failureOf, spendsAttempt, type Visit } from './receiver-store.js';
 
 /** After a shorter outage, the retries are due soon anyway. */
 const SHORTEST_OUTAGE_MS = 60_000;

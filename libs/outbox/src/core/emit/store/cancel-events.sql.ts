@@ -1,5 +1,5 @@
+import type { OutboxNames } from '../../database/sql.js';
 import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../database/sql-fragments.js';
-import type { OutboxNames } from '../../database/table-names.js';
 import { releaseDedupeKeys } from './release-dedupe-keys.js';
 
 /** The ids of the audit log are integers. Those above this one are left to operators. */

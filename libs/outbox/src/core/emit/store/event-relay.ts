@@ -1,8 +1,7 @@
 import type { DispatcherPool } from '../../database/dispatcher-pool.js';
-import type { SqlRow } from '../../database/sql-client.js';
+import type { OutboxNames, SqlRow } from '../../database/sql.js';
 import { POLL, WAL } from '../../database/sql-fragments.js';
 import type { Statement } from '../../database/statement.js';
-import type { OutboxNames } from '../../database/table-names.js';
 
 /**
  * All that emit and dispatch know about the optional relay, which `wal/` implements.

@@ -1,7 +1,6 @@
 import { byteaText } from '../../database/pg-native.js';
-import type { SqlRow } from '../../database/sql-client.js';
+import type { OutboxNames, SqlRow } from '../../database/sql.js';
 import { type Statement, statementOf } from '../../database/statement.js';
-import type { OutboxNames } from '../../database/table-names.js';
 import type { PgResult } from '../../transaction/connection/pg-client.js';
 import type { TransactionClient } from '../../transaction/connection/transaction-client.js';
 import { endedError } from '../../transaction/transaction-errors.js';
@@ -9,12 +8,7 @@ import { cancelEventsSql, lockCancelKeySql, recordCancellationsSql } from './can
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
 import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
-import {
-  insertEventsAtCommitSql,
-  insertOrderedEventsSql,
-  insertUnorderedEventsSql,
-  scheduleEventsSql,
-} from './insert-events.sql.js';
+import * as sql from './insert-events.sql.js';
 
 type Statements = Readonly<Record<'unordered' | 'ordered', Statement>>;
 
@@ -35,13 +29,13 @@ export class PostgresEventStore implements EventStore {
   ) {
     const statement = (text: string): Statement => statementOf('outbox_emit', text, options);
     const statements = (emitted: EmittedInput): Statements => ({
-      unordered: statement(insertUnorderedEventsSql(names, emitted)),
-      ordered: statement(insertOrderedEventsSql(names, emitted)),
+      unordered: statement(sql.insertUnorderedEventsSql(names, emitted)),
+      ordered: statement(sql.insertOrderedEventsSql(names, emitted)),
     });
     this.plain = statements(ALL_EMITTED);
     this.deduplicating = statements(unlessDuplicate(names));
-    this.atCommit = statement(insertEventsAtCommitSql(names));
-    this.scheduling = statement(scheduleEventsSql(names));
+    this.atCommit = statement(sql.insertEventsAtCommitSql(names));
+    this.scheduling = statement(sql.scheduleEventsSql(names));
   }
 
   async insert(

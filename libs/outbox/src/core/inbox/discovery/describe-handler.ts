@@ -1,12 +1,23 @@
-import type { InjectionToken } from '@nestjs/common';
-import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/event-definition.js';
+import { isDeepStrictEqual } from 'node:util';
+import { type InjectionToken, Logger } from '@nestjs/common';
+import type { ListenerForm } from '../../config/module-options.js';
+import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/definition.js';
 import { ConfigurationError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
 import { type ConsumerDeclaration, findConsumer } from '../nest/consumer.decorator.js';
-import { inboxParametersOf } from '../nest/parameter.decorators.js';
+import { hasOtherInterceptors } from '../nest/inbox.interceptor.js';
+import { inboxDecoratorsOf, inboxParametersOf, parameterEntriesOf } from '../nest/parameter.decorators.js';
 import { type HandlerMethod, throwIfNack } from './handler-method.js';
+import 'reflect-metadata';
+import {
+  REDIRECT_METADATA,
+  RENDER_METADATA,
+  RESPONSE_PASSTHROUGH_METADATA,
+  SSE_METADATA,
+} from '@nestjs/common/constants.js';
+import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
 
 /** @throws ConfigurationError when the consumer has no name, or the decorators contradict each other. */
 export function describeHandler(handler: HandlerMethod, inbox: InboxServices, find: FindProvider): GuardedHandler {
@@ -97,4 +108,176 @@ function createSource(declared: InboxSource | InboxSourceFactory, find: FindProv
   throw new UnexpectedStateError(
     'Expected an object with a read() method, or a useFactory that returns one synchronously.',
   );
+}
+
+/** A method that the dispatcher calls. */
+export interface FormedListener {
+  readonly consumer: string;
+  readonly where: string;
+  readonly form: ListenerForm;
+}
+
+/**
+ * Groups listeners by consumer. Those of one consumer share a destination, so their forms must agree.
+ *
+ * @throws ConfigurationError
+ */
+export function groupForms(listeners: readonly FormedListener[]): ReadonlyMap<string, readonly FormedListener[]> {
+  const groups = new Map<string, readonly FormedListener[]>();
+  for (const listener of listeners) {
+    const { consumer, where, form } = listener;
+    const group = groups.get(consumer) ?? [];
+    for (const earlier of group) {
+      const conflict = conflictOf(earlier.form, form);
+      if (conflict === undefined) continue;
+      throw new ConfigurationError(
+        `${earlier.where} and ${where} are both consumer "${consumer}", and so share one destination, but ${conflict}. Give each its own name.`,
+      );
+    }
+    groups.set(consumer, [...group, listener]);
+  }
+  return groups;
+}
+
+function conflictOf(one: ListenerForm, other: ListenerForm): string | undefined {
+  if (one.batch !== undefined || other.batch !== undefined) return 'a batch listener must be its only method';
+  if (one.transaction !== other.transaction) return 'they differ in "transaction"';
+  const [name] =
+    Object.entries(one.settings).find(
+      ([key, value]) => key in other.settings && !isDeepStrictEqual(value, Reflect.get(other.settings, key)),
+    ) ?? [];
+  return name && `they differ in "${name}"`;
+}
+
+/** Checks that a method can be called in the form that it declares. @throws ConfigurationError */
+export function checkListener(method: HandlerMethod): void {
+  const problem = problemOf(method);
+  if (problem !== undefined) throw new ConfigurationError(`${method.where} ${problem}`);
+  if (expectsArrayWithoutBatch(method)) {
+    new Logger('OutboxListeners').warn(
+      `${method.where} declares an array, but gets one event. Add the option "batch".`,
+    );
+  }
+}
+
+function expectsArrayWithoutBatch(method: HandlerMethod): boolean {
+  const parameters = inboxDecoratorsOf(method.controller.prototype, method.name);
+  const takesArray = parameters.some(({ name, type }) => name === '@InboxEvent' && type === Array);
+  return method.isInProcess && takesArray && consumerOf(method)?.form?.batch === undefined;
+}
+
+function problemOf(handler: HandlerMethod): string | undefined {
+  const { controller, name, method, isRoute, subscription } = handler;
+  const declaration = consumerOf(handler);
+  const decorators = inboxDecoratorsOf(controller.prototype, name);
+  if (declaration?.form === undefined) return undefined;
+  if (declaration.form.transaction === false && decorators.some((one) => one.name === '@InboxTransaction')) {
+    return 'has "transaction: false", so @InboxTransaction() has nothing to provide. Remove one of them.';
+  }
+  const { type } = decorators.find((one) => one.name === '@InboxEvent') ?? {};
+  if (declaration.form.batch !== undefined && typeof type === 'function' && findEventDefinition(type) !== undefined) {
+    return `has "batch", so it gets an array. Declare its parameter as ${type.name}[].`;
+  }
+  const hasOwnForm = !declaration.form.transaction || declaration.form.batch !== undefined;
+  if (!declaration.background) {
+    return hasOwnForm && (isRoute || subscription)
+      ? 'is a listener with "batch" or "transaction: false", and cannot also be a route or a broker handler.'
+      : undefined;
+  }
+  if (subscription !== undefined)
+    return 'has "background", which is for HTTP routes. A broker keeps its messages itself.';
+  if (!isRoute) return undefined;
+
+  const parameters = parameterEntriesOf(controller, name);
+  const foreign = Object.values(parameters).find(({ index }) => !decorators.some((one) => one.index === index));
+  if (foreign !== undefined) {
+    return `runs in the background, where there is no request for its parameter ${foreign.index + 1}. Use @InboxEvent, @InboxEnvelope, @InboxTransaction and @InboxAttempt; a source can copy request headers into the event.`;
+  }
+  if (hasOtherInterceptors(method)) {
+    return 'runs in the background, so an interceptor on the method would never run. Put it on the class to intercept the request, or use "aroundHandler".';
+  }
+  return undefined;
+}
+
+/**
+ * Fails startup for methods that the inbox cannot protect: those with inbox decorators but without InboxGuard, and
+ * guarded routes that send their own response.
+ *
+ * @throws ConfigurationError
+ */
+export function refuseUnsafeMethods(methods: readonly HandlerMethod[]): void {
+  for (const method of methods) {
+    if (!method.isGuarded) refuseUnguarded(method);
+    else if (method.isRoute) refuseEarlyResponse(method);
+  }
+  for (const controller of new Set(methods.map((method) => method.controller)))
+    refuseUnusedConsumerName(controller, methods);
+}
+
+function refuseUnguarded({ where, method, controller, name }: HandlerMethod): void {
+  const usesInbox = findConsumer(method) !== undefined || inboxParametersOf(controller.prototype, name) !== undefined;
+  if (!usesInbox) return;
+  throw new ConfigurationError(
+    `${where} is an inbox handler, but InboxGuard does not guard it, so every delivery would be processed again. Use @Inbox('name'), or add @UseGuards(InboxGuard).`,
+  );
+}
+
+/** A class with `@InboxConsumer` may have unguarded methods, but needs at least one guarded handler. */
+function refuseUnusedConsumerName(controller: HandlerMethod['controller'], methods: readonly HandlerMethod[]): void {
+  if (findConsumer(controller) === undefined) return;
+  const own = methods.filter((method) => method.controller === controller);
+  if (own.length === 0 || own.some((method) => method.isGuarded)) return;
+  throw new ConfigurationError(
+    `${controller.name} has @InboxConsumer, but InboxGuard guards none of its methods. Use @Inbox('name') on the class or on its handlers.`,
+  );
+}
+
+function refuseEarlyResponse(method: HandlerMethod): void {
+  const reason = findRespondingDecorator(method);
+  if (reason === undefined) return;
+  throw new ConfigurationError(
+    `${method.where} uses ${reason}, so it would respond before the commit, and a duplicate would get no response. Return the response body instead; @Res({ passthrough: true }) may set headers.`,
+  );
+}
+
+/** With these decorators, Nest responds regardless of the interceptor's result. */
+const RESPONDING_DECORATORS = [
+  [REDIRECT_METADATA, '@Redirect'],
+  [SSE_METADATA, '@Sse'],
+  [RENDER_METADATA, '@Render'],
+] as const;
+
+/**
+ * Returns the decorator, if any, with which a handler sends its own response. The sender would then see success before
+ * the commit, and a duplicate would get no response.
+ */
+function findRespondingDecorator({ controller, name, method }: HandlerMethod): string | undefined {
+  const decorator = RESPONDING_DECORATORS.find(([key]) => Reflect.hasMetadata(key, method));
+  if (decorator !== undefined) return decorator[1];
+  if (Reflect.getMetadata(RESPONSE_PASSTHROUGH_METADATA, controller, name) === true) return undefined;
+  const kinds = Object.keys(parameterEntriesOf(controller, name)).map((key) => Number(key.split(':')[0]));
+  if (kinds.includes(RouteParamtypes.RESPONSE)) return '@Res() without { passthrough: true }';
+  return kinds.includes(RouteParamtypes.NEXT) ? '@Next()' : undefined;
+}
+
+/**
+ * Refuses two handlers that process the same event type under the same name: whichever gets an event second would take
+ * it for a duplicate and never run.
+ *
+ * @throws ConfigurationError naming both.
+ */
+export function refuseSharedEvents(handlers: readonly GuardedHandler[]): void {
+  for (const [index, handler] of handlers.entries()) {
+    const rival = handlers.slice(index + 1).find((other) => sharesEvents(handler, other));
+    if (rival === undefined) continue;
+    throw new ConfigurationError(
+      `${handler.where} and ${rival.where} are both consumer "${handler.consumer}" of the same event type; one of them would only see duplicates. Give each its own name, or name different types with @InboxEvent or "events".`,
+    );
+  }
+}
+
+function sharesEvents(one: GuardedHandler, other: GuardedHandler): boolean {
+  if (one.consumer !== other.consumer) return false;
+  const { types } = other;
+  return one.types === undefined || types === undefined || [...one.types].some((type) => types.has(type));
 }

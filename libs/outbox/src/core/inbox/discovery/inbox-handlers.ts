@@ -4,12 +4,17 @@ import { DataSource } from 'typeorm';
 import { nameOfToken } from '../../config/tokens.js';
 import { ConfigurationError } from '../../support/errors.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
-import { methodOf } from '../nest/attached-messages.js';
+import { methodOf } from '../inbound-message.js';
 import { addBrokerErrorFilter, addInboxInterceptor } from '../nest/inbox.interceptor.js';
-import { checkListener, groupForms } from './check-listeners.js';
-import { consumerOf, describeHandler } from './describe-handler.js';
+import {
+  checkListener,
+  consumerOf,
+  describeHandler,
+  groupForms,
+  refuseSharedEvents,
+  refuseUnsafeMethods,
+} from './describe-handler.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
-import { refuseSharedEvents, refuseUnsafeMethods } from './refuse-unsafe-methods.js';
 
 export interface RegisteredHandler {
   readonly method: HandlerMethod;

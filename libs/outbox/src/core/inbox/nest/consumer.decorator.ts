@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
 import { isDestinationSetting } from '../../config/option-names.js';
-import type { EventClass } from '../../event/event-definition.js';
+import type { EventClass } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../../support/options.js';
 import { MAX_CONSUMER_CHARACTERS } from '../inbox-message.js';

@@ -1,8 +1,7 @@
 import { type CanActivate, type ExecutionContext, Injectable, type OnModuleInit } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
 import { ConfigurationError } from '../../support/errors.js';
-import type { InboundMessage } from '../inbound-message.js';
-import { messageOf } from './attached-messages.js';
+import { type InboundMessage, messageOf } from '../inbound-message.js';
 
 /**
  * Creates the messages of HTTP requests; every other adapter attaches its message before Nest calls the guards. Each inbox

@@ -11,7 +11,7 @@ import { EXCEPTION_FILTERS_METADATA, INTERCEPTORS_METADATA } from '@nestjs/commo
 import { defer, from, isObservable, lastValueFrom, mergeMap, type Observable, of, throwError, toArray } from 'rxjs';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { describeError, logLine } from '../../support/log-text.js';
-import { messageOf, messagesOf, rememberMethod } from './attached-messages.js';
+import { messageOf, messagesOf, rememberMethod } from '../inbound-message.js';
 
 /**
  * Runs the handler inside the transaction that records its message; the response leaves after the commit. It has no state,

@@ -1,7 +1,7 @@
 import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '../../config/module-options.js';
 import { optionalFunction } from '../../config/option-checks.js';
 import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.js';
-import { isObject } from '../../event/json-object.js';
+import { isObject } from '../../event/json.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { type OptionNames, wholeNumber } from '../../support/options.js';
 

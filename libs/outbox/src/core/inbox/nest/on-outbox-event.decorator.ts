@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { applyDecorators, UseGuards } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import type { EventClass } from '../../event/event-definition.js';
+import type { EventClass } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
 import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './consumer.decorator.js';

@@ -1,10 +1,9 @@
 import 'reflect-metadata';
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import { type EventClass, findEventDefinition } from '../../event/event-definition.js';
+import { type EventClass, findEventDefinition } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
-import type { InboundMessage } from '../inbound-message.js';
-import { messageOf } from './attached-messages.js';
+import { type InboundMessage, messageOf } from '../inbound-message.js';
 
 /** Metadata key that marks a method with inbox parameters. It holds the classes of `@InboxEvent`. */
 const PARAMETERS = Symbol('nestjs-transactional-outbox:inbox-parameters');

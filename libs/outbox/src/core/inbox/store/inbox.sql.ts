@@ -1,5 +1,4 @@
-import { namedParameters } from '../../database/parameters.js';
-import type { InboxNames } from '../../database/table-names.js';
+import { type InboxNames, namedParameters } from '../../database/sql.js';
 
 export const RECORD_PARAMETERS = namedParameters({
   consumer: 'text',

@@ -1,8 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import { byteaText } from '../../database/pg-native.js';
+import type { InboxNames } from '../../database/sql.js';
 import { isTransientError } from '../../database/sql-state.js';
 import { type Statement, statementOf } from '../../database/statement.js';
-import type { InboxNames } from '../../database/table-names.js';
 import { transactionClientOf } from '../../transaction/connection/transaction-client.js';
 import {
   type AppliedPosition,
@@ -11,16 +11,7 @@ import {
   positionFromRows,
   positionValues,
 } from './applied-position.js';
-import {
-  findProcessedEventSql,
-  keepProcessedResultSql,
-  lockPositionSql,
-  RECORD_PARAMETERS,
-  RESULT_PARAMETERS,
-  recordProcessedEventSql,
-  recordProcessedEventsSql,
-  savePositionSql,
-} from './inbox.sql.js';
+import * as sql from './inbox.sql.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 
 /**
@@ -47,13 +38,13 @@ export class PostgresInboxStore implements InboxStore {
     private readonly names: InboxNames,
     { preparesStatements }: { readonly preparesStatements: boolean },
   ) {
-    this.recordStatement = statementOf('outbox_inbox', recordProcessedEventSql(names), { preparesStatements });
-    this.recordAllStatement = statementOf('outbox_inbox', recordProcessedEventsSql(names), { preparesStatements });
+    this.recordStatement = statementOf('outbox_inbox', sql.recordProcessedEventSql(names), { preparesStatements });
+    this.recordAllStatement = statementOf('outbox_inbox', sql.recordProcessedEventsSql(names), { preparesStatements });
   }
 
   async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
     const digest = byteaText(entry.contentDigest);
-    const values = RECORD_PARAMETERS.values({ ...entry, digest, waitMs: lockTimeout(waitMs) });
+    const values = sql.RECORD_PARAMETERS.values({ ...entry, digest, waitMs: lockTimeout(waitMs) });
     const { rows } = await transactionClientOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
@@ -73,7 +64,7 @@ export class PostgresInboxStore implements InboxStore {
 
   async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
     const { rows } = await transactionClientOf(manager).query(() => ({
-      text: findProcessedEventSql(this.names),
+      text: sql.findProcessedEventSql(this.names),
       values: [consumer, eventId],
     }));
     const row = rows[0] as ProcessedRow | undefined; // the columns of the statement
@@ -87,24 +78,27 @@ export class PostgresInboxStore implements InboxStore {
     resultJson: string,
     aggregateDigest?: string,
   ): Promise<void> {
-    const values = RESULT_PARAMETERS.values({
+    const values = sql.RESULT_PARAMETERS.values({
       consumer,
       eventId,
       resultJson,
       aggregateDigest: aggregateDigest ?? null,
     });
-    await manager.query(keepProcessedResultSql(this.names), values);
+    await manager.query(sql.keepProcessedResultSql(this.names), values);
   }
 
   async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {
     const values = positionValues(key, { sequence: 0n }).map(bindable);
-    const { rows } = await transactionClientOf(manager).query(() => ({ text: lockPositionSql(this.names), values }));
+    const { rows } = await transactionClientOf(manager).query(() => ({
+      text: sql.lockPositionSql(this.names),
+      values,
+    }));
     return positionFromRows(key, rows as unknown as PositionRow[]); // the columns of the statement
   }
 
   async savePosition(manager: EntityManager, key: PositionKey, position: AppliedPosition): Promise<void> {
     const values = positionValues(key, position).map(bindable);
-    await transactionClientOf(manager).query(() => ({ text: savePositionSql(this.names), values }));
+    await transactionClientOf(manager).query(() => ({ text: sql.savePositionSql(this.names), values }));
   }
 
   isTransient(error: unknown): boolean {

@@ -1,7 +1,6 @@
 import type { EntityManager } from 'typeorm';
-import { withQuestionMarks } from '../../database/parameters.js';
+import { type InboxNames, withQuestionMarks } from '../../database/sql.js';
 import { isTransientError } from '../../database/sql-state.js';
-import type { InboxNames } from '../../database/table-names.js';
 import {
   type AppliedPosition,
   type PositionKey,

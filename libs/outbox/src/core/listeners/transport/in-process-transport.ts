@@ -1,4 +1,4 @@
-import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/event-handlers.js';
+import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/handlers.js';
 import {
   ConfigurationError,
   DestinationUnavailableError,

@@ -1,5 +1,5 @@
-import type { InboxNames } from '../../database/table-names.js';
-import type { SchemaStep } from '../schema-component.js';
+import type { InboxNames } from '../../database/sql.js';
+import type { SchemaStep } from '../component.js';
 
 /**
  * The same tables as on PostgreSQL, in SQLite's types. Processed events need no row id, because lookups use the primary

@@ -1,5 +1,5 @@
-import type { InboxNames } from '../../database/table-names.js';
-import type { SchemaStep } from '../schema-component.js';
+import type { InboxNames } from '../../database/sql.js';
+import type { SchemaStep } from '../component.js';
 
 /**
  * One row for each event that a consumer has processed. The primary key makes a concurrent duplicate wait and then

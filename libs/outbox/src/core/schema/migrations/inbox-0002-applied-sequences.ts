@@ -1,5 +1,5 @@
-import type { InboxNames } from '../../database/table-names.js';
-import type { SchemaStep } from '../schema-component.js';
+import type { InboxNames } from '../../database/sql.js';
+import type { SchemaStep } from '../component.js';
 
 /**
  * One row per consumer and aggregate. Other producers bound neither their ids nor their sequences, so the aggregate is

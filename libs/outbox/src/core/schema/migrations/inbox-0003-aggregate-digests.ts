@@ -1,5 +1,5 @@
-import type { InboxNames } from '../../database/table-names.js';
-import type { SchemaStep } from '../schema-component.js';
+import type { InboxNames } from '../../database/sql.js';
+import type { SchemaStep } from '../component.js';
 
 /**
  * The aggregate of a kept result and of a failed message, by which an erasure finds them. The columns have no default and

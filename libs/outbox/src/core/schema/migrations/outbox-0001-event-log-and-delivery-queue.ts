@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../database/table-names.js';
-import type { SchemaStep } from '../schema-component.js';
+import type { OutboxNames } from '../../database/sql.js';
+import type { SchemaStep } from '../component.js';
 
 /**
  * The insert-only event log (Debezium's Outbox Event Router can be pointed at it), the narrow delivery queue, the lanes

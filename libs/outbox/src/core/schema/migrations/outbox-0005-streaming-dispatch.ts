@@ -1,5 +1,5 @@
-import { literal, type OutboxNames } from '../../database/table-names.js';
-import type { SchemaStep } from '../schema-component.js';
+import { literal, type OutboxNames } from '../../database/sql.js';
+import type { SchemaStep } from '../component.js';
 
 /**
  * Leases per aggregate and isolation after expired leases (docs/decisions/0001).

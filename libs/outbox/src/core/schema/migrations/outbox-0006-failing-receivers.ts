@@ -1,5 +1,5 @@
-import { literal, type OutboxNames } from '../../database/table-names.js';
-import type { SchemaStep } from '../schema-component.js';
+import { literal, type OutboxNames } from '../../database/sql.js';
+import type { SchemaStep } from '../component.js';
 
 /** What a receiver has done lately. The destination's row and each row of the receiver table have these columns. */
 const EVIDENCE_COLUMNS = {

@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net';
-import type { DataSource, QueryRunner } from 'typeorm';
-import { DatabaseUnreachableError } from '../../support/errors.js';
-import { BackendProbe } from './backend-probe.js';
-import { discardIfReadOnly } from './connection-state.js';
+import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
+import { ConnectionState, discardIfReadOnly } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';
-import { clientOf, type PgClient, type PgPool, poolOf } from './pg-client.js';
+import { DEFAULT_TYPES } from './default-types.js';
+import { clientOf, dataSourceOf, type PgClient, type PgPool, type PgResult, poolOf } from './pg-client.js';
 
 const CHECKS_PER_TIMEOUT = 3;
 /** A statement whose backend cannot be inspected may take this multiple of its lock limit. */
@@ -113,4 +113,128 @@ class Watchdog {
       ),
     );
   }
+}
+
+/**
+ * `stranded`: the backend is gone, or idle although its client waits for a response.
+ * `unknown`: a server responds but does not reveal the backend, as behind a pooler.
+ */
+type BackendState = 'working' | 'locked' | 'stranded' | 'unreachable' | 'unknown';
+
+interface ProbeClient extends PgClient {
+  connect(): Promise<unknown>;
+  end(): Promise<void>;
+}
+
+const BACKEND = 'from pg_stat_activity where pid = $1 and datname = current_database() and usename = session_user';
+
+/** The response of a backend that became idle a moment ago may still be in transit. */
+const READ_STATE_SQL = `select pg_backend_pid() as own_pid, coalesce((select case
+    when state like 'idle%' and state_change < clock_timestamp() - interval '1 second' then 'stranded'
+    when wait_event_type = 'Lock' then 'locked'
+    when state is null or state = 'disabled' then 'unknown'
+    else 'working' end
+  ${BACKEND}), 'stranded') as state`;
+
+/**
+ * Follows the chain of waiters, because another session may be ahead in the queue for the same lock. Behind a pooler, the
+ * statement is recognized by its text, which the server may have truncated.
+ */
+const CANCEL_WAIT_FOR_SQL = `with recursive
+    waiting as (select pid, query from pg_stat_activity where wait_event_type = 'Lock'),
+    blocked as (
+      select pid, query from waiting where pg_blocking_pids(pid) && $2
+      union select waiting.pid, waiting.query from waiting join blocked on blocked.pid = any(pg_blocking_pids(waiting.pid)))
+  select pg_cancel_backend(pid) from blocked where coalesce(starts_with($3, query), pid = $1)`;
+
+/** Inspects the backend of a silent connection through a temporary connection outside the pool. Never rejects. */
+export class BackendProbe {
+  private readonly client: ProbeClient;
+
+  constructor(
+    pool: PgPool,
+    private readonly silent: PgClient,
+    timeoutMs: number,
+  ) {
+    const Client = silent.constructor as new (options: object) => ProbeClient; // the class that the pool uses
+    // pg-pool makes password and ssl non-enumerable.
+    const { password, ssl } = pool.options;
+    const timeouts = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
+    this.client = new Client({ ...pool.options, password, ssl, ...timeouts, types: DEFAULT_TYPES });
+    this.client.on('error', () => undefined); // the pending call fails too
+  }
+
+  async read(): Promise<BackendState> {
+    try {
+      await this.client.connect();
+    } catch (error) {
+      return error instanceof Error && 'severity' in error ? 'unknown' : 'unreachable';
+    }
+    const [row] = await this.query(READ_STATE_SQL);
+    // A pooler reports invented process ids in the handshake.
+    return row !== undefined && row.own_pid === this.client.processID ? (row.state as BackendState) : 'unknown';
+  }
+
+  async cancelLockWait(): Promise<void> {
+    await this.query(`select pg_cancel_backend(pid) ${BACKEND} and wait_event_type = 'Lock'`);
+  }
+
+  /** Cancels the silent connection's statement if it waits for a lock of one of these, which are in a transaction. */
+  async cancelWaitFor(holders: readonly PgClient[], sql: string): Promise<boolean> {
+    const state = await this.read();
+    if (state !== 'locked' && state !== 'unknown') return false;
+    const pids =
+      state === 'locked' ? holders.map(({ processID }) => processID) : await Promise.all(holders.map(askForPid));
+    return (await this.query(CANCEL_WAIT_FOR_SQL, pids, state === 'locked' ? null : sql)).length > 0;
+  }
+
+  /** Frees the locks of a stranded backend, which cannot notice that its client is gone. */
+  async endTransaction(): Promise<void> {
+    await this.query(`select pg_terminate_backend(pid) ${BACKEND} and state like 'idle in transaction%'`);
+  }
+
+  /** Ends the backend whatever it is doing, unless a pooler hides it. Closes the probe. */
+  async terminate(): Promise<void> {
+    const state = await this.read();
+    if (state === 'working' || state === 'locked') await this.query(`select pg_terminate_backend(pid) ${BACKEND}`);
+    this.close();
+  }
+
+  close(): void {
+    this.client.end().catch(() => undefined); // already closed
+  }
+
+  private async query(text: string, ...values: unknown[]): Promise<PgResult['rows']> {
+    try {
+      return ((await this.client.query(text, [this.silent.processID, ...values])) as PgResult).rows;
+    } catch {
+      return []; // the watchdog's deadlines still apply
+    }
+  }
+}
+
+async function askForPid(client: PgClient): Promise<unknown> {
+  try {
+    return ((await client.query('select pg_backend_pid()::text as pid')) as PgResult).rows[0]?.pid;
+  } catch {
+    return null; // its transaction has failed
+  }
+}
+
+/**
+ * Closes the connection of a transaction that must be rolled back now, if a statement or an open stream would make the
+ * rollback wait. A backend notices that only when its statement ends, so it is also terminated.
+ */
+export function interruptStatement(manager: EntityManager): void {
+  const client = manager.queryRunner?.isReleased === false ? clientOf(manager.queryRunner) : undefined;
+  const dataSource = dataSourceOf(manager);
+  const pool = dataSource && poolOf(dataSource);
+  if (client?.readyForQuery !== false || dataSource === undefined || pool === undefined) return;
+  ConnectionState.of(client).hasTimedOut = true;
+  client.connection?.stream?.destroy(
+    new ConnectionError('the listener exceeded its time limit, so its transaction was rolled back.'),
+  );
+  const terminate = async (): Promise<void> =>
+    new BackendProbe(pool, client, databaseTimeoutMs(dataSource)).terminate();
+  terminate().catch(() => undefined); // no client could be constructed, so the backend ends with its statement
 }

@@ -3,8 +3,8 @@ import { enclosingEntries } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { unfinishedRoot } from '../typeorm/runner-hooks.js';
-import { BackendProbe } from './backend-probe.js';
 import { standstillOf, watchCheckOuts } from './check-out.js';
+import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, hasState, poolOf } from './pg-client.js';
 

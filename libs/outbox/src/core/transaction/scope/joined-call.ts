@@ -1,7 +1,7 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../../support/errors.js';
+import { hasSingleConnection } from '../connection/check-out.js';
 import { NO_LIMIT, withWatchdog } from '../connection/connection-watchdog.js';
-import { hasSingleConnection } from '../connection/single-connection.js';
 import type { Scope } from './scope.js';
 
 /** From the weakest to the strongest. PostgreSQL runs READ UNCOMMITTED as READ COMMITTED. */

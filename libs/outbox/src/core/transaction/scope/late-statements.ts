@@ -1,8 +1,7 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { outsideTransaction } from '../ambient-context.js';
-import { checkOut } from '../connection/check-out.js';
+import { checkOut, hasSingleConnection } from '../connection/check-out.js';
 import { hasState } from '../connection/pg-client.js';
-import { hasSingleConnection } from '../connection/single-connection.js';
 
 /** The arguments of `QueryRunner.query()`. */
 type QueryArguments = readonly [sql: string, ...rest: unknown[]];

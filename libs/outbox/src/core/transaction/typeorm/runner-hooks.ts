@@ -1,8 +1,8 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { countAtomicWrite } from '../ambient-context.js';
+import { hasSingleConnection } from '../connection/check-out.js';
 import { withWatchdog } from '../connection/connection-watchdog.js';
 import { depthOf, destroyConnection, hasState, IN_FAILED_TRANSACTION, setDepth } from '../connection/pg-client.js';
-import { hasSingleConnection } from '../connection/single-connection.js';
 import { processWide } from '../process-state.js';
 import { queryOnItsOwn, readOnItsOwn } from '../scope/late-statements.js';
 import { settingsIn } from '../scope/local-settings.js';

@@ -2,8 +2,7 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
 import * as terminus from '@nestjs/terminus';
 import { describeError } from '../../../core/support/log-text.js';
-import { explainHealth, type HealthThresholds } from '../destination-health.js';
-import { type OutboxHealth, OutboxHealthService } from '../health.service.js';
+import { explainHealth, type HealthThresholds, type OutboxHealth, OutboxHealthService } from '../health.service.js';
 import { InboxHealthService } from '../inbox-health.service.js';
 
 /** Terminus 10 does not export `HealthIndicatorService`, and later versions need not export `HealthCheckError`. */

@@ -1,0 +1,231 @@
+import 'reflect-metadata';
+import { ConfigurationError, InvalidEventError } from '../support/errors.js';
+import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
+import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
+import { copyJson } from './json.js';
+import { Sensitive } from './sensitive.js';
+
+/** A class decorated with `@OutboxEvent`, with any constructor parameters. */
+// biome-ignore lint/suspicious/noExplicitAny: a class type must accept every constructor signature.
+export type EventClass<T extends object = object> = new (...args: any[]) => T;
+
+/** What happens to the later events of an aggregate when an ordered event becomes a dead letter. */
+export type OnDead = 'block' | 'skip';
+
+/** Functions that convert a payload to the next version, by version. Each converts the JSON payload of that version to the next version. */
+// biome-ignore lint/suspicious/noExplicitAny: the payload has the shape of a class that may no longer exist.
+export type Upcast = Readonly<Record<number, (payload: any) => object>>;
+
+export interface EventDefinition {
+  readonly eventClass: EventClass;
+  readonly type: string;
+  readonly aggregateType: string;
+  readonly version: number;
+  readonly upcast?: Upcast | undefined;
+  /** Set if a schema validates the event, instead of class-validator. */
+  readonly schema?: StandardSchema | undefined;
+  readonly ordered: boolean;
+  readonly onDead: OnDead;
+}
+
+const DEFINITION = Symbol('nestjs-transactional-outbox:event');
+const DESCENDANTS = Symbol('nestjs-transactional-outbox:descendants');
+const AGGREGATE_ID = Symbol('nestjs-transactional-outbox:aggregate-id');
+
+export function setEventDefinition(definition: EventDefinition): void {
+  const { eventClass } = definition;
+  Reflect.defineMetadata(DEFINITION, definition, eventClass);
+  for (
+    let base = Object.getPrototypeOf(eventClass);
+    base?.prototype !== undefined;
+    base = Object.getPrototypeOf(base)
+  ) {
+    Reflect.defineMetadata(DESCENDANTS, [...eventSubclassesOf(base), eventClass], base);
+  }
+}
+
+/** The `@OutboxEvent` classes defined so far that extend a class, directly or not. */
+export function eventSubclassesOf(base: EventClass): readonly EventClass[] {
+  return Reflect.getOwnMetadata(DESCENDANTS, base) ?? [];
+}
+
+export function setAggregateIdProperty(prototype: object, property: string | symbol): void {
+  const earlier: unknown = Reflect.getOwnMetadata(AGGREGATE_ID, prototype);
+  if (earlier !== undefined) {
+    throw new ConfigurationError(
+      `${prototype.constructor.name} has two @AggregateId() properties, "${String(earlier)}" and "${String(property)}". Keep one.`,
+    );
+  }
+  Reflect.defineMetadata(AGGREGATE_ID, property, prototype);
+}
+
+/** The class's own `@OutboxEvent` definition. A subclass does not inherit it. */
+export function findEventDefinition(eventClass: unknown): EventDefinition | undefined {
+  // An object's "constructor" property need not be a class.
+  if (typeof eventClass !== 'function') return undefined;
+  return Reflect.getOwnMetadata(DEFINITION, eventClass) as EventDefinition | undefined;
+}
+
+/** @throws ConfigurationError when the class has no `@OutboxEvent` or no `@AggregateId`. */
+export function requireEventDefinition(eventClass: EventClass): EventDefinition {
+  if (eventClass === undefined) {
+    throw new ConfigurationError(
+      'the event class is undefined where a decorator or route names it. Check for a circular import.',
+    );
+  }
+  const definition = findEventDefinition(eventClass);
+  if (definition === undefined) {
+    throw new ConfigurationError(
+      `${eventClass.name || 'this class'} is not an outbox event. Decorate it with @OutboxEvent('type', { aggregate: '…' }).`,
+    );
+  }
+  if (aggregateIdProperty(eventClass) === undefined) {
+    throw new ConfigurationError(
+      `${eventClass.name} has no aggregate id. Put @AggregateId() on the property that holds the id, or name it in the option "aggregateId".`,
+    );
+  }
+  return definition;
+}
+
+/** Name of the property that carries `@AggregateId`, its own or an inherited one. */
+export function aggregateIdProperty(eventClass: EventClass): string | symbol | undefined {
+  return Reflect.getMetadata(AGGREGATE_ID, eventClass.prototype) as string | symbol | undefined;
+}
+
+/** @throws ConfigurationError unless the steps lead to `version` without a gap. */
+export function requireUpcastChain(where: string, version: number, upcast: Upcast): void {
+  for (let from = version - Object.keys(upcast).length; from < version; from += 1) {
+    if (from >= 1 && typeof upcast[from] === 'function') continue;
+    throw new ConfigurationError(
+      `${where}: "upcast" has the keys ${Object.keys(upcast).join(', ')}, but the class is version ${version}. Give it one function for each earlier version, without gaps; key 1 converts version 1 to version 2.`,
+    );
+  }
+}
+
+/**
+ * Chooses among the classes of one type, given in ascending order of version. A class without `upcast` also reads older
+ * versions, and newer ones if it is the only class, because most changes only add fields.
+ */
+export function chooseVersion(classes: readonly EventDefinition[], version: number): EventDefinition | undefined {
+  return (
+    classes.find((one) => one.version === version) ??
+    classes.find(({ upcast }) => upcast?.[version] !== undefined) ??
+    classes.find((one) => one.upcast === undefined && (one.version > version || classes.length === 1))
+  );
+}
+
+/** Converts a copy of the payload to the version of the class. */
+export async function upcastPayload(upcast: Upcast, version: number, payload: unknown): Promise<unknown> {
+  const step = upcast[version];
+  return step === undefined ? payload : upcastPayload(upcast, version + 1, await step(copyJson(payload)));
+}
+
+export function definitionOf(event: object): EventDefinition {
+  const definition = findEventDefinition(event.constructor);
+  if (definition !== undefined) return definition;
+  throw new InvalidEventError(
+    `${event.constructor?.name ?? 'this value'} is not an outbox event. Emit an instance of a class decorated with @OutboxEvent.`,
+  );
+}
+
+/** The aggregate type, version and ordering of an event class. */
+export interface OutboxEventOptions {
+  /** The aggregate type, for example `order`. Debezium reads it as `aggregatetype`. */
+  readonly aggregate: string;
+  /** The property that holds the aggregate id. It replaces `@AggregateId()` in a class that declares no properties. */
+  readonly aggregateId?: string;
+  /** Properties to mask as `@Sensitive()` does, such as `'email'` or `'address.street'`; default none. */
+  readonly sensitive?: readonly string[];
+  /** Version of the payload's shape; default 1. */
+  readonly version?: number;
+  /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
+  readonly upcast?: Upcast;
+  /** Publish the events of one aggregate in commit order, one at a time; default false. */
+  readonly ordered?: boolean;
+  /** Whether an ordered dead letter blocks the later events of its aggregate: `block` (default) or `skip`. */
+  readonly onDead?: OnDead;
+}
+
+const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
+  aggregate: true,
+  aggregateId: true,
+  sensitive: 'opaque',
+  version: true,
+  upcast: 'opaque',
+  ordered: true,
+  onDead: true,
+};
+
+/**
+ * Declares a class as an event of the given type.
+ *
+ * @throws ConfigurationError at class definition if a name is empty or options conflict.
+ */
+export function OutboxEvent(type: string, options: OutboxEventOptions): (target: EventClass) => void {
+  return (target) => {
+    const where = `@OutboxEvent of ${target.name}`;
+    warnAboutUnknownOptions(where, options, OPTION_NAMES);
+    if (type.trim() === '')
+      throw new ConfigurationError(`${where}: the type is empty. Specify an event type, for example 'order.placed'.`);
+    if (!options?.aggregate?.trim())
+      throw new ConfigurationError(`${where}: "aggregate" is empty. Specify the aggregate type, for example 'order'.`);
+    const version = options.version ?? 1;
+    if (!Number.isSafeInteger(version) || version < 1 || version > 2_147_483_647) {
+      throw new ConfigurationError(`${where}: "version" is ${version}; it must be a whole number from 1.`);
+    }
+    if (options.onDead !== undefined && options.ordered !== true) {
+      throw new ConfigurationError(`${where}: "onDead" requires "ordered: true".`);
+    }
+    if (options.upcast !== undefined) requireUpcastChain(where, version, options.upcast);
+    if (options.aggregateId !== undefined && options.aggregateId !== aggregateIdProperty(target)) {
+      setAggregateIdProperty(target.prototype, options.aggregateId);
+    }
+    for (const path of [options.sensitive ?? []].flat()) {
+      const [property = '', ...members] = String(path).split('.');
+      const mark = members.length === 0 ? Sensitive() : Sensitive(members.join('.'));
+      mark(target.prototype, property);
+    }
+    setEventDefinition({
+      schema: findSchema(target),
+      eventClass: target,
+      type,
+      aggregateType: options.aggregate,
+      version,
+      upcast: options.upcast,
+      ordered: options.ordered ?? false,
+      onDead: options.onDead ?? 'block',
+    });
+  };
+}
+
+/** Marks the property that holds the id of the aggregate: a string or a safe integer. (A bigint has no JSON form.) */
+export function AggregateId(): PropertyDecorator {
+  return (prototype, property) => setAggregateIdProperty(prototype, property);
+}
+
+/** The fields of an event class, without its methods. */
+export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) => unknown ? never : K]: E[K] };
+
+/**
+ * The JSON form of an event: its fields, with each `Date` as a string. As the return type of an `upcast` function, it makes a missing
+ * or misspelled field a compile error.
+ */
+export type EventPayload<E> =
+  E extends Record<'toJSON', () => infer Json>
+    ? Json
+    : E extends readonly (infer Item)[]
+      ? readonly EventPayload<Item>[]
+      : E extends object
+        ? { [K in keyof EventFields<E>]: EventPayload<EventFields<E>[K]> }
+        : E;
+
+/**
+ * Creates an event from its fields. A missing or misspelled field is a compile error; the validation rules run when the event is emitted.
+ * The class's constructor must need no arguments.
+ */
+export function createEvent<E extends object, Schema = never>(
+  eventClass: (new () => E) & { readonly schema?: Schema },
+  fields: NoInfer<EventFields<E> | SchemaInput<Schema>>,
+): E {
+  return Object.assign(new eventClass(), fields);
+}

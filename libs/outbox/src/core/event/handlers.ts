@@ -1,0 +1,94 @@
+import type { ReceivedEvent } from './envelope.js';
+import type { FieldPath } from './sensitive.js';
+
+/** Injection token of an application's EventHandlers. Shared by all copies of this package. */
+export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-handlers');
+
+/** One call of a handler, as `@InboxAttempt()` provides it. */
+export interface HandlerAttempt {
+  /** From 1. Deferrals and outages do not count. Undefined if the sender of a request does not report it. */
+  readonly number: number | undefined;
+  /** Aborts when the sender stops waiting or the consumer closes. */
+  readonly signal: AbortSignal;
+}
+
+/** One call of a listener, as `@InboxAttempt()` provides it. A batch listener gets a HandlerAttempt. */
+export interface ListenerAttempt extends HandlerAttempt {
+  /** From 1. Deferrals and outages do not count. */
+  readonly number: number;
+  /** The same for every retry, redrive and replay of this event for this consumer; 43 URL-safe characters. */
+  readonly idempotencyKey: string;
+}
+
+export interface BatchDelivery {
+  readonly event: ReceivedEvent;
+  readonly attempt: number;
+}
+
+/** `held` means that the event was not tried or was interrupted, which costs no attempt. */
+export type BatchOutcome = 'processed' | 'duplicate' | 'held' | { readonly error: unknown };
+
+/** Limits the handlers that run at once. Both methods return a function that frees the slot. */
+export interface HandlerSlots {
+  /** Waits for a free slot; undefined if the signal aborts first. */
+  acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined>;
+
+  /** Takes a slot immediately, even above the limit. */
+  occupy(consumer: string): () => void;
+}
+
+/** The in-process transport's access to the listeners of this application. */
+export interface EventHandlers {
+  /**
+   * Undefined if the consumer takes no connection. Like the other optional methods, it is absent in an older copy of
+   * this package.
+   */
+  slots?(consumer: string): HandlerSlots | undefined;
+
+  takesBatches?(consumer: string): boolean;
+
+  /** One outcome for each delivery, at the latest when the signal aborts. Never rejects. */
+  handleBatch?(consumer: string, deliveries: readonly BatchDelivery[], signal: AbortSignal): Promise<BatchOutcome[]>;
+
+  /** Types that the handlers of a consumer take; undefined when it has none. */
+  typesOf(consumer: string): ReadonlySet<string> | undefined;
+
+  /** Processes an event once. If it rejects, the event is not recorded as processed. */
+  handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'>;
+}
+
+export const EVENT_QUEUE = Symbol.for('nestjs-transactional-outbox:event-queue');
+
+/** An event that the inbox has received, for the dispatcher to deliver to one listener. */
+export interface QueuedEvent {
+  readonly destination: string;
+  readonly type: string;
+  readonly aggregateType: string;
+  readonly aggregateId: string;
+  readonly isOrdered: boolean;
+  /** JSON text that PostgreSQL's `jsonb` can hold. */
+  readonly payload: string;
+  /** Where `payload` has sensitive values. */
+  readonly sensitivePaths?: readonly FieldPath[];
+  /** Another event with this digest is not stored within `windowMs`. */
+  readonly dedupe: { readonly digest: Buffer; readonly windowMs: number };
+}
+
+/** The inbox's access to an outbox of the same application. */
+export interface EventQueue {
+  /** Token of the outbox's DataSource. An inbox prefers the outbox on its own. */
+  readonly dataSource?: unknown;
+  /** Whether the outbox has an in-process destination with this name. */
+  delivers(destination: string): boolean;
+  /** Resolves after the commit, with false for a duplicate. */
+  add(event: QueuedEvent): Promise<boolean>;
+  /**
+   * Deletes the received events of an aggregate, in the current transaction if there is one. `unattributed` counts
+   * received events without an aggregate.
+   */
+  erase(
+    request: Readonly<Record<'aggregateType' | 'aggregateId' | 'by' | 'reason', string>> & {
+      readonly dryRun?: boolean;
+    },
+  ): Promise<{ readonly events: number; readonly unattributed?: number }>;
+}

@@ -1,0 +1,180 @@
+import { ConfigurationError } from '../support/errors.js';
+import { MAX_ERROR_CHARACTERS } from '../support/log-text.js';
+import type { EventHeaders } from './envelope.js';
+import { isObject, parseLosslessJson, peekJson } from './json.js';
+
+const MARKS = Symbol('nestjs-transactional-outbox:sensitive');
+
+/** The member names that lead to a value. An array on the way stands for each of its items. */
+export type FieldPath = readonly string[];
+
+/**
+ * Masks a property in the dashboard, the CLI, and the library's logs and stored errors. Receivers get the real value.
+ * It also works in a class that is nested in an event.
+ *
+ * @param members masks only these members of the property's value, such as `'street'` or `'geo.lat'`.
+ * @throws ConfigurationError at class definition for an empty member name.
+ */
+export function Sensitive(...members: readonly string[]): PropertyDecorator {
+  return (prototype, property) => {
+    if (members.some((member) => typeof member !== 'string' || member.split('.').includes(''))) {
+      throw new ConfigurationError(
+        `@Sensitive() on ${prototype.constructor.name}.${String(property)} takes member names, such as 'street' or 'geo.lat'.`,
+      );
+    }
+    const below = members.length === 0 ? [[]] : members.map((member) => member.split('.'));
+    const paths = below.map((path) => [String(property), ...path]);
+    // On the prototype, so that subclasses inherit it and an unmarked object costs one property read.
+    Object.defineProperty(prototype, MARKS, { value: [...marksOf(prototype), ...paths], configurable: true });
+  };
+}
+
+/** The marks of an instance or a prototype, without those of nested classes. */
+export function marksOf(holder: object): readonly FieldPath[] {
+  return Reflect.get(holder, MARKS) ?? [];
+}
+
+/** Deeper than any payload that is accepted, and shallow enough for the stack. */
+const MAX_DEPTH = 1000;
+/** The paths are stored in a header. A dictionary of marked objects would add one for each of its keys. */
+const MAX_JSON_CHARACTERS = 2048;
+
+/** Collects the `@Sensitive` paths of these instances, including those of nested instances. */
+export function sensitivePaths(...instances: readonly unknown[]): FieldPath[] {
+  const found = new Map<string, FieldPath>();
+  const ancestors: object[] = [];
+
+  function visit(value: object, at: FieldPath): void {
+    if (ancestors.includes(value) || ancestors.length >= MAX_DEPTH) return;
+    for (const mark of marksOf(value)) {
+      const path = [...at, ...mark];
+      found.set(JSON.stringify(path), path);
+    }
+    ancestors.push(value);
+    for (const [name, member] of Object.entries(value)) {
+      if (isComposite(member)) visit(member, Array.isArray(value) ? at : [...at, name]);
+    }
+    ancestors.pop();
+  }
+
+  for (const instance of instances) if (isComposite(instance)) visit(instance, []);
+  return shortened([...found.values()]);
+}
+
+/** Replaces the longest paths with their parents until all fit. That masks more, and never less. */
+function shortened(paths: FieldPath[]): FieldPath[] {
+  const depth = paths.reduce((longest, { length }) => Math.max(longest, length), 0);
+  if (depth <= 1 || JSON.stringify(paths).length <= MAX_JSON_CHARACTERS) return paths;
+  const parents = paths.map((path) => path.slice(0, depth - 1));
+  return shortened([...new Map(parents.map((path) => [JSON.stringify(path), path])).values()]);
+}
+
+function isComposite(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value);
+}
+
+export const MASK = '[sensitive]';
+
+/** A copy of a JSON value with MASK at these paths. A text where a path expects an object is masked too. */
+export function maskFields(value: unknown, paths: readonly FieldPath[]): unknown {
+  if (paths.length === 0) return value;
+  if (paths.some((path) => path.length === 0)) return MASK;
+  if (Array.isArray(value)) return value.map((item) => maskFields(item, paths));
+  if (!isObject(value)) return value === null ? null : MASK;
+  return Object.fromEntries(
+    Object.entries(value).map(([name, member]) => [name, maskFields(member, below(paths, name))]),
+  );
+}
+
+/** The strings and numbers at and below these paths, as text. */
+export function sensitiveValues(event: unknown, paths: readonly FieldPath[]): string[] {
+  const values: string[] = [];
+  const seen = new Set<unknown>();
+  const pending: [unknown, readonly FieldPath[]][] = [[event, paths]];
+  for (const [value, left] of pending) {
+    if (left.length === 0) continue;
+    if (typeof value === 'string' || typeof value === 'number') values.push(String(value));
+    if (typeof value !== 'object' || value === null) continue;
+    const isWhole = left.some((path) => path.length === 0);
+    // An event that is not validated yet may be circular.
+    if (isWhole && seen.has(value)) continue;
+    if (isWhole) seen.add(value);
+    const keepsPaths = isWhole || Array.isArray(value);
+    for (const [name, member] of Object.entries(value)) pending.push([member, keepsPaths ? left : below(left, name)]);
+  }
+  return values;
+}
+
+function below(paths: readonly FieldPath[], name: string): FieldPath[] {
+  return paths.filter(([first]) => first === name).map((path) => path.slice(1));
+}
+
+/** Shorter values occur in unrelated words and numbers too often. */
+const SHORTEST_MASKED_TEXT = 3;
+
+/** The start of a part of a text, and the position after it. */
+type Range = readonly [start: number, end: number];
+
+/** Replaces each value in a text: as it is, as in a JSON string, and as in a URL. Overlapping values become one mask. */
+export function maskText(text: string, values: readonly string[]): string {
+  const forms = values
+    .filter((value) => value.length >= SHORTEST_MASKED_TEXT)
+    .flatMap((value) => [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value.toWellFormed())]);
+  const ranges = [...new Set(forms)].flatMap((form) => [...occurrences(text, form), ...cutOccurrence(text, form)]);
+  let masked = '';
+  let position = 0;
+  for (const [start, end] of ranges.sort(([one], [other]) => one - other)) {
+    if (start >= position) masked += text.slice(position, start) + MASK;
+    position = Math.max(position, end);
+  }
+  return masked + text.slice(position);
+}
+
+function occurrences(text: string, form: string): Range[] {
+  const ranges: Range[] = [];
+  for (let at = text.indexOf(form); at !== -1; at = text.indexOf(form, at + form.length)) {
+    ranges.push([at, at + form.length]);
+  }
+  return ranges;
+}
+
+/** The library shortens long errors, which can leave the beginning of a value at the end. */
+function cutOccurrence(text: string, form: string): Range[] {
+  if (text.length < MAX_ERROR_CHARACTERS) return [];
+  const beginning = form.slice(0, SHORTEST_MASKED_TEXT);
+  for (let at = text.indexOf(beginning, text.length - form.length); at !== -1; at = text.indexOf(beginning, at + 1)) {
+    // The last character may be a replaced half of a surrogate pair.
+    if (form.startsWith(text.slice(at, -1))) return [[at, text.length]];
+  }
+  return [];
+}
+
+/**
+ * Holds the sensitive paths of a stored event, for processes that do not have its class. Unlike a column, a header
+ * follows the event through scheduling and the WAL, and costs an unmarked event nothing. It is removed on reading.
+ */
+const MARKS_HEADER = 'outbox-sensitive';
+
+/** Adds the paths to the JSON text of an event's headers. */
+export function withMarks(headersJson: string, paths: readonly FieldPath[]): string {
+  if (paths.length === 0) return headersJson;
+  return JSON.stringify({ ...JSON.parse(headersJson), [MARKS_HEADER]: JSON.stringify(paths) });
+}
+
+/** Separates the paths from the other headers of a stored event. */
+export function splitMarks(stored: EventHeaders): { headers: EventHeaders; paths?: readonly FieldPath[] } {
+  const marks = stored?.[MARKS_HEADER];
+  const paths = typeof marks === 'string' ? peekJson(marks) : undefined;
+  if (!Array.isArray(paths) || !paths.every(Array.isArray)) return { headers: stored };
+  const { [MARKS_HEADER]: _marks, ...headers } = stored;
+  return { headers, paths };
+}
+
+/** A stored event as operators see it. `payload` is JSON text. */
+export function maskStoredEvent<Stored extends { payload: string | undefined; headers: EventHeaders | undefined }>(
+  stored: Stored,
+): Stored {
+  const { headers, paths } = splitMarks(stored.headers ?? {});
+  if (paths === undefined || stored.payload === undefined) return stored;
+  return { ...stored, headers, payload: JSON.stringify(maskFields(parseLosslessJson(stored.payload), paths)) };
+}

@@ -1,0 +1,171 @@
+import { parseHeaders, parseSequence } from '../core/event/cloud-event.js';
+import {
+  declaredType,
+  isEventBridgeEvent,
+  isSnsNotification,
+  type SnsNotification,
+  snsAttributes,
+} from '../core/event/declared-type.js';
+import type { ReceivedEvent } from '../core/event/envelope.js';
+import { parseTimestamp } from '../core/event/instantiate.js';
+import { memberAt, peekJson } from '../core/event/json.js';
+import { UNTYPED, withDeclaredType } from '../core/inbox/inbox-source.js';
+import { InboxRefusedError } from '../core/support/errors.js';
+import { JSON_TYPE } from './cloud-event-message.js';
+import {
+  decodeBody,
+  decodeHeaderValue,
+  idInHeader,
+  MESSAGE_ID_HEADER,
+  mediaTypeOf,
+  parseBody,
+  prefixedAttributes,
+  type RawMessage,
+  requireSingleId,
+  SECOND_ID_HEADER,
+} from './message.js';
+import { readCloudEvent, readStructuredEvent } from './read-cloud-event.js';
+import { readVerified, toSourceMessage } from './read-with-source.js';
+import { isNestPacket, nestClientSource } from './sources.js';
+
+interface Binding {
+  readonly prefix: string;
+  readonly isEncoded: boolean;
+}
+
+/** How the bindings mark attributes: AMQP (two spellings), Kafka, and NATS, which writes values as HTTP does. */
+const BINDINGS: readonly Binding[] = [
+  { prefix: 'cloudEvents_', isEncoded: false },
+  { prefix: 'cloudEvents:', isEncoded: false },
+  { prefix: 'ce_', isEncoded: false },
+  { prefix: 'ce-', isEncoded: true },
+];
+
+const STRUCTURED = 'application/cloudevents';
+
+/**
+ * Reads a message for a handler without a source: a CloudEvent in binary or structured mode, alone or inside a Nest packet
+ * or an SNS or EventBridge envelope; a record of Debezium's Outbox Event Router; or a Nest packet with an AMQP `messageId`.
+ *
+ * @throws InboxRefusedError 400 when it is none of these, 422 for batches and binary data.
+ */
+export function readMessage(raw: RawMessage): ReceivedEvent {
+  return withDeclaredType(
+    () => readEvent(raw),
+    () => findType(raw),
+  );
+}
+
+/** The event, or undefined if the message needs a source or cannot be read. `readMessage` reports the cause. */
+export function peekMessage(raw: RawMessage): ReceivedEvent | undefined {
+  try {
+    return readEvent(raw);
+  } catch {
+    return undefined;
+  }
+}
+
+function readEvent(raw: RawMessage): ReceivedEvent {
+  const mediaType = mediaTypeOf(raw.contentType);
+  const attributes = attributesOf(raw);
+  const isStructured = mediaType.startsWith(STRUCTURED);
+  const body = decodeBody(raw.body);
+  const { headers } = raw;
+  if (isStructured || Object.keys(attributes).length > 0) {
+    if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
+    return readCloudEvent({
+      mediaType: mediaType || JSON_TYPE,
+      body,
+      attributeLocation: '',
+      attributes: () => attributes,
+    });
+  }
+  const parsed = parseIfJson(body);
+  const embedded = embeddedEvent(raw, parsed);
+  if (embedded !== undefined) return readStructuredEvent(embedded);
+  if (headers.id !== undefined) return routedEvent(raw, idInHeader(headers.id), parsed ?? parseBody(body));
+  if (isSnsNotification(parsed)) return readEvent(messageIn(raw, parsed));
+  if (isNestPacket(parsed) && MESSAGE_ID_HEADER in headers)
+    return readVerified(nestClientSource(), toSourceMessage(raw));
+  if (parsed === undefined)
+    throw new InboxRefusedError('the message is not an event: its body is not valid JSON.', 400);
+  throw new InboxRefusedError(
+    'the message is not an event: it has no CloudEvents headers, no CloudEvent body and no Debezium "id" header. For other formats, give the handler a "source".',
+    400,
+  );
+}
+
+/** Looks for the type where `readEvent` does, in the same order, and checks nothing else. */
+function findType(raw: RawMessage): unknown {
+  const { headers } = raw;
+  const body = peekJson(raw.body.toString());
+  if (mediaTypeOf(raw.contentType).startsWith(STRUCTURED)) return memberAt(body, 'type');
+  const binding = bindingOf(raw);
+  if (binding !== undefined) return attributeValue(binding, 'type', headers[`${binding.prefix}type`] ?? '');
+  const embedded = embeddedEvent(raw, body);
+  if (embedded !== undefined) return memberAt(embedded, 'type');
+  if (headers.id !== undefined) return declaredType(headers, undefined);
+  if (isSnsNotification(body)) return findType(messageIn(raw, body));
+  return isNestPacket(body) && MESSAGE_ID_HEADER in headers ? body.pattern : undefined;
+}
+
+function messageIn({ source }: RawMessage, notification: SnsNotification): RawMessage {
+  return { source, contentType: '', headers: snsAttributes(notification), body: Buffer.from(notification.Message) };
+}
+
+function bindingOf({ headers }: RawMessage): Binding | undefined {
+  const names = Object.keys(headers);
+  return BINDINGS.find(({ prefix }) => names.some((name) => name.startsWith(prefix)));
+}
+
+function attributesOf(raw: RawMessage): Record<string, string> {
+  const binding = bindingOf(raw);
+  if (binding === undefined) return {};
+  const attributes = Object.entries(prefixedAttributes(Object.entries(raw.headers), binding.prefix));
+  return Object.fromEntries(attributes.map(([name, value]) => [name, attributeValue(binding, name, value)]));
+}
+
+function idsOf({ headers }: RawMessage): (string | undefined)[] {
+  return BINDINGS.map((binding) => {
+    const id = headers[`${binding.prefix}id`];
+    return id === undefined ? undefined : attributeValue(binding, 'id', id);
+  });
+}
+
+function attributeValue({ prefix, isEncoded }: Binding, name: string, header: string): string {
+  const value = name === 'id' ? idInHeader(header) : header;
+  return isEncoded ? decodeHeaderValue(`${prefix}${name}`, value) : value;
+}
+
+function embeddedEvent({ headers }: RawMessage, body: unknown): unknown {
+  // With the documented Debezium connector the body is always the payload, even if it looks like an envelope.
+  if (headers.id !== undefined && 'eventHeaders' in headers) return undefined;
+  const candidates = [body, isNestPacket(body) && body.data, isEventBridgeEvent(body) && body.detail];
+  return candidates.find((candidate) => memberAt(candidate, 'specversion') !== undefined);
+}
+
+/** All headers but `id` depend on the connector's configuration; see docs/guides/debezium.md. */
+function routedEvent({ headers, source }: RawMessage, id: string, payload: unknown): ReceivedEvent {
+  requireSingleId([id, headers[SECOND_ID_HEADER]]);
+  return {
+    id,
+    source,
+    type: declaredType(headers, undefined) ?? UNTYPED,
+    payload,
+    headers: parseHeaders(headers.eventHeaders),
+    version: Number.parseInt(headers.eventVersion ?? '1', 10) || 1,
+    aggregateType: headers.aggregateType,
+    aggregateId: headers.aggregateId,
+    sequence: parseSequence(headers.aggregateSequence),
+    createdAt: parseTimestamp(headers.eventTime),
+  };
+}
+
+function parseIfJson(text: string): unknown {
+  try {
+    return parseBody(text);
+  } catch (error) {
+    if (peekJson(text) === undefined) return undefined;
+    throw error;
+  }
+}
