@@ -15,7 +15,7 @@ import {
 import { type DashboardServices, OPTIONS, SERVICES } from './dashboard-services.js';
 import { Operator, Replies } from './http/api-controller.js';
 import { controllersAt, PrepareRequestGuard, SameOriginGuard } from './http/controllers.js';
-import { PageFiles } from './http/page.controller.js';
+import { PageFiles } from './page-files.js';
 import { ReplayRun } from './replay-run.js';
 
 /**
