@@ -112,7 +112,13 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
   ) {}
 
   async list(filter: DeadLetterFilter, limit: number, after?: string): Promise<readonly DeadLetter[]> {
-    return queryRows(this.client, sql.listDeadLettersSql(this.names), sql.LIST_DEAD.values(filter, { limit, after }));
+    const rows = await queryRows<DeadLetter>(
+      this.client,
+      sql.listDeadLettersSql(this.names),
+      sql.LIST_DEAD.values(filter, { limit, after }),
+    );
+    // With pg-native, the application's type parser may return a time as text.
+    return rows.map((row) => ({ ...row, createdAt: new Date(row.createdAt) }));
   }
 
   async count(filter: DeadLetterFilter): Promise<number> {
@@ -136,6 +142,8 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
     const { history = [], sequence } = row;
     return {
       ...row,
+      createdAt: new Date(row.createdAt),
+      emittedAt: row.emittedAt && new Date(row.emittedAt),
       history: history.map(({ at, attempt, error, redrivenBy }) => ({ at: new Date(at), attempt, error, redrivenBy })),
       sequence: sequence === undefined ? undefined : BigInt(sequence),
     };
