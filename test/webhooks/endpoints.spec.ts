@@ -127,9 +127,9 @@ it('earlier secrets sign until their overlap ends, and no secret is stored in cl
 
 it('a missing key spends no attempt and does not count against the endpoint, and reseal() retires a key', async () => {
   const { url, requests } = await startReceiver();
-  const { id, secret } = await (await start()).acme.create({ url });
   const key = newKey();
   const { acme, endpoints, pay, retry, logs, query } = await start({ keys: [key] });
+  const { id, secret } = await (await start()).acme.create({ url });
   await pay();
   expect(logs.join()).toContain('opens its secret');
   expect(await query('select attempts from outbox_delivery')).toEqual([{ attempts: 0 }]);
@@ -155,6 +155,7 @@ it.each([
   [{ keys: [] }, '"keys"'],
   [{ keys: [undefined] }, '"keys"'],
   [{ keys: ['secret'] }, '"keys"'],
+  [Object({ allowHTTP: true }), '"allowHTTP"'],
   [{ events: [] }, '"events"'],
   [{ migrate: undefined }, 'webhookMigrations()'],
 ])('startup fails with the options %o', async (options, message) => {
@@ -173,4 +174,26 @@ it('the migration creates the table, and reverting it drops the table', async ()
   expect(await source.query('select * from outbox_webhook_endpoint')).toEqual([]);
   await source.undoLastMigration();
   await expect(source.query('select * from outbox_webhook_endpoint')).rejects.toThrow('does not exist');
+});
+
+it('startup fails if no key opens the stored secrets, and its advice for a lost key loses no message', async () => {
+  const { url, requests } = await startReceiver();
+  const before = await start();
+  const { id } = await before.acme.create({ url });
+  const keys = [newKey()];
+  await expect(start({ keys })).rejects.toThrow("set secrets = '[]'");
+
+  await before.query("update outbox_webhook_endpoint set secrets = '[]'");
+  const { acme, pay, retry } = await start({ keys });
+  await pay();
+  const { secret } = await acme.rotateSecret(id);
+  await retry();
+  expect(verify(secret, requests[0])).toBeDefined();
+});
+
+it('a misspelled destination setting is logged, and a second destination of the same name fails startup', async () => {
+  const { logs } = await start({ destination: Object({ maxAttempt: 3 }) });
+  expect(logs.join()).toContain('Did you mean "maxAttempts"?');
+  const destinations = { 'customer-webhooks': { transport: new InProcessTransport() } };
+  await expect(start({}, { destinations })).rejects.toThrow('defined twice');
 });

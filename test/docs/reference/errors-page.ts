@@ -24,7 +24,7 @@ export function documentedErrors(api: PublicApi): DocumentedError[] {
 /** Every error class: how it is told apart, what happened, and what to do about it. */
 export function errorsPage(errors: readonly DocumentedError[]): string {
   const introduction = [
-    'The errors below are exported and have a stable `code` and a `retryable` flag. All except `OutOfRangeError` extend `OutboxError`. Identify them by class or code, because messages can change. Retryable means that the same call may succeed later without a change of code, configuration or data. `cause` holds the underlying error, if any. `TargetRefusedError` and `MemoryWaitTimedOutError` are exported by the entry points of their transports.',
+    'The errors below are exported and have a stable `code` and a `retryable` flag. They extend `OutboxError`, except `OutOfRangeError` and the two of `/webhooks`, which are Nest `HttpException`s. Identify them by class or code, because messages can change. Retryable means that the same call may succeed later without a change of code, configuration or data. `cause` holds the underlying error, if any. `TargetRefusedError` and `MemoryWaitTimedOutError` are exported by the entry points of their transports.',
     '',
     'You can also receive errors of other classes:',
     '',

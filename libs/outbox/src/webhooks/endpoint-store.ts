@@ -2,6 +2,7 @@ import type { OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../index.js';
 import { endpointTable, webhookSchemaSql } from './endpoint-migration.js';
+import type { KeyRing } from './key-ring.js';
 import type { WebhooksModuleOptions } from './webhook-options.js';
 
 /** A URL at which a customer receives webhooks. */
@@ -45,6 +46,7 @@ export class EndpointStore implements OnModuleInit {
 
   constructor(
     private readonly dataSource: DataSource,
+    private readonly keys: KeyRing,
     private readonly options: Pick<WebhooksModuleOptions, 'schema' | 'migrate'>,
   ) {
     this.table = endpointTable(options);
@@ -52,7 +54,7 @@ export class EndpointStore implements OnModuleInit {
 
   async onModuleInit(): Promise<void> {
     const found: unknown[] = await this.dataSource.query('select 1 where to_regclass($1) is not null', [this.table]);
-    if (found.length > 0) return;
+    if (found.length > 0) return this.checkKeys();
     if (this.options.migrate !== 'auto') {
       throw new ConfigurationError(
         `The table ${this.table} does not exist. Add ...webhookMigrations() to the migrations of the DataSource and run them, or set migrate: 'auto' in WebhooksModule.`,
@@ -128,6 +130,17 @@ export class EndpointStore implements OnModuleInit {
       where id = $1 and url = $2`;
     const stored = await this.update(change, [id, url]);
     return stored === undefined ? 0 : Number(stored.now) - Number(stored.endpoint.failingSince);
+  }
+
+  /** With the wrong keys, no webhook would leave, and health does not report the failures of endpoints. */
+  private async checkKeys(): Promise<void> {
+    const newest = await this.select("secrets <> '[]' order by created_at desc limit 100", []);
+    const opens = ({ endpoint, secrets }: StoredEndpoint): boolean =>
+      secrets.some(({ sealed }) => this.keys.open(sealed, endpoint.id) !== undefined);
+    if (newest.length === 0 || newest.some(opens)) return;
+    throw new ConfigurationError(
+      `WebhooksModule: none of the "keys" opens the stored secrets. Add the key that sealed them. If it is lost, run "update ${this.table} set secrets = '[]'" and rotate each secret.`,
+    );
   }
 
   private async select(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {

@@ -1,16 +1,18 @@
-import { OutboxError } from '../index.js';
+import { BadRequestException, NotFoundException } from '@nestjs/common';
 
 /**
  * An argument of a webhook operation is invalid, or the endpoint's state does not allow the operation. Nothing was changed.
  *
  * What to do: show the message to the customer. In a controller, Nest responds with it and status 400.
  */
-export class InvalidWebhookRequestError extends OutboxError {
-  /** The status with which Nest responds. */
-  readonly statusCode: number = 400;
+export class InvalidWebhookRequestError extends BadRequestException {
+  /** A stable identifier. */
+  readonly code = 'WEBHOOK_REQUEST_INVALID';
+  /** Always false. */
+  readonly retryable = false;
 
   constructor(message: string, cause?: unknown) {
-    super(message, { code: 'WEBHOOK_REQUEST_INVALID', cause });
+    super(message, { cause, description: 'Bad Request' });
   }
 }
 
@@ -19,11 +21,13 @@ export class InvalidWebhookRequestError extends OutboxError {
  *
  * What to do: use an id from `list()` or `deliveries()`. In a controller, Nest responds with status 404.
  */
-export class WebhookNotFoundError extends OutboxError {
-  /** The status with which Nest responds. */
-  readonly statusCode: number = 404;
+export class WebhookNotFoundError extends NotFoundException {
+  /** A stable identifier. */
+  readonly code = 'WEBHOOK_NOT_FOUND';
+  /** Always false. */
+  readonly retryable = false;
 
   constructor(subject: 'endpoint' | 'delivery') {
-    super(`There is no webhook ${subject} with this id.`, { code: 'WEBHOOK_NOT_FOUND' });
+    super(`There is no webhook ${subject} with this id.`);
   }
 }

@@ -1,5 +1,5 @@
 import type { HttpTransportOptions } from '../http/transport/index.js';
-import type { DestinationSettings } from '../index.js';
+import { ConfigurationError, type DestinationSettings } from '../index.js';
 import type { WebhookTableOptions } from './endpoint-migration.js';
 import type { Webhook } from './webhook-events.js';
 
@@ -16,7 +16,7 @@ export interface WebhooksModuleOptions extends WebhookTableOptions {
     HttpTransportOptions,
     'ssrfGuard' | 'timeoutMs' | 'connections' | 'headers' | 'proxy' | 'tls' | 'lookup'
   >;
-  /** `auto` creates the table at startup. Default `verify`: startup fails if it is missing. */
+  /** If the table is missing at startup, `verify` fails and `auto` creates it; default `verify`. */
   readonly migrate?: 'verify' | 'auto';
 }
 
@@ -26,4 +26,13 @@ export interface WebhooksModuleExtras {
   readonly events: readonly Webhook[];
   /** Retries and limits of the destination `customer-webhooks`. `publishTimeoutMs` defaults to 20,000. */
   readonly destination?: DestinationSettings;
+}
+
+const OPTION_NAMES: readonly string[] = ['keys', 'allowHttp', 'disableAfterMs', 'http', 'migrate', 'schema'];
+
+/** @throws ConfigurationError for a misspelled option. */
+export function rejectUnknownOptions(options: WebhooksModuleOptions): void {
+  const unknown = Object.keys(options).find((name) => !OPTION_NAMES.includes(name));
+  if (unknown === undefined) return;
+  throw new ConfigurationError(`WebhooksModule: "${unknown}" is not one of the options ${OPTION_NAMES.join(', ')}.`);
 }

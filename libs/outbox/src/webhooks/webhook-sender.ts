@@ -76,7 +76,7 @@ export class WebhookSender {
     const url = typeof text === 'string' && URL.canParse(text.trim()) ? new URL(text.trim()) : undefined;
     if (url === undefined || !this.allowsScheme(url.href) || url.href.length > MAX_URL_LENGTH) {
       throw new InvalidWebhookRequestError(
-        `The URL must be valid, start with https:// and have at most ${MAX_URL_LENGTH} characters.`,
+        `The URL must be valid, start with ${this.allowsHttp ? 'http:// or ' : ''}https:// and have at most ${MAX_URL_LENGTH} characters.`,
       );
     }
     if (url.username !== '' || url.password !== '') {
@@ -121,7 +121,7 @@ export class WebhookSender {
     if (stored === undefined) return { outcome: DELETED };
     if (stored.endpoint.disabledAt !== undefined) return { outcome: DISABLED };
     const secrets = stored.secrets.flatMap(({ sealed }) => this.keys.open(sealed, id) ?? []);
-    if (secrets.length === stored.secrets.length) return { endpoint: stored.endpoint, secrets };
+    if (secrets.length > 0 && secrets.length === stored.secrets.length) return { endpoint: stored.endpoint, secrets };
     throw new ConfigurationError(
       'none of the "keys" of WebhooksModule opens its secret. Add the key that sealed it, or rotate the secret.',
     );

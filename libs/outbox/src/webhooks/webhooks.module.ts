@@ -15,11 +15,12 @@ import {
   WebhookMessages,
 } from './webhook-events.js';
 import { FAN_OUT, fanOutListener, UNSENT, UnsentMessages } from './webhook-listeners.js';
-import type { WebhooksModuleExtras, WebhooksModuleOptions } from './webhook-options.js';
+import { rejectUnknownOptions, type WebhooksModuleExtras, type WebhooksModuleOptions } from './webhook-options.js';
 import { WebhookSender } from './webhook-sender.js';
 
 const OPTIONS = Symbol('WebhooksModule:options');
-const SERVICES = Symbol('WebhooksModule:services');
+/** Nest prints this text if a dependency is missing. */
+const SERVICES = Symbol('WebhooksModule, which needs a DataSource and OutboxModule.forRoot()');
 
 /**
  * Sends the application's events to its customers' endpoints, and provides WebhookEndpoints to every module. It needs
@@ -66,7 +67,8 @@ function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServ
     inject: [OPTIONS, DataSource, OutboxService, EventLogService, DeadLetterService],
     useFactory: (options, dataSource, outbox, events, deadLetters) => {
       const keys = new KeyRing(options?.keys);
-      const store = new EndpointStore(dataSource, options);
+      rejectUnknownOptions(options);
+      const store = new EndpointStore(dataSource, keys, options);
       const sender = new WebhookSender(store, keys, outbox, options);
       return { types, store, keys, sender, messages: new WebhookMessages(outbox), outbox, events, deadLetters };
     },

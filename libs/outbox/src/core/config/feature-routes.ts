@@ -4,7 +4,7 @@ import { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
 import { warnAboutUnknownOptions } from '../support/options.js';
 import type { OutboxFeatureOptions, OutboxModuleOptions } from './module-options.js';
-import { FEATURE_OPTION_NAMES } from './option-names.js';
+import { DESTINATION_NAMES, FEATURE_OPTION_NAMES } from './option-names.js';
 import { nameOfToken, outboxToken } from './tokens.js';
 
 const FEATURE = Symbol('OutboxModule:feature');
@@ -65,6 +65,7 @@ export function withFeatureDestinations(
       );
     } else {
       all[name] = create(modules);
+      warnAboutUnknownOptions(`The destination "${name}"`, all[name], DESTINATION_NAMES);
     }
   }
   return all;

@@ -31,7 +31,7 @@ export const SETTING_NAMES: OptionNames<DestinationSettings> = {
   externalEndpoints: true,
 };
 
-const DESTINATION_NAMES: OptionNames<DestinationOptions> = { transport: 'opaque', ...SETTING_NAMES };
+export const DESTINATION_NAMES: OptionNames<DestinationOptions> = { transport: 'opaque', ...SETTING_NAMES };
 
 const ROUTE_NAMES: OptionNames<RouteOptions> = { events: 'opaque', to: 'opaque', when: true };
 
