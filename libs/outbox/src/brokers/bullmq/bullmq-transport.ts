@@ -59,7 +59,7 @@ const OPTION_NAMES: OptionNames<BullmqTransportOptions> = {
   source: true,
 };
 
-export type ResolvedBullmqOptions = Readonly<ReturnType<typeof resolveBullmqOptions>>;
+type ResolvedBullmqOptions = Readonly<ReturnType<typeof resolveBullmqOptions>>;
 
 export function resolveBullmqOptions(options: BullmqTransportOptions) {
   warnAboutUnknownOptions('BullmqTransport', options, OPTION_NAMES);

@@ -74,7 +74,7 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions) {
   }
   return {
     url: withFrameMax(url),
-    socketOptions: { timeout: CONNECT_TIMEOUT_MS, ...options.socketOptions },
+    socketOptions: { timeout: CONNECT_TIMEOUT_MS, ...options.socketOptions } as SocketOptions,
     exchange,
     routingKey: options.routingKey ?? (({ envelope }) => envelope.type),
     topology: options.topology ?? (async () => undefined),

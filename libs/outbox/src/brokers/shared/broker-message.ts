@@ -101,7 +101,7 @@ export function isOfClass(server: object, name: string): boolean {
 }
 
 /** The context of the library's servers. A custom server can implement it too. */
-export interface SettlingContext {
+interface SettlingContext {
   /** Aborted when the server closes. A server that provides it keeps a message reserved while its handler runs. */
   readonly signal?: AbortSignal;
   /** Whether the broker has delivered the message before. It lets the inbox find a message that kills the process. */

@@ -279,7 +279,7 @@ const RELATIVE_POLICIES: readonly DeliverPolicy[] = [
 ];
 
 /** Finds or creates a durable consumer. An existing one keeps its configuration, even if it is deleted and recreated. */
-export class DurableConsumer {
+class DurableConsumer {
   private readonly initialAckWait: number;
   private known: ConsumerInfo | undefined;
 

@@ -101,7 +101,7 @@ function fallbackPattern(server: RabbitmqServer, type: string | undefined): stri
 }
 
 /** The members of Nest's `RmqContext` that are used here. */
-export interface RabbitmqContext {
+interface RabbitmqContext {
   getMessage(): AmqpMessage;
   getChannelRef(): Channel;
 }
@@ -164,7 +164,7 @@ export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: obj
 }
 
 /** The members of Nest's `ServerRMQ` that set up its subscription. */
-export interface SubscribingServer {
+interface SubscribingServer {
   readonly queue: string;
   readonly options: { readonly noAssert?: boolean; readonly queueOptions?: { readonly noAssert?: boolean } };
   readonly server: { readonly connection?: { close(): Promise<void> } } | null;

@@ -175,7 +175,7 @@ type EntryReply = readonly [id: Buffer, fields: Buffer[] | null] | null;
 
 type PendingReply = readonly [id: string, consumer: string, idleMs: number, deliveries: number];
 
-export interface Claimed {
+interface Claimed {
   readonly entries: readonly StreamEntry[];
   /** Pending entries that are no longer in the stream. */
   readonly deletedIds: readonly string[];
@@ -185,7 +185,7 @@ export interface Claimed {
  * The commands of one consumer of a group, each with a deadline. Any failure replaces the connection, because it may be
  * dead or lead to a demoted primary.
  */
-export class GroupConnection {
+class GroupConnection {
   private readonly link: Link<Redis | Cluster>;
 
   constructor(

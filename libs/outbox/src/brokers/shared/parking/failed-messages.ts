@@ -21,7 +21,7 @@ import { canBeHeld, type RawMessage } from '../../../formats/message.js';
 import type { CrashGuard } from '../crash-guard.js';
 import type { FailedMessageStore, MessageFailure } from './failed-message-store.js';
 
-export interface RedeliveryLimits {
+interface RedeliveryLimits {
   /** Failures of the handler until a message is parked. */
   readonly parkAfter: number;
   readonly redeliveryBaseMs: number;
