@@ -122,7 +122,7 @@ export function InjectInbox(dataSource?: InjectionToken): ReturnType<typeof Inje
   return Inject(outboxToken(InboxService, dataSource));
 }
 
-/** An object has its own provider for the reasons given in outbox.module.ts. `createInternals` builds the others. */
+/** Only objects that are public, have hooks or are found by token get a provider. See also `createInternals`. */
 function providersFor(dataSource: InjectionToken): Provider[] {
   const provide = providerFrom<Internals>(INTERNALS);
   const retention = outboxToken(InboxRetentionService, dataSource);

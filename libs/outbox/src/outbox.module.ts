@@ -333,7 +333,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     for (const release of this.releases) release();
   }
 
-  /** The marks only feed reports, so a failure must not prevent the start. The startup checks name its likely causes. */
+  /** Only reports read this data, so a failure must not prevent startup. The startup checks name its likely causes. */
   private async recordDestinations(): Promise<void> {
     try {
       const client = new DataSourceClient(this.dataSource);

@@ -14,7 +14,7 @@ export const FEATURE_ROUTES = Symbol('OutboxModule:feature-routes');
 
 export type FeatureRoutes = readonly Omit<OutboxFeatureOptions, 'dataSource'>[];
 
-/** A module that holds routes as a value, which is readable before any provider is instantiated. */
+/** Provides the routes with `useValue`, so that they can be read before any provider is instantiated. */
 export function featureModule(options: OutboxFeatureOptions): DynamicModule {
   warnAboutUnknownOptions('OutboxModule.forFeature()', options, FEATURE_OPTION_NAMES);
   if (!Array.isArray(options?.routes)) {

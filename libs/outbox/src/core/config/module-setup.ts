@@ -27,7 +27,7 @@ export function refuseBareImport(name: string): FactoryProvider {
   };
 }
 
-/** class-validator is absent because its copies share one global registry. */
+/** What breaks if a package is installed twice. Two copies of class-validator work: they share a global registry. */
 const CONSEQUENCES = {
   typeorm: 'The DataSource cannot be injected by its class',
   'class-transformer': '@Type and @Transform on event classes are ignored',
@@ -61,7 +61,7 @@ export function dataSourceAlias(alias: symbol, dataSource: InjectionToken): Prov
   };
 }
 
-/** Undefined unless there are two copies. */
+/** Returns an error message if the package is installed twice, and otherwise undefined. */
 function describeCopies(name: string, consequence: string): string | undefined {
   const [ofApplication, ofLibrary] = copiesOf(name);
   if (ofApplication === undefined || ofLibrary === undefined || ofApplication === ofLibrary) return undefined;

@@ -29,7 +29,7 @@ function mapNames<Name extends string, Value>(
   return Object.fromEntries(Object.keys(table).map((name) => [name, toValue(name as Name)])) as Record<Name, Value>;
 }
 
-/** Stays undefined when it is not set, because another module on the same DataSource may set it. */
+/** Applies no default, because another module on the same DataSource may set the timeout. */
 export function resolveDatabaseTimeout(given: number | undefined): number | undefined {
   return given === undefined ? undefined : wholeNumber('databaseTimeoutMs', given, given, 1000, 3_600_000);
 }

@@ -16,12 +16,12 @@ const DEFAULT_DELAYS_MS = [
 /** Jitter only lengthens a default delay, so that the schedule outlasts an outage of a day. */
 const DEFAULT_JITTER = 0.1;
 
-/** The time of each attempt of the default schedule but the last, from the first one. */
+/** When each attempt of the default schedule is due, counted from the first attempt. The last is omitted. */
 export const DEFAULT_ATTEMPT_TIMES_MS: readonly number[] = DEFAULT_DELAYS_MS.map((_, attempt) =>
   DEFAULT_DELAYS_MS.slice(0, attempt).reduce((sum, delayMs) => sum + delayMs, 0),
 );
 
-/** A call that ignores its timeout is abandoned when it has run for this multiple of it. */
+/** A call that ignores its timeout is abandoned after this many times `publishTimeoutMs`. */
 export const HARD_LIMIT_FACTOR = 6;
 
 /**
@@ -43,7 +43,7 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   readonly isExponential: boolean;
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
-  /** Set if its listener takes batches. */
+  /** Set if the destination's listener takes batches. */
   readonly listenerBatch?: {
     readonly waitMs: number;
     /** False unless `batchesInFlight` is given, because concurrent calls can deadlock on the rows that they share. */
@@ -53,7 +53,7 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
 
 const MIB = 1_048_576;
 const MAX_NAME_CHARACTERS = 100;
-/** Slow and silent endpoints keep their slots, so the others need many. The transport limits the calls to each host. */
+/** High, because slow and silent endpoints hold their slots for long. The transport limits the calls to each host. */
 const CALLS_PER_BATCH_OF_ENDPOINTS = 256;
 
 /**

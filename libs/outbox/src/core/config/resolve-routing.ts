@@ -16,7 +16,7 @@ export interface DeclaredListener {
   readonly events: readonly EventClass[];
   /** `Class.method`, for messages. */
   readonly where: string;
-  /** False when only `listeners.classes` names its class. */
+  /** False if the class is listed in `listeners.classes`, but is not a provider in this process. */
   readonly isProvided: boolean;
 }
 
@@ -26,11 +26,11 @@ export interface DiscoveredRouting {
   readonly features: readonly (readonly RouteOptions[])[];
   /** The destinations of `forRoot` and of all features. */
   readonly destinations?: OutboxModuleOptions['destinations'];
-  /** Empty unless the `listeners` option routes them. */
+  /** The listeners to route automatically. Empty without the `listeners` option. */
   readonly listeners: readonly DeclaredListener[];
   /** The listeners of an application without the `listeners` option. */
   readonly unrouted?: readonly DeclaredListener[];
-  /** What the listeners of each consumer declare, however they are routed. */
+  /** By consumer: the decorator options of its listeners, whether they are routed automatically or manually. */
   readonly forms?: ReadonlyMap<string, readonly { readonly where: string; readonly form: ListenerForm }[]>;
 }
 
@@ -82,7 +82,7 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
   };
 }
 
-/** Settings beside a listener replace those of the `listeners` option, and yield to an entry of `destinations`. */
+/** Merges settings: an entry of `destinations` overrides the listener's decorator, which overrides `listeners`. */
 function withListenerForm(
   name: string,
   { defaults, configured }: { readonly defaults?: DestinationOptions; readonly configured?: DestinationOptions },

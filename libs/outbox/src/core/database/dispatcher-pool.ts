@@ -15,7 +15,7 @@ export interface StepClient {
 }
 
 export interface StepQuery {
-  /** Makes it a prepared statement. */
+  /** If set, the query runs as a prepared statement. */
   readonly name: string | undefined;
   readonly text: string;
   readonly values: unknown[];
@@ -28,13 +28,13 @@ export interface DriverResult {
   readonly rowCount: number | null;
 }
 
-/** The process or the network can stop before COMMIT, even in a pipeline. The server then frees the locks after this time. */
+/** The server ends an idle transaction after this time. A client can stall before COMMIT, even in a pipeline. */
 const LONGEST_IDLE_MS = 10_000;
 
 /** No statement of the dispatcher takes longer than this unless something is wrong; the server then cancels it. */
 const STATEMENT_TIMEOUT_MS = 30_000;
 
-/** The estimates for a large backlog exceed the JIT threshold, and compiling a claim takes seconds. */
+/** Planner features to disable. A large backlog would trigger JIT, which takes seconds to compile a claim. */
 const PLANNER_OFF = ['enable_seqscan', 'enable_bitmapscan', 'enable_hashjoin', 'enable_mergejoin', 'jit'];
 const LOCAL_SETTINGS = PLANNER_OFF.map((name) => `; set local ${name} = off`).join('');
 
@@ -42,11 +42,10 @@ const asText = (text: string): string => text;
 export const AS_TEXT = { getTypeParser: () => asText };
 
 /**
- * Runs the steps on one connection: a single one as it is, several in a transaction, all sent at once if the client can.
- *
- * @param isPrepared false where the session may be another one the next time, as behind a pooler. Each transaction
- *   then carries the planner's settings, also that of a single step.
- * @param leaseMs the transaction's locks must not outlive a lease.
+ * Runs the steps on one connection. Several steps share a transaction, and are pipelined if the client supports it.
+ * @param isPrepared false if the session can change between transactions, as behind a pooler. Even a single step then
+ * runs in a transaction, which applies the planner settings.
+ * @param leaseMs limits the transaction's idle time, because its locks must not outlive a lease.
  * @throws the error of the first step that failed; then the connection must not be used any more.
  */
 export async function runSteps(
@@ -163,7 +162,7 @@ set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2; set tcp_keepalives
 set tcp_user_timeout = ${STATEMENT_TIMEOUT_MS};
 select set_config('transaction_timeout', '${STATEMENT_TIMEOUT_MS + 5000}', false) where current_setting('transaction_timeout', true) = '0'`;
 
-/** Below the default `deadlock_timeout`, so that this side of a deadlock fails first. */
+/** Below the default `deadlock_timeout`, so that in a deadlock the dispatcher's transaction fails first. */
 export const SHORT_LOCK_TIMEOUT_MS = 500;
 
 const BEGIN_SHORT_TRANSACTION = `begin isolation level read committed; set local lock_timeout = ${SHORT_LOCK_TIMEOUT_MS};
@@ -297,7 +296,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     return poolOf(this.dataSource) === undefined;
   }
 
-  /** The pool stays usable, because the DataSource can be initialized again. */
+  /** Closes idle connections without ending the pool, because the DataSource can be initialized again. */
   private async closeIdle(): Promise<void> {
     while (this.pool.idleCount > 0) (await this.pool.connect()).release(true);
   }

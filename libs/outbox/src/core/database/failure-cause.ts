@@ -17,7 +17,7 @@ export interface FailureCause {
   /** One of the errors, unchanged. */
   readonly example: string;
   readonly count: number;
-  /** When the oldest was queued or parked. */
+  /** When the oldest event with this cause was queued or parked. */
   readonly oldest: Date;
 }
 
@@ -34,7 +34,7 @@ export function hasCause(parameter: string): string {
   return `(${parameter}::text is null or ${causeOf(patternOf('d.last_error'))} = lower(${parameter}))`;
 }
 
-/** The same grouping for the inbox, which also runs on SQLite. */
+/** Computes `patternOf` and `causeOf` in JavaScript for the inbox, which also runs on SQLite. */
 export function classify(error: string): Pick<FailureCause, 'cause' | 'pattern'> {
   const pattern = [...error.replace(new RegExp(VARIABLE, 'g'), '*')].slice(0, PATTERN_LENGTH).join('');
   return { cause: createHash('sha256').update(pattern).digest('hex').slice(0, ID_LENGTH), pattern };

@@ -57,8 +57,8 @@ export function isUnread(names: OutboxNames, alias: string): string {
 }
 
 /**
- * A condition on an event `alias` and the relay's row `r`: this server has not reached the event's transaction id, so the
- * event was written on another one; and the relay has been switched since, which queues everything that is unread.
+ * A condition on an event `alias` and the relay's row `r`: the event comes from another server (its transaction id is
+ * in this server's future), and a later relay switch has queued all unread events.
  */
 export function isRestored(alias: string): string {
   return `(${alias}.wal_xid >= pg_snapshot_xmax(pg_current_snapshot()) and ${alias}.created_at <= r.switched_at)`;
@@ -66,7 +66,7 @@ export function isRestored(alias: string): string {
 
 /** A cheap condition that is false if the WAL relay is not in use, which saves checking each row. */
 export function mayBeUnread(names: OutboxNames): string {
-  // Either can be lost alone: the row by a truncation, the sequence by logical replication.
+  // Check both the sequence and the row: logical replication loses the sequence, and a truncation loses the row.
   return `((select last_value > ${POLL} from ${names.relayMode}) or exists (select from ${names.relay} r where r.slot is not null))`;
 }
 
@@ -104,7 +104,7 @@ const IS_CANCELLATION = `action in ('cancel', ${APPLICATION_CANCEL})`;
 /** An indexed expression: the event that an audit entry canceled. Null for other entries and erased ones. */
 export const CANCELED_EVENT_ID = `case when ${IS_CANCELLATION} then (details ->> 'eventId')::uuid end`;
 
-/** An indexed expression: the aggregate id of that event. */
+/** An indexed expression: the aggregate id of the event that an audit entry canceled. */
 export const CANCELED_AGGREGATE_ID = `case when ${IS_CANCELLATION} then details ->> 'aggregateId' end`;
 
 /** The columns of a deleted scheduled event that `CANCELLATION_DETAILS` reads. */

@@ -211,7 +211,7 @@ export function inboxNames(schema: string, processed: string, qualified = qualif
   };
 }
 
-/** SQLite has no schemas: the tables are those of the file. */
+/** SQLite has no schemas, so the table names are not qualified. */
 export function sqliteInboxNames(processed: string): InboxNames {
   return inboxNames('main', processed, quoteIdentifier);
 }
@@ -254,7 +254,7 @@ export function namedParameters<const Name extends string>(types: Record<Name, s
   };
 }
 
-/** An array of numbers as PostgreSQL reads it; node-postgres would quote and escape each of them. */
+/** Formats ids as a PostgreSQL array literal. Given an array, node-postgres would quote and escape each id. */
 export function bigints(ids: readonly string[]): string {
   return `{${ids.join(',')}}`;
 }

@@ -7,7 +7,7 @@ export interface Statement {
   readonly name: string | undefined;
 }
 
-/** Derives the name from the text, because modules can share a connection, on which each name has only one text. */
+/** The name includes a hash of the SQL: modules can share a connection, where each name must mean one statement. */
 export function statementOf(
   purpose: string,
   text: string,

@@ -15,7 +15,7 @@ import type { RunOptions, RunParts } from './run-parts.js';
 
 const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };
 const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };
-/** While one aggregate fills the claims, a second claim rarely finds anything else. It starts at this interval. */
+/** The interval between concurrent claims while one aggregate fills each batch. They rarely find anything else. */
 const SPARE_CLAIM_EVERY_MS = 200;
 
 /**
@@ -32,12 +32,12 @@ export class DispatchRun {
   private readonly window: PublishWindow;
   private readonly writer: OutcomeWriter;
   private readonly alarm = new Alarm(() => this.ring());
-  /** Whether the last claim that found anything, or one that it overlapped, was a whole batch. */
+  /** Whether the last non-empty claim, or a claim held at the same time, was a full batch. */
   private wasFull = false;
   /** Set while one aggregate fills the claims: the monotonic time before which no claim starts beside other work. */
   private spareClaimAt: number | undefined;
   private tasks = 0;
-  /** Calls that were given up for lack of a slot. Nothing is claimed until the transport has one again. */
+  /** Counts calls that timed out waiting for a transport slot. Nothing is claimed until a slot is free again. */
   private slotWaits = 0;
   private summary = nothingDispatched;
   private readonly faults: unknown[] = [];
@@ -189,7 +189,7 @@ export class DispatchRun {
     this.state.wake();
   }
 
-  /** A claim charges the rate limit, but only a request that is sent uses it. */
+  /** Refunds the rate limit that the claim charged for deliveries that were never sent. */
   private async refundRate(results: readonly Published[]): Promise<void> {
     const unsent = results.filter(
       ({ outcome, endpoint }) => outcome.kind === 'held' || (endpoint && failureOf(outcome)?.scope === 'host'),

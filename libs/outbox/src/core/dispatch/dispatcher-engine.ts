@@ -103,7 +103,7 @@ export class DispatcherEngine {
     }
   }
 
-  /** Wakes the loop of one destination. Without one, it polls for all of them. */
+  /** Wakes the loop of the given destination, or polls for all destinations if none is given. */
   wake(destination?: string): void {
     if (destination !== undefined) this.loops.get(destination)?.wake();
     else if (!this.isPolling) this.track(this.poll());

@@ -178,7 +178,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   /** Ticks that come while the last one is still draining are skipped. */
   private async drainOnTick(engine: DispatcherEngine): Promise<void> {
     if (this.isTicking) {
-      // Under constant load the drain never ends, and due events must still join it.
+      // Under constant load the running drain never ends, so queue the scheduled events that are due for it.
       await this.scheduled?.promoteAll();
       return;
     }

@@ -20,9 +20,9 @@ export interface RunParts extends DispatchParts {
 export interface RunOptions {
   /** `once` ends after one claim, `drain` when nothing is due, and `loop` only when `draining` aborts. */
   readonly mode: 'once' | 'drain' | 'loop';
-  /** Nothing more starts once it aborts. */
+  /** When this signal aborts, no further claim or publish starts. */
   readonly draining: AbortSignal;
-  /** Running publishes are interrupted once it aborts. */
+  /** When this signal aborts, running publishes are interrupted. */
   readonly cutOff: AbortSignal;
   /** Receives unexpected errors. Without it, the run stops claiming and rejects. */
   readonly onFault?: (error: unknown) => void;

@@ -3,9 +3,9 @@ import { listMarksSql, markUnconfiguredSql } from './queue/destinations.sql.js';
 
 /** Destinations that exist in the database, but were missing from the configuration of a starting dispatcher. */
 export interface DestinationMarks {
-  /** No running dispatcher has them. */
+  /** Destinations that no running dispatcher has configured. */
   readonly unconfigured: readonly string[];
-  /** A dispatcher with another configuration has them. */
+  /** Destinations that a dispatcher with another configuration serves. */
   readonly servedElsewhere: readonly string[];
 }
 

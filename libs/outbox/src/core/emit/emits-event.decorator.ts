@@ -86,7 +86,7 @@ export function EmitsEvent(
   };
 }
 
-/** OutboxService lists the path from this wrapper to the commit. */
+/** The comment on OutboxService lists the steps from this wrapper to the commit. */
 function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapped {
   const wrapper: Wrapped = async function (...args) {
     const outbox = requireOutbox(this?.[property], specs);
@@ -233,7 +233,7 @@ function eventsOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[
   return (Array.isArray(mapped) ? (mapped as readonly unknown[]) : [mapped]).map((one) => toEvent(spec, one));
 }
 
-/** Fields become an instance, so that its validation rules and its definition apply. */
+/** Turns plain fields into an instance of the event class, so that its validation rules and definition apply. */
 function toEvent(spec: EmitsEventSpec, value: unknown): object {
   if (value instanceof spec.eventClass) return value;
   if (typeof value !== 'object' || value === null) throw notAnEvent(spec, value === null ? 'null' : typeof value);

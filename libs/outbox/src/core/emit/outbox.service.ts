@@ -163,9 +163,9 @@ export class OutboxService {
         const { result, emissions } = await work();
         if (emissions.some((emission) => emission.events.length > 0)) {
           await this.storeAll(emissions, async (store, prepared) => {
-            // A validator may query the database, which is rejected once the call starts to close.
+            // Validate first: a validator may query the database, which is rejected once the call starts to close.
             await prepared;
-            // The span of a traced emit has to report the outcome of the statement.
+            // A traced emit is not sent with COMMIT, because its span has to report the outcome of the insert.
             return this.context.withLastEmitClient((client) =>
               store(isTracing() ? { ...client, sendWithCommit: undefined } : client),
             );
@@ -187,9 +187,8 @@ export class OutboxService {
   }
 
   /**
-   * Stores an event that needs no checks, in a transaction of its own. A transaction of middleware would commit after
-   * the response.
-   *
+   * Stores an already checked event in a new transaction, because a transaction opened by middleware would commit only
+   * after the response.
    * @internal
    */
   storePrepared(event: StorableEvent, options: StoreOptions): Promise<string[]> {
@@ -233,7 +232,7 @@ export class OutboxService {
   private async writeAll(client: EmitClient, emissions: readonly PreparedEmission[]): Promise<string[]> {
     const all = emissions.flatMap(({ events }) => events);
     const hasOptions = emissions.some(({ options }) => options !== undefined);
-    // The order also decides which event a dedupe key keeps, and which one a cancellation finds.
+    // Keep emits in call order. It decides sequences, which event a dedupe key keeps, and what a cancel finds.
     if (hasOptions || all.some(({ orderingKey }) => orderingKey !== undefined)) await client.waitForEarlierEmits();
     if (!hasOptions) return this.write(client, all);
     // Several emissions come only from @EmitsEvent, whose transaction or savepoint keeps their statements together.

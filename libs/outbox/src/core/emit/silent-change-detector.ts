@@ -51,7 +51,7 @@ export class SilentChangeDetector {
   }
 
   private report(runner: QueryRunner): void {
-    // True on the release of a savepoint: the transaction goes on and may still emit.
+    // TypeORM also reports a released savepoint as a commit. The transaction then goes on and may still emit.
     if (runner.isTransactionActive) return;
     const entities = this.changed.get(runner);
     if (entities !== undefined && !this.emitted.has(runner)) {

@@ -7,7 +7,7 @@ import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 
 const MOST_LISTED = 10;
-/** The keys of a record can differ in every event. */
+/** Limits the keys that are warned about per class, because a dictionary can have new keys in every event. */
 const MOST_WARNED = 100;
 const WARNED = new WeakMap<EventDefinition, readonly string[]>();
 
@@ -80,7 +80,7 @@ function readEverything(output: object): void {
   }
 }
 
-/** Keys that were read and are not in the output. A transform may have used one, or a union or a copy may have stripped it. */
+/** Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. */
 function droppedKeys(input: unknown, output: unknown): string[] {
   if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null) return [];
   return Object.entries(input).flatMap(([key, member]) => {

@@ -53,7 +53,7 @@ export function cloudEventToReceivedEvent(event: CloudEvent): ReceivedEvent {
   };
 }
 
-/** An attribute must not be empty. */
+/** An empty trace header does not count, because a CloudEvents attribute must not be empty. */
 function isTrace([name, value]: readonly [string, string]): boolean {
   return value !== '' && TRACE_HEADERS.includes(name);
 }
@@ -100,7 +100,7 @@ type Attributes = Readonly<Record<string, unknown>>;
 /** The message names the first attribute that breaks a rule. */
 export class InvalidCloudEventError extends InvalidEventError {}
 
-// The package gives all formats one union type. These are the members that the three formats have.
+// ajv-formats gives all formats one union type, so each is cast to its actual shape.
 const FORMATS = {
   'uri-reference': (text: string): boolean => (fullFormats['uri-reference'] as RegExp).test(text),
   uri: fullFormats.uri as (text: string) => boolean,
@@ -136,8 +136,7 @@ const RESERVED: ReadonlySet<string> = new Set([
 const EXTENSION_NAME = /^[a-z0-9]+$/;
 
 /**
- * Accepts the same events as the CloudEvents SDK for JavaScript, which limits the versions of Node that it installs on.
- *
+ * Validates like the CloudEvents SDK for JavaScript. The SDK is not used because it restricts Node's version.
  * @throws InvalidCloudEventError
  */
 export function requireCloudEvent(attributes: Attributes): CloudEvent {
@@ -166,7 +165,7 @@ function findProblem(attributes: Attributes): string | undefined {
 }
 
 function findTextProblem({ name, isRequired, format }: TextAttribute, value: unknown): string | undefined {
-  // Producers send an empty time for an unknown one.
+  // Some producers send an empty `time` if it is unknown.
   if (value === undefined || (name === 'time' && !value)) {
     return isRequired ? `must have required property '${name}'` : undefined;
   }

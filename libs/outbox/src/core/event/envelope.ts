@@ -59,7 +59,7 @@ export function newEventIdAt(dueAtMs: number): string {
 
 const CORRELATION_ID = 'correlation-id';
 const CAUSATION_ID = 'causation-id';
-/** The sender chose the received id. One that cannot be stored must not fail the handler's emits. */
+/** A received correlation id is ignored unless it matches, so that an unstorable id cannot fail the handler's emits. */
 const USABLE_ID = /^[^\p{Cc}\p{Cs}]{1,255}$/u;
 
 const causes = new AsyncLocalStorage<{ headers: EventHeaders | undefined }>();
@@ -77,7 +77,7 @@ export async function runCausedBy<T>(
   try {
     return await causes.run(cause, handler);
   } finally {
-    // Timers and connections that the handler created keep its async context.
+    // Clear the cause, because timers and connections that the handler created keep its async context.
     cause.headers = undefined;
   }
 }

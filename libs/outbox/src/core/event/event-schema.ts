@@ -45,7 +45,7 @@ export function eventSchema<Schema extends StandardSchema<unknown, object>>(
   };
 }
 
-/** The static `schema` of an event class. A class with class-validator rules keeps using those. */
+/** The static `schema` of an event class. It is not used if the class also has class-validator rules. */
 export function findSchema(eventClass: new (...args: never[]) => object): StandardSchema | undefined {
   const schema: unknown = Reflect.get(eventClass, 'schema');
   if (!isStandardSchema(schema)) return undefined;

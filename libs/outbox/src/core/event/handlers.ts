@@ -76,7 +76,7 @@ export interface QueuedEvent {
 
 /** The inbox's access to an outbox of the same application. */
 export interface EventQueue {
-  /** Token of the outbox's DataSource. An inbox prefers the outbox on its own. */
+  /** Token of the outbox's DataSource. An inbox prefers the outbox that shares its DataSource. */
   readonly dataSource?: unknown;
   /** Whether the outbox has an in-process destination with this name. */
   delivers(destination: string): boolean;

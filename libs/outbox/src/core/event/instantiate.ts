@@ -57,7 +57,7 @@ class LosslessExecutor extends Executor {
     return [...new Set(keys)];
   }
 
-  /** Undefined where class-transformer creates the value itself. It uses `Buffer.from`, because `new Buffer` is deprecated. */
+  /** An empty instance, or undefined if class-transformer can create it. Skips Buffer: `new Buffer` is deprecated. */
   private blankFor(type: unknown): object | undefined {
     if (typeof type !== 'function' || type === Buffer) return undefined;
     const factory = blankFactoryOf(type as EventClass); // `@Type` names classes
@@ -70,13 +70,13 @@ function isBuiltInName(key: string): boolean {
   return key in Object.prototype;
 }
 
-/** A method that the class defines is never replaced. */
+/** Whether class-transformer dropped this key and it must be restored. The class's own methods are not replaced. */
 function isDropped(instance: JsonObject, key: string): boolean {
   if (key === 'constructor' || key === '__proto__') return true;
   return isBuiltInName(key) && instance[key] === Reflect.get(Object.prototype, key);
 }
 
-/** False if a bundler gave the decorators the package's ES module build, which stores its metadata separately. */
+/** False if a bundler loaded the decorators from class-transformer's ES module build, whose metadata is separate. */
 function seesDecorators(): boolean {
   class Probe {}
   Type(() => String)(Probe.prototype, 'value');
@@ -187,7 +187,7 @@ function toDates(value: unknown): unknown {
   return Array.isArray(value) ? value.map(toDates) : (parseTimestamp(value) ?? value);
 }
 
-/** `@IsDateString() at: Date` is common and needs the string, so the TypeScript type counts only without such rules. */
+/** The TypeScript type counts only without value rules: the common `@IsDateString() at: Date` needs a string. */
 function declaresDate(prototype: object, property: string): boolean {
   const rules = rulesOf(prototype).get(property) ?? [];
   if (rules.some((rule) => DATE_RULES.includes(rule))) return true;

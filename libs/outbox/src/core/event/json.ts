@@ -184,7 +184,7 @@ function visitNumber(text: string, firstDigit: number, level: Level, visitor: Vi
   return end;
 }
 
-/** Other languages print a double with more digits than needed: 0.10000000000000001 is 0.1. */
+/** Whether a double holds the number. Allows the extra digits that other languages print: 0.10000000000000001. */
 function isExact(literal: string): boolean {
   const value = Number(literal);
   if (!Number.isFinite(value)) return false;

@@ -24,19 +24,19 @@ export function Sensitive(...members: readonly string[]): PropertyDecorator {
     }
     const below = members.length === 0 ? [[]] : members.map((member) => member.split('.'));
     const paths = below.map((path) => [String(property), ...path]);
-    // On the prototype, so that subclasses inherit it and an unmarked object costs one property read.
+    // Store the paths on the prototype, so that subclasses inherit them and checking an object is one property read.
     Object.defineProperty(prototype, MARKS, { value: [...marksOf(prototype), ...paths], configurable: true });
   };
 }
 
-/** The marks of an instance or a prototype, without those of nested classes. */
+/** The `@Sensitive` paths of an instance or a prototype, without the paths of nested classes. */
 export function marksOf(holder: object): readonly FieldPath[] {
   return Reflect.get(holder, MARKS) ?? [];
 }
 
 /** Deeper than any payload that is accepted, and shallow enough for the stack. */
 const MAX_DEPTH = 1000;
-/** The paths are stored in a header. A dictionary of marked objects would add one for each of its keys. */
+/** Limits the header that stores the paths. A dictionary of objects with `@Sensitive` adds a path for each key. */
 const MAX_JSON_CHARACTERS = 2048;
 
 /** Collects the `@Sensitive` paths of these instances, including those of nested instances. */
@@ -138,7 +138,7 @@ function occurrences(text: string, form: string): Range[] {
   return ranges;
 }
 
-/** The library shortens long errors, which can leave the beginning of a value at the end. */
+/** Finds the start of a sensitive value at the end of an error text that the library has truncated. */
 function cutOccurrence(text: string, form: string): Range[] {
   if (text.length < MAX_ERROR_CHARACTERS) return [];
   const beginning = form.slice(0, SHORTEST_MASKED_TEXT);

@@ -36,7 +36,7 @@ export type ApplyEvent = (
 /** The default: the record and the handler's writes commit together. */
 export const applyInTransaction: ApplyEvent = (handler, event, call, signal) => {
   const { inbox, consumer, keepResult, onStale } = handler;
-  // Validation follows the record, so that a duplicate is still acknowledged after the rules have become stricter.
+  // Validate after the duplicate check, so that a duplicate is still acknowledged if the rules have become stricter.
   const work = async (manager: EntityManager): Promise<unknown> =>
     call({ manager, instance: await instanceFor(handler, event), envelope: event });
   return inbox.service.process({ consumer, event, keepResult, onStale }, work, { signal });
@@ -199,19 +199,19 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
   };
 }
 
-/** `stableContent` repeats the payload, and `json` holds all of it. */
+/** Also masks all of `stableContent` and `json`, because both contain the payload's sensitive values. */
 function storedPaths(paths: readonly FieldPath[]): FieldPath[] {
   return paths.length === 0 ? [] : [...paths.map((path) => ['payload', ...path]), ['stableContent'], ['json']];
 }
 
-/** A document is readable in the dashboard and in SQL, while text can hold anything. */
+/** Stores a JSON object where possible, which the dashboard and SQL can read, and otherwise a string under `json`. */
 function toPayloadText(stored: object): string {
   const json = JSON.stringify(stored);
   const isDocument = json.length <= MAX_DOCUMENT_BYTES && !NUMBER_WITH_EXPONENT.test(json) && couldBeEmitted(json);
   return isDocument ? json : JSON.stringify({ json });
 }
 
-/** The later steps rely on the checks of `emit()`: no NUL, no lone surrogate and a limited depth. */
+/** Applies the checks of `emit()` that storage relies on: no NUL, no lone surrogate and a limited depth. */
 function couldBeEmitted(json: string): boolean {
   try {
     toPayloadJson(JSON.parse(json), MAX_DOCUMENT_BYTES);

@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import { logLine } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
 
-/** An outage that no message has confirmed for this long after its retry was due is forgotten. */
+/** An outage is forgotten if no further message fails within this time after the retry was due. */
 const OUTAGE_EXPIRY_MS = 120_000;
 
 export interface ServerState {
@@ -66,7 +66,7 @@ export class ConsumerHealth {
     this.refusals.set(consumer, { reason, expiresAt: monotonicMs() + retryInMs + OUTAGE_EXPIRY_MS });
   }
 
-  /** Records that the inbox insert succeeded. A held message stays held, because counting its failure may still fail. */
+  /** Records that the inbox insert succeeded. `outages` stays, because storing the handler's failure may still fail. */
   handlerReached(consumer: string): void {
     this.refusals.delete(consumer);
   }

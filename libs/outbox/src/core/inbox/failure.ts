@@ -61,8 +61,8 @@ interface WithClasses {
 }
 
 /**
- * Where the payload of a received event is sensitive, by the marks of the handler's classes. The fields of another version
- * may have other names, so the whole payload is sensitive if a class has marks and none has the event's version.
+ * The sensitive paths of a received payload, from `@Sensitive` on the handler's classes. Another version may name its
+ * fields differently, so the whole payload is sensitive if there are paths but no class has the event's version.
  */
 export function receivedPaths(handler: WithClasses, { type, version, payload }: ReceivedEvent): FieldPath[] {
   const classes = handler.knownClasses?.filter((known) => known.type === type) ?? [];
@@ -82,7 +82,7 @@ export function maskReceived(
   return maskText(text, values);
 }
 
-/** Only an instance reveals the classes that `@Type` nests. */
+/** Instantiates the event, because only an instance reveals `@Sensitive` in the classes that `@Type` nests. */
 function pathsOf(eventClass: EventClass, payload: unknown): readonly FieldPath[] {
   try {
     if (isObject(payload)) return sensitivePaths(instantiate(eventClass, payload).instance);

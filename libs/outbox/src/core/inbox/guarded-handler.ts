@@ -26,12 +26,12 @@ export interface GuardedHandler {
   readonly consumer: string;
   readonly keepResult: boolean;
   readonly onStale?: 'skip' | 'park' | undefined;
-  /** Set if the dispatcher calls it: for a listener and for a background route. */
+  /** The listener options. Set if the dispatcher calls the method: for a listener and for a background route. */
   readonly form: ListenerForm | undefined;
   readonly isBackground: boolean;
   /** The largest HTTP body, if it differs from that of the module. */
   readonly maxBodyBytes: number | undefined;
-  /** The event types that it takes; undefined means all. */
+  /** The event types that the handler accepts; undefined means all. */
   readonly types: ReadonlySet<string> | undefined;
   /** The classes that `@InboxEvent` names for a type, in ascending order of version. */
   classesOf(type: string): readonly EventDefinition[] | undefined;

@@ -76,17 +76,17 @@ type MessageState =
  */
 export class InboundMessage {
   state: MessageState = 'arrived';
-  /** Set once it is `admitted`. */
+  /** Set once the message is `admitted`. */
   event: ReceivedEvent | undefined;
-  /** Set when it is `rejected`. */
+  /** Set when the message is `rejected`. */
   rejection: Failure | undefined;
-  /** Set when it is `waiting`. */
+  /** Set when the message is `waiting`. */
   retry: Retry | undefined;
-  /** Set when it is `settled`, unless it was parked. */
+  /** Set when the message is `settled`, unless it was parked. */
   outcome: Outcome | undefined;
   /** What a guard or interceptor of the application threw before `process()`. */
   stoppedBy: unknown;
-  /** Whether it was processed in a transaction of the application, such as an interceptor's, which commits later. */
+  /** Whether the handler ran in a transaction of the application, such as an interceptor's, which commits later. */
   isJoined = false;
 
   private rollback: ReturnType<typeof rollbackOf> | undefined;
@@ -187,7 +187,7 @@ export class InboundMessage {
     );
   }
 
-  /** A retry reads the message again, because the handler may have changed the event. Its signature may have expired. */
+  /** A retry parses again, because the handler may have changed the event. It skips `verify`: signatures expire. */
   private source(): InboxSource | undefined {
     const source = this.handler.source?.();
     return source && this.isVerified ? { read: (message) => source.read(message) } : source;
@@ -208,7 +208,7 @@ export class InboundMessage {
     }
   }
 
-  /** The content of a message does not matter to a handler that does not take its type. */
+  /** Rejects an unreadable message, or ignores it if it declares a type that the handler does not accept. */
   private classifyUnreadable(error: unknown): void {
     const type = declaredTypeOf(error);
     if (isRealType(type) && this.handler.types?.has(type) === false) this.state = 'ignored';
@@ -322,7 +322,7 @@ const METHOD = Symbol('nestjs-transactional-outbox:method');
  */
 const MESSAGES = new WeakMap<object, readonly InboundMessage[]>();
 
-/** By the type of the context. */
+/** The carrier's position among the handler's arguments, for each type of ExecutionContext. */
 const CARRIER_ARGUMENT: Readonly<Record<string, number>> = { http: 0, rpc: 1, rmq: 1 };
 
 export function attachMessages(carrier: object, messages: readonly InboundMessage[]): void {

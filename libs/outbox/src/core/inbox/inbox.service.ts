@@ -220,7 +220,7 @@ export class InboxService {
     return { outcome: 'processed', result };
   }
 
-  /** If the inbox's own insert is canceled or denied, the event is not at fault. In a handler's statement, it may be. */
+  /** Treats a canceled or denied inbox insert as unavailability. Unlike in a handler, the event cannot be the cause. */
   private recording<T>(message: InboxMessage, record: Promise<T>): Promise<T> {
     return record.catch((error: unknown) => {
       throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;
@@ -280,7 +280,7 @@ export class InboxService {
   }
 }
 
-/** Rejects when the call of the signal is abandoned, so that the transaction is rolled back. */
+/** Runs `work`, but rejects on `abandon(signal)`, so that the transaction is rolled back. */
 function untilAbandoned<T>(manager: EntityManager, work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
   return signal === undefined ? work() : unlessAbandoned(work, () => interruptStatement(manager), signal);
 }

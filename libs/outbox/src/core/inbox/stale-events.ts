@@ -94,7 +94,7 @@ export interface Position {
 /** Undefined for an unordered event. Without an aggregate type, a CloudEvent's `sequence` can mean anything. */
 export function positionOf(event: Partial<ReceivedEvent> | undefined): Position | undefined {
   if (event?.sequence === undefined || !event.aggregateType || event.aggregateId === undefined) return undefined;
-  // The source of a Debezium record continues with its offset. A CloudEvents source is a URI and has no space.
+  // Cut off the offset that follows a Debezium record's source. A CloudEvents source is a URI and has no space.
   const producer = event.source?.split(', ')[0];
   return { aggregate: JSON.stringify([producer, event.aggregateType, event.aggregateId]), sequence: event.sequence };
 }

@@ -17,7 +17,7 @@ import {
 } from '../support/errors.js';
 import { deferUnknownType, InProcessContext, type Listener } from './listener.js';
 
-/** Limits `smallerSizes`, which keeps the entries of events that another process has finished. */
+/** Limits `smallerSizes`, whose entries are never removed if another process finishes their events. */
 const MAX_REMEMBERED = 10_000;
 
 interface Item extends BatchDelivery, Plannable {
@@ -43,7 +43,7 @@ export class BatchRun {
   private calls = 0;
   private hasMetOutage = false;
 
-  /** @param smallerSizes by event id, for events that have failed or whose call has timed out. All runs of the listener share it. */
+  /** @param smallerSizes the reduced batch size of each event that failed or timed out. Shared by all runs. */
   constructor(
     private readonly listener: Listener,
     private readonly smallerSizes: Map<string, number>,
@@ -79,7 +79,7 @@ export class BatchRun {
     }
   }
 
-  /** Returns the halves of a call that has failed. */
+  /** Calls the listener once. If a batch fails, returns its two halves to be run next. */
   private async runOne(items: Item[]): Promise<Item[][]> {
     const [first] = items as [Item]; // it is not empty
     let recorded: ReadonlySet<ReceivedEvent> | undefined;
@@ -87,10 +87,10 @@ export class BatchRun {
     this.calls += 1;
     try {
       if (first.problem !== undefined) throw first.problem.error;
-      // If the call fails, its halves must not see what the listener has changed.
+      // Copy the events, so that retries of a failed batch do not see what the listener has changed.
       const events = items.map(({ event }) => (items.length > 1 ? copyOf(event) : event));
       const attempt = { number: Math.max(...items.map((item) => item.attempt)), signal: this.signal };
-      // Nest takes the value of `@Payload()` before the new events are known, and reads it afterwards.
+      // Nest captures this array for `@Payload()` before duplicates are known, so they are removed in place.
       const payloads = events.map(({ payload }) => payload);
       const apply = this.applying(events, (fresh) => {
         recorded = new Set(fresh);
@@ -105,7 +105,7 @@ export class BatchRun {
       return [];
     } catch (error) {
       if (this.signal.aborted) return [];
-      // After the record, a transient error of the database can be that of one event, such as a deadlock.
+      // Once the events are recorded, a transient error is no outage: one event may cause it, as in a deadlock.
       this.hasMetOutage =
         error instanceof DestinationUnavailableError || (recorded === undefined && isInboxOutage(error));
       const half = Math.ceil(items.length / 2);
@@ -174,7 +174,7 @@ export class BatchRun {
   }
 }
 
-/** A guard can defer one event with RetryLaterError, before anything is recorded. */
+/** RetryLaterError is not an outage: a guard can throw it to defer one event before anything is recorded. */
 function isInboxOutage(error: unknown): boolean {
   return error instanceof InboxUnavailableError && !(error instanceof RetryLaterError);
 }
@@ -192,7 +192,7 @@ interface Plannable {
   readonly event: ReceivedEvent;
   /** Only events with the same key share a call. */
   readonly key: unknown;
-  /** The largest call that it may be part of. */
+  /** The size of the largest batch that may contain the event. */
   readonly maxSize: number;
 }
 
@@ -242,7 +242,7 @@ async function runInBatchContext<T>(
     differing = path;
     check();
   });
-  // It has the members of an event.
+  // The cast is safe, because the view has every member of an event.
   const result = await runAround(shared as ReceivedEvent, around, () => {
     check();
     return handler();
@@ -251,7 +251,7 @@ async function runInBatchContext<T>(
   return result;
 }
 
-/** The value, if all are equal. Objects that differ become one whose members are compared when they are read. */
+/** Returns the value that all `values` share. For differing objects, returns a view that compares members on access. */
 function sharedView(values: readonly unknown[], path: string, onDifference: (path: string) => void): unknown {
   const [first] = values;
   if (values.every((value) => isDeepStrictEqual(value, first))) return first;

@@ -7,7 +7,7 @@ import { BatchRun } from './batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';
 
-/** The methods of one consumer. They all have the same form. */
+/** The methods of one consumer. They all have the same `transaction` and `batch` options. */
 interface Consumer {
   readonly listeners: Listener[];
   readonly backgroundRoutes: Listener[];
@@ -73,7 +73,7 @@ export class InProcessHandlers implements EventHandlers {
     const run = new BatchRun(listener, smallerSizes, signal);
     const outcomes = await run.run(deliveries);
     if (signal.aborted) {
-      // The connection is in use until the rollback has ended.
+      // Occupy a slot until the rollback has ended, because the connection is still in use.
       void run.finished.finally(this.slots(consumer)?.occupy(consumer));
       listener.handler.inbox.shutdown.unfinished.add(run.finished);
     }

@@ -17,7 +17,7 @@ export class ListenerExplorer implements OnModuleInit {
   readonly listeners: readonly DeclaredListener[];
   /** The listeners that the `listeners` option would route, if it is not set. */
   readonly unrouted: readonly DeclaredListener[];
-  /** By consumer. They also apply to listeners that are routed manually. */
+  /** The decorator options of each consumer's listeners, including listeners that are routed manually. */
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
   private readonly scanner = new MetadataScanner();
   private readonly provided: ReadonlySet<unknown>;
@@ -36,7 +36,7 @@ export class ListenerExplorer implements OnModuleInit {
     this.forms = groupForms(declared);
   }
 
-  /** The class behind a factory or a value is known only now, after the routes were fixed. */
+  /** Rejects listeners from `useFactory` or `useValue`: their class is known only now, after routes were fixed. */
   onModuleInit(): void {
     if (!this.options?.listeners) return;
     for (const { instance } of this.discovery.getProviders()) {
@@ -64,7 +64,7 @@ export class ListenerExplorer implements OnModuleInit {
     if (classes === undefined || classes === 'provided') return found;
     if (!Array.isArray(classes))
       throw new ConfigurationError(`"listeners.classes" must be a list of classes or 'provided'.`);
-    // A feature that brings a listener's destination also brings its routes, in every process.
+    // A listener whose destination comes from `forFeature()` need not be listed: every process has its routes.
     const [unlisted] = [...this.provided]
       .filter((one) => !classes.includes(one))
       .flatMap((one) => this.listenersOf(one))

@@ -88,7 +88,7 @@ export class ListenerSlots implements HandlerSlots {
     const { limit, ceiling } = this.limits;
     if (this.calls.size < limit) return true;
     if (running >= this.equalShare || this.calls.size >= ceiling) return false;
-    // When this call becomes slow, fewer than `limit` fast calls remain.
+    // The time until fewer than `limit` of the running calls are younger than SLOW_MS.
     const waitMs = ([...this.calls].at(-limit)?.slowAtMs ?? 0) - monotonicMs();
     if (waitMs > 0) this.recheckIn(waitMs);
     return waitMs <= 0;

@@ -105,7 +105,7 @@ function withKey(consumer: string, { attempt, event }: InProcessContext): Listen
   return { number: attempt.number ?? 1, signal: attempt.signal, idempotencyKey };
 }
 
-/** Other database outages defer the event. This one lasts until an operator acts, so the outbox's health must show it. */
+/** Inaccessible inbox tables need an operator, so the destination is reported as down. Other outages only defer. */
 function toDeliveryError(error: unknown): unknown {
   if (!(error instanceof DatabaseOutageError && isInaccessible(error.cause))) return error;
   return new DestinationUnavailableError(`the inbox cannot use its tables: ${describeError(error.cause)}`, {

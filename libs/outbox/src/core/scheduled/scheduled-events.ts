@@ -77,7 +77,7 @@ export class PostgresScheduledStore {
     };
   }
 
-  /** Records that this dispatcher still has the destinations that a starting one has marked as unconfigured. */
+  /** Records that this dispatcher still serves destinations that another dispatcher has marked as unconfigured. */
   async postponeMarks(): Promise<void> {
     const { destinations, lastsMs } = this.presence;
     await this.pool.query(sql.postponeMarksSql(this.names), [destinations, lastsMs]);
@@ -153,10 +153,10 @@ export class PostgresScheduledStore {
 }
 
 const SHORTEST_INTERVAL_MS = 60_000;
-/** The next run of a cron job or call of `drain()` is unknown. This allows for a daily one. */
+/** The lifetime of a Presence without a loop. The next cron tick or `drain()` is unknown, so allow for a daily run. */
 const WITHOUT_LOOP_MS = 36 * 3_600_000;
 
-/** A presence is renewed when a third of it has passed, so a loop can miss a poll. */
+/** The record of this process's destinations is renewed after a third of its lifetime, so it survives a missed poll. */
 export function presenceOf({ destinations, dispatcher }: ResolvedOptions): Presence {
   const loopMs = 3 * Math.max(SHORTEST_INTERVAL_MS, dispatcher.pollIntervalMs);
   return { destinations: [...destinations.keys()], lastsMs: dispatcher.schedule === 'loop' ? loopMs : WITHOUT_LOOP_MS };
@@ -207,10 +207,9 @@ export class ScheduledEvents {
   }
 
   /**
-   * A call that finds a busy aggregate starts to wait for it and returns, so that the other events can be delivered.
-   * The next call gives that wait a moment to end.
-   *
-   * @returns the number of events that were promoted, including those of waits that have ended since the last call.
+   * Moves all due events to the event log. The lock of a busy aggregate is awaited in the background, so that the other
+   * events can be delivered. The next call briefly waits for that lock too.
+   * @returns the number of promoted events, including those promoted in the background since the last call.
    */
   async promoteAll(): Promise<number> {
     const wasWaiting = this.busy.isWaiting;
@@ -259,7 +258,7 @@ export class ScheduledEvents {
     }
   }
 
-  /** The marks only feed reports, so a failure does not fail the pass. The next one tries again. */
+  /** Only reports read `unconfigured_at`, so a failed update is just logged. The next pass tries again. */
   private async postponeMarks(): Promise<void> {
     try {
       await this.store.postponeMarks();
@@ -307,7 +306,7 @@ const SETTLE_MS = FIRST_WAIT_MS + 500;
 /** Below the statement timeout of the dispatcher's connections. */
 const CONTENDED_WAIT_MS = 20_000;
 
-/** Waits up to `waitMs` for the aggregate, and resolves to the number of events that it promoted. Never rejects. */
+/** Waits up to `waitMs` for the aggregate's lock, and resolves to the number of promoted events. Never rejects. */
 type PromoteAggregate = (aggregate: BusyAggregate, waitMs: number, signal: AbortSignal) => Promise<number>;
 
 /**

@@ -76,7 +76,7 @@ export async function buildConcurrently(runner: QueryRunner, build: IndexBuild, 
   }
 }
 
-/** The build would wait for the same transactions, but without logging them. */
+/** Waits for the transactions that block the build and logs them. The build itself would wait silently. */
 async function waitForObstacles(runner: QueryRunner, build: IndexBuild, wait: MigrationWait): Promise<void> {
   let { transactions } = await findObstacles(runner, build, null);
   if (transactions !== null) await pause(RETRY_MS); // most are short and not worth a report

@@ -104,7 +104,7 @@ export async function versionIn(queryable: Queryable, component: SchemaComponent
     : { version: Number(row.version), compatibleFrom: Number(row.compatibleFrom) };
 }
 
-/** The version table has no row for the component: it is new, or the row was truncated or is hidden. */
+/** Infers the version from existing columns if the version table's row is missing (new, truncated or hidden). */
 async function versionByMarkers(
   queryable: Queryable,
   { markers = [], steps }: SchemaComponent,
@@ -145,7 +145,7 @@ export const postgresDialect: SchemaDialect = {
   /** Held to the end of the transaction. */
   lock: ({ versionTable }) => [`select pg_advisory_xact_lock(hashtextextended(${literal(versionTable)}, 0))`],
   createVersionTable: ({ schema, versionTable }) => [
-    // `if not exists` asks for the right to create schemas even when it is there, and many roles do not have it.
+    // `create schema if not exists` needs the CREATE privilege even if the schema exists, and many roles lack it.
     `do ${literal(`begin
   if to_regnamespace(${literal(schema)}) is null then
     create schema ${schema};
@@ -159,7 +159,7 @@ end`)}`,
 )`,
   ],
   dropEmptyVersionTable: ({ versionTable }) => [
-    // Quoted as text: a name may hold any dollar quote.
+    // Use a string literal instead of dollar quoting, because a name could contain the dollar tag.
     `do ${literal(`begin
   if not exists (select from ${versionTable}) then
     drop table ${versionTable};

@@ -122,7 +122,7 @@ interface StepRun {
   readonly component: SchemaComponent;
   readonly step: SchemaStep;
   readonly log: MigrationLog;
-  /** The settings of the caller's transaction, if the step has left it. */
+  /** The settings of the caller's transaction, if the step has committed that transaction to run outside it. */
   readonly settings?: Settings;
 }
 
@@ -214,7 +214,7 @@ async function applyOnItsOwn(run: StepRun): Promise<void> {
   }
 }
 
-/** Also locks the tables of later steps: waiting for them while holding these locks would stop the application. */
+/** Also locks the tables of later steps, because waiting for them while holding locks would block the application. */
 async function applyInCallerTransaction(run: StepRun): Promise<void> {
   const { runner, component, step } = run;
   const remaining = component.steps.filter(({ version }) => version >= step.version).flatMap(({ up }) => up);

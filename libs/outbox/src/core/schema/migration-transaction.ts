@@ -16,7 +16,7 @@ from (values ('idle_in_transaction_session_timeout')) as defaults(name) where cu
 const CATALOG_WRITES = `(select sum(n_tup_ins + n_tup_upd + n_tup_del)::text from pg_stat_xact_sys_tables
   where schemaname = 'pg_catalog' and current_setting('track_counts')::boolean)`;
 
-// Both marks last to the end of the caller's transaction.
+// Both statements store a marker in a custom setting, which lasts to the end of the caller's transaction.
 const MARK_RESTART_SQL = `select set_config('outbox.writes_at_restart', ${CATALOG_WRITES}, true)`;
 const MARK_NEW_TABLES_SQL = `select set_config('outbox.new_tables', concat(current_setting('outbox.new_tables', true), $1::text), true)`;
 
@@ -34,7 +34,7 @@ const READ_STATE_SQL = `select case
   else 'has-work'
 end as state`;
 
-/** The sessions that have waited for this one for three seconds. Another migration waits for an advisory lock. */
+/** The sessions that this session has blocked for three seconds. Omits advisory locks, which other migrations await. */
 const FIND_BLOCKED_SQL = `select ${SESSIONS_IN_WORDS} as sessions from pg_locks l left join pg_stat_activity a on a.pid = l.pid
 where not l.granted and l.locktype <> 'advisory' and l.waitstart < clock_timestamp() - interval '3 s'
   and pg_backend_pid() = any(pg_blocking_pids(l.pid))`;

@@ -22,11 +22,11 @@ export class MigrationWait {
     private readonly migration: string,
     private readonly limitMs: number,
     private readonly log: MigrationLog,
-    /** For the migration's own statements. A `statement_timeout` meant for the application would cancel waits and builds. */
+    /** Settings for the migration. They disable `statement_timeout`, which would cancel lock waits and index builds. */
     readonly settings: Settings,
   ) {}
 
-  /** @param inherited the settings of the transaction that the migration has left. */
+  /** @param inherited the settings of the caller's transaction, if the migration runs outside it. */
   static async begin(
     queryable: Queryable,
     migration: string,
@@ -88,7 +88,7 @@ export async function setForTransaction(runner: QueryRunner, settings: Settings)
   await runner.query(APPLY_SQL, [Object.keys(settings), Object.values(settings), true]);
 }
 
-/** For statements that cannot run in a transaction. Sets nothing behind a pooler, which would pass it on to other clients. */
+/** Applies settings to the session during `work`, except behind a pooler, where other clients would inherit them. */
 export async function withSessionSettings(
   runner: QueryRunner,
   settings: Settings,

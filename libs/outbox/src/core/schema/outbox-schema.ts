@@ -102,7 +102,7 @@ const LIVE_PREAMBLE = [
   'set statement_timeout = 0',
 ];
 
-/** Also works when the whole script is sent as one query, where PostgreSQL rejects concurrent builds. */
+/** A step with ordinary index builds, because concurrent builds fail if the script is sent as one query. */
 function plainStep(component: SchemaComponent, step: SchemaStep): string[] {
   const hint = `-- Blocks emits while it builds indexes. For a live database, use: outbox sql --from ${step.version - 1}`;
   return [

@@ -7,7 +7,7 @@ export function statusViewBeforeRelay(names: OutboxNames): string {
 
 /** Adds the state `unread` for events that the WAL reader has not queued. That state can lag briefly behind the reader. */
 export function statusView(names: OutboxNames): string {
-  // A released migration creates this text, so it does not follow changes to `isUnread`.
+  // A frozen copy of `isUnread` from sql-fragments.ts, because a released migration must not change.
   const isUnread = `(e.wal_xid is not null and not coalesce((
       select pg_visible_in_snapshot(e.wal_xid, r.horizon) and e.created_at <= r.horizon_at from ${names.relay} r), false))`;
   return viewOf(names, `\n    when d.id is null and a.id is null and ${isUnread} then 'unread'`);

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 
-// A call is asked to stop when its signal aborts. It is abandoned when the caller no longer waits for it. The same signal
-// carries both, so that the second also passes through a transport that wraps another.
+// A call is asked to stop when its signal aborts. It is abandoned when the caller no longer waits for it. The same
+// signal carries both, so that abandonment also reaches a transport that is wrapped by another.
 
 const abandoned = new WeakSet<AbortSignal>();
 
@@ -14,7 +14,7 @@ export function abandon(signal: AbortSignal): void {
 export function unlessAbandoned<T>(work: () => Promise<T>, onAbandon: () => void, signal: AbortSignal): Promise<T> {
   if (abandoned.has(signal)) return Promise.reject(signal.reason);
   return new Promise((resolve, reject) => {
-    // The listener stays after the work, because a commit or a rollback can hang too. It ends with the signal.
+    // Keep the listener after `work` ends, because COMMIT or ROLLBACK can hang too. It is freed with the signal.
     setMaxListeners(0, signal);
     signal.addEventListener('abandon', () => {
       onAbandon();

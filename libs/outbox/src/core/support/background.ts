@@ -44,8 +44,8 @@ function withoutClsHooked<T>(work: () => T): T {
 }
 
 /**
- * Node has no API for an empty context. That of this module's import is empty unless the import happens inside a request,
- * so its values are removed. If Node renames the symbols, only that case is affected.
+ * Node has no API for an empty async context. This captures the context in which the module is imported, and clears it
+ * in case the import happens inside a request. If Node renames the symbols, only that case is affected.
  */
 function createEmptyContext(): AsyncResource {
   const resource = new AsyncResource(RESOURCE_TYPE);

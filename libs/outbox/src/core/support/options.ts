@@ -32,7 +32,7 @@ function isCollection(names: NameTree | readonly [NameTree]): names is readonly 
 /** Bounds the log and the memory if the keys come from data. */
 const MAX_WARNINGS = 100;
 
-/** Advice by the name of an option that belongs to another object. */
+/** By option name: the advice to log if that option was put in the wrong object. */
 type Misplaced = Readonly<Record<string, string>>;
 
 /** Warns once about each key that is not an option. It never throws, because earlier versions ignored such keys. */
@@ -88,7 +88,7 @@ export class UnknownOptions<Options> {
   }
 }
 
-/** For options that are read once. Keep an `UnknownOptions` for those of a method. */
+/** Checks options that are read once. A method should keep an `UnknownOptions`, so that it warns only once. */
 export function warnAboutUnknownOptions<Options>(
   owner: string,
   options: Options | undefined,
@@ -113,8 +113,8 @@ interface Candidate {
 }
 
 /**
- * The paths of the options that a name was most probably meant for; empty if none is similar. Of equally similar options, those
- * beside the name are preferred to those at other levels.
+ * The paths of the options that most resemble an unknown name; empty if none is similar.
+ * In a tie, options at the same level as the unknown name win.
  */
 function nearestOptions(name: string, beside: NameTree, prefix: string, root: NameTree): string[] {
   const distanceTo = (candidate: Candidate): number => distance(name.toLowerCase(), candidate.name.toLowerCase());

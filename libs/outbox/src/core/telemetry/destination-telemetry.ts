@@ -152,9 +152,8 @@ interface PublishAttempt {
 }
 
 /**
- * The first attempt of a recent event belongs to the trace in which its event was emitted. Any other one begins a trace
- * of its own, with a link to that one. The span kind is CLIENT, because the message carries the context of the emit,
- * not of the publish.
+ * The first attempt of a recent event joins the emit's trace. Any other attempt starts a new trace that links to the
+ * emit. The span kind is CLIENT, because the message carries the context of the emit, not of the publish.
  */
 function startPublishSpan({ ageMs, hasFailed, event }: PublishAttempt, operation: Attributes): Span {
   const { id, type, headers } = event.envelope;

@@ -91,7 +91,7 @@ export function traceHeadersOf(source: Context): EventHeaders | undefined {
   const span = trace.getSpanContext(source);
   if (span === undefined || !isSpanContextValid(span)) return undefined;
   const traceparent = `00-${span.traceId}-${span.spanId}-${span.traceFlags.toString(16).padStart(2, '0')}`;
-  // Parsing drops the private entries that a provider keeps there and that the standard does not allow.
+  // Parsing `tracestate` again drops a provider's private entries, which the standard does not allow.
   const tracestate = createTraceState(span.traceState?.serialize()).serialize();
   return tracestate === '' ? { traceparent } : { traceparent, tracestate };
 }

@@ -18,7 +18,7 @@ export class OutboxTelemetry {
   private readonly base: Attributes;
   private readonly emittedEvents: Counter;
 
-  /** @param name of the outbox when it is not that of the default DataSource. */
+  /** @param name the outbox's name; undefined for the default DataSource. */
   constructor(name?: string) {
     this.base = name === undefined ? {} : { [ATTRIBUTES.outbox]: name };
     this.emittedEvents = libraryMeter().createCounter('outbox.emitted.events', {
@@ -127,7 +127,7 @@ export class OutboxTelemetry {
     }
   }
 
-  /** @param types of the events of a committed transaction, one for each. */
+  /** @param types the type of each event that a transaction has committed. */
   emitted(types: readonly string[]): void {
     const counts = new Map<string, number>();
     for (const type of types) counts.set(type, (counts.get(type) ?? 0) + 1);

@@ -20,7 +20,7 @@ export interface AmbientContext {
   plain: readonly Entry[];
   /** Inside `outsideTransaction()`. Transactions that are not listed above were opened around it. */
   readonly isOutside?: boolean;
-  /** The scopes and plain transactions that the running code has left. They may still be waiting for it. */
+  /** The scopes and transactions that the code has left, as by `outsideTransaction()`. They may still await it. */
   readonly left?: readonly Entry[];
   /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
   readonly atomic?: { writes: number };
@@ -28,7 +28,7 @@ export interface AmbientContext {
   readonly operation?: { readonly isRunning: boolean };
   /** The values of each TransactionLocal. */
   readonly locals?: ReadonlyMap<object, unknown>;
-  /** Set by a StatementOrder for its commands, and so for the subscribers that TypeORM calls around them. */
+  /** The StatementOrder whose command, such as COMMIT, is running. TypeORM's subscribers for it inherit this. */
   readonly commandOf?: object;
 }
 

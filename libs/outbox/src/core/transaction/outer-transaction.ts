@@ -9,7 +9,7 @@ interface Rollback {
   readonly hasTriedCommit: boolean;
 }
 
-/** Whether another transaction would give the same results as this unused one of the library, and can start at once. */
+/** True if the library opened this transaction, nothing has used it, and the pool has room to open a replacement. */
 export function isReplaceable({ queryRunner }: EntityManager): boolean {
   const transaction = queryRunner && scopeOn(queryRunner)?.transaction;
   const pool = transaction && poolOf(transaction.dataSource);

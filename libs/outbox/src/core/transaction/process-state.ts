@@ -21,7 +21,7 @@ export function hasHooks(target: object): boolean {
   return hooked.has(target);
 }
 
-/** True once per object, for the caller that has to install its hooks. */
+/** Marks the object as hooked. Returns true only the first time, when the caller must install the hooks. */
 export function needsHooks(target: object): boolean {
   if (hooked.has(target)) return false;
   hooked.add(target);

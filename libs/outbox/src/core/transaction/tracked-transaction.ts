@@ -28,7 +28,7 @@ export class TrackedTransaction {
   outcome: 'committed' | 'rolled-back' | undefined;
   /** False once the query runner is free for other transactions. */
   holdsRunner = true;
-  /** A test wraps code in it that would otherwise open its own transactions. */
+  /** True for a test's transaction, which wraps code that would otherwise choose its own isolation level. */
   acceptsAnyIsolation = false;
   /** Distinguishes a failed commit from a deliberate rollback. */
   hasTriedCommit = false;
@@ -59,7 +59,10 @@ export class TrackedTransaction {
     return this.outcome !== undefined;
   }
 
-  /** A session lock survives a rollback, while the application's unlock fails or reaches another connection. */
+  /**
+   * True if a session advisory lock may remain: it survives a rollback, after which the application's unlock fails or
+   * reaches another connection.
+   */
   get mayLeakSessionLock(): boolean {
     return [...this.sessionLocks].some((savepoint) => savepoint === 'refused' || savepoint.undone !== undefined);
   }
@@ -134,7 +137,7 @@ export class TrackedTransaction {
     }
   }
 
-  /** Records that the transaction will not commit. Does nothing if it already has. */
+  /** Records that the transaction will not commit. Does nothing if the outcome is already known. */
   abandon(cause: unknown): void {
     if (this.isOver) return;
     this.stack.root.markUndone(cause);
@@ -152,7 +155,7 @@ export class TrackedTransaction {
 
   private sendEnd<T>(send: () => Promise<T>): Promise<T> {
     const step = (): Promise<T> => this.order.step(() => this.order.sendCommand(send));
-    // An owned transaction has a watchdog throughout. One that no call has joined remains its owner's concern.
+    // The library's transactions already have a watchdog. The application's get one only if a call has joined them.
     return this.isOwned || this.savepoints.count === 0 ? step() : withWatchdog(this.runner, step, NO_LIMIT);
   }
 

@@ -29,7 +29,7 @@ export interface EmitClient extends TransactionClient {
 }
 
 export interface RunOptions {
-  /** Required of the transaction, so it is an error to join one. */
+  /** The isolation level of a new transaction. If it is set, joining an open transaction is an error. */
   readonly isolation?: IsolationLevel;
   /** Applies only if a new transaction is opened. */
   readonly isolationIfOpened?: IsolationLevel;
@@ -71,7 +71,7 @@ export class TransactionContext {
     private readonly foreignManager: CurrentManager | undefined,
     databaseTimeoutMs?: number,
   ) {
-    // Instrumentation has Nest inject a proxy. Managers and runners refer to the DataSource behind it.
+    // Instrumentation may inject a proxy. Use the real DataSource, to which managers and runners refer.
     this.dataSource = dataSourceOf(injected.manager) ?? injected;
     setDatabaseTimeout(this.dataSource, databaseTimeoutMs);
     enlistDataSource(this.dataSource);
@@ -116,7 +116,7 @@ export class TransactionContext {
       if (!(await plain.commits())) throw rolledBackError();
       return this.run(work, options);
     }
-    // Another transaction library opens plain transactions too, and only it knows whether they are suspended.
+    // With `currentManager`, ignore plain transactions: only the other library knows if it has suspended them.
     const scope = this.scopeOf(given ?? this.current() ?? (this.foreignManager ? undefined : plain?.manager));
     if (scope === undefined) {
       return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work);
@@ -133,7 +133,7 @@ export class TransactionContext {
         if (options.precedesEmits) this.beforeEmits.set(open, Promise.allSettled([this.beforeEmits.get(open), call]));
         return call;
       },
-      // TypeORM clears the runner's flag a moment after the commit.
+      // Wait before retrying, because TypeORM clears `isTransactionActive` a moment after the commit.
       committed: () => new Promise(setImmediate).then(() => this.run(work, options)),
     });
   }

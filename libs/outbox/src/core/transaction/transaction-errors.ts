@@ -127,7 +127,7 @@ const ADMIN_SHUTDOWN = '57P01';
 export function asNotStored(error: unknown, runner: QueryRunner, what = 'the events'): OutboxError {
   if (error instanceof OutboxError) return error;
   if (hasState(error, IN_FAILED_TRANSACTION)) return swallowedError(error);
-  // The server's last message arrives before the connection closes.
+  // Check the error too, because the server's FATAL message arrives before the connection closes.
   if (hasLostConnection(runner) || hasState(error, ADMIN_SHUTDOWN) || Object(error).severity === 'FATAL') {
     return new EventNotStoredError(
       `the connection to PostgreSQL was lost while it stored ${what}, so nothing was committed. Run the transaction again.`,

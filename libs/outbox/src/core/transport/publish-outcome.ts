@@ -73,7 +73,7 @@ export type PublishOutcome = Delivered | Retry | Defer | Dead | Unreachable | He
 export const delivered: Delivered = { kind: 'delivered' };
 export const held: Held = { kind: 'held' };
 
-/** Adds the original error. Like that of an Error it is not enumerable, because a client's error can contain secrets. */
+/** Adds the original error as a non-enumerable `cause`, because a client's error can contain secrets. */
 export function withCause<const Outcome extends PublishOutcome>(outcome: Outcome, cause: unknown): Outcome {
   return Object.defineProperty({ ...outcome }, 'cause', { value: cause, enumerable: false });
 }

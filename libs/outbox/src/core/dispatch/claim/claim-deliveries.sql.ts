@@ -97,7 +97,10 @@ function leaseOrReap(names: OutboxNames): string {
     d.is_isolated, d.failed_at, d.redriven_at, d.receiver`;
 }
 
-/** The due time that the claim reached if it left deliveries behind: the earlier of the ordered and the unordered one. */
+/**
+ * The due time that the claim reached if it left deliveries behind. Ordered and unordered deliveries are scanned
+ * separately, and the earlier of their two times counts.
+ */
 const LAST_US = `(select extract(epoch from min(reached)) * 1000000 from (
     select coalesce(max(available_at) filter (where is_head and is_taken), min(available_at)) as reached
     from (select ordering_key, available_at, is_head, id in (select unnest(ids) from taken) as is_taken from seen) s

@@ -9,7 +9,7 @@ import { type NextClaim, nextClaim, WHEN_WOKEN } from './claim-state.js';
 
 /** A claim that meets the locks of another dispatcher is tried this many times in a row. */
 const CONTENTION_ROUNDS = 20;
-/** The bounds of the time between sweeps while deliveries are postponed. Within them it is `pauseBaseMs`. */
+/** While deliveries are postponed, a sweep runs every `pauseBaseMs`, clamped to these bounds. */
 const SHORTEST_SWEEP_MS = 50;
 const LONGEST_SWEEP_MS = 1000;
 /** While a destination fails with a backlog, a claim starts at its newest untried event this often. */
@@ -23,7 +23,7 @@ export interface PlannedClaim {
   readonly scanStart: ScanStart;
   /** Monotonic time just before the claim was sent. */
   readonly requestedAt: number;
-  /** `Breakers.openings` and `Breakers.closings` at that time, to detect an outdated result. */
+  /** `Breakers.openings` and `Breakers.closings` when the claim was planned, to detect an outdated result. */
   readonly openings: number;
   readonly closings: number;
 }
@@ -41,7 +41,7 @@ export class ClaimPlanner {
   private nextDueAt: number | undefined;
   /** Monotonic time from which a sweep precedes the next claim. */
   private sweepAt = Number.POSITIVE_INFINITY;
-  /** An isolated delivery is held, or a claim that may return one is under way. */
+  /** True while this process holds, or may be claiming, a delivery that is suspected of crashing a process. */
   private isIsolating = false;
   /** True until a claim has found the circuit breaker closed. */
   private expectsProbe = true;
@@ -72,7 +72,7 @@ export class ClaimPlanner {
   async plan(capacity: ClaimCapacity, batchBytes: number): Promise<PlannedClaim> {
     const { destination, owner } = this.parts;
     const { name, batchSize, leaseMs, maxAttempts } = destination;
-    // A time that has passed would wake the loop without a pause while PostgreSQL is unavailable.
+    // Forget a retry time that has passed, or the loop would spin while PostgreSQL is unavailable.
     if ((this.nextDueAt ?? 0) <= monotonicMs()) this.nextDueAt = undefined;
     if (this.sweepAt <= monotonicMs()) await this.sweep(capacity);
     if (this.earlyRetries.size > 0) await this.makeRetriesDue();
@@ -109,12 +109,12 @@ export class ClaimPlanner {
     });
   }
 
-  /** This process has opened the destination's circuit breaker. */
+  /** Called when this process has opened the destination's circuit breaker. */
   expectProbe(): void {
     this.expectsProbe = true;
   }
 
-  /** The receiver has recovered from an outage. Delays that the application has chosen stay as they are. */
+  /** Brings retries forward after a receiver's outage, unless the application has configured its own backoff. */
   retryEarly(receiver: string): void {
     const { isExponential, backoff } = this.parts.destination;
     if (!isExponential && backoff === undefined) this.earlyRetries.set(receiver, '0');
@@ -124,17 +124,17 @@ export class ClaimPlanner {
   async refundRate(count: number): Promise<void> {
     const { store, destination, log } = this.parts;
     const ms = count * (rateOf(destination)?.spacingMs ?? 0);
-    // After a failure the share is lost, which keeps the limit.
+    // A failed refund is ignored: it only leaves part of the rate limit unused.
     await log.withAvailability('claim', () => store.refundRate(destination.name, ms)).catch(() => undefined);
     this.refundedAt = monotonicMs();
   }
 
-  /** Call it before outcomes are written: the deliveries that they make due can precede the low-water mark. */
+  /** Called before outcomes are written. Forces a full scan if they can free deliveries that LowWater would skip. */
   finalizing(outcomes: Finalization, { hasFollowers }: { readonly hasFollowers: boolean }): void {
     if (hasFollowers || outcomes.released.length > 0) this.lowWater.reset();
   }
 
-  /** These deliveries are no longer held. */
+  /** Called when this process no longer holds the deliveries. Plans the claims and sweeps for their retries. */
   finalized(deliveries: readonly ClaimedDelivery[], { rescheduled }: Finalization): void {
     if (this.nextDueAt !== undefined) for (const { delayMs } of rescheduled) this.expectWorkIn(delayMs);
     if (rescheduled.some(({ isPostponed }) => isPostponed)) this.planSweep();
@@ -164,12 +164,15 @@ export class ClaimPlanner {
     }
   }
 
-  /** Resumes one delivery per receiver, whose call then resumes more. `dispatchOnce()` claims only once, so it gets a batch. */
+  /**
+   * Resumes one postponed delivery per receiver; publishing that delivery resumes more. For `dispatchOnce()`, which
+   * claims only once, it resumes a whole batch.
+   */
   private async sweep({ maxChains }: ClaimCapacity): Promise<void> {
     const { store, destination, log } = this.parts;
     this.sweepAt = Number.POSITIVE_INFINITY;
     const perReceiver = maxChains === undefined ? destination.batchSize : 1;
-    // After a failure, the next poll sweeps.
+    // If the sweep fails, the next poll repeats it.
     const hasPostponed = await log
       .withAvailability('claim', () => store.sweep(destination.name, perReceiver))
       .catch(() => false);
@@ -197,7 +200,7 @@ export class ClaimPlanner {
     return this.expectsProbe || (this.isBacklogFailing && monotonicMs() - this.skippedAheadAt >= SKIP_AHEAD_EVERY_MS);
   }
 
-  /** Failing events collect at the front of the queue, so a deliverable one is most likely at its end. */
+  /** Finds the due time of the newest untried event, because failing events collect at the front of the queue. */
   private skipAhead(): Promise<number | undefined> {
     const { store, destination, log } = this.parts;
     this.skippedAheadAt = monotonicMs();

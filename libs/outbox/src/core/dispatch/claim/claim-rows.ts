@@ -22,7 +22,7 @@ export interface ClaimFacts {
   readonly throttledMs?: number | null;
   /** The due time that the claim reached, in µs since 1970; null if it took everything that was due. */
   readonly lastUs?: number | null;
-  /** The key of each delivery that waits behind another one, and the time of the first. */
+  /** The ordering keys of the deliveries that wait behind a head, and the earliest of their due times. */
   readonly blocked?: { readonly keys: readonly string[]; readonly fromUs: number } | null;
   readonly nextDueMs?: number | null;
 }

@@ -117,7 +117,7 @@ export class ClaimState {
     if (state === 'stopped') return;
     switch (next.kind) {
       case 'when-woken':
-        // Filling ignores wake-ups, and this result may predate the event of one, so claim once more.
+        // Wake-ups are ignored while filling, and this claim may have missed their events, so claim once more.
         if (state === 'filling') this.enter('woken');
         break;
       case 'at-once':

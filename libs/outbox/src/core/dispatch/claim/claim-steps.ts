@@ -86,7 +86,7 @@ export function gate(names: OutboxNames): string {
   where t.destination = ${p.destination}`;
 }
 
-/** Leases the probe, or charges the rate limit. A claim that saw work but could not take it leaves the probe to the next. */
+/** Leases the probe, or charges the rate limit. The probe stays free if due deliveries could not be taken. */
 export function chargeGate(names: OutboxNames): string {
   return `update ${names.destination} t
   set resume_at = case when g.is_probe then ${LEASE_END}
@@ -200,7 +200,7 @@ export function followers(names: OutboxNames, variant: ClaimVariant): string {
   order by f.id limit (select followers from follower_room)`;
 }
 
-/** Heads and followers with the bytes before each. Followers sort last and by id, so every limit leaves a prefix of a chain. */
+/** Heads and followers with a running total of bytes. Followers sort last, by id, so limits leave no gap in a chain. */
 export function sized(variant: ClaimVariant): string {
   const heads = 'select id, ordering_key, payload_bytes, available_at from heads';
   return `select id, available_at,

@@ -12,11 +12,11 @@ export interface HeldClaim {
   readonly visit: Visit;
   /** `Breakers.openings` at the time of the claim. If the circuit breaker opens again, no further publish starts. */
   readonly openings: number;
-  /** Whether it has several deliveries of one aggregate. */
+  /** Whether the claim has several deliveries of one aggregate. */
   readonly hasFollowers: boolean;
   /** Outcomes that wait to be written, in the order of each aggregate. */
   readonly finished: Published[];
-  /** One write at a time, so that no follower is recorded before its head. After a write was given up, none follows. */
+  /** Allows one write at a time, so no follower is recorded before its head. `abandoned` ends all writing. */
   state: 'open' | 'writing' | 'abandoned';
 }
 
@@ -64,7 +64,7 @@ export class LeaseKeeper {
     /** Aborts when the shutdown grace period ends, which also interrupts the publishes. */
     private readonly cutOff: AbortSignal,
   ) {
-    // One listener for each publish that runs.
+    // Each running publish adds an abort listener.
     setMaxListeners(0, this.interruption.signal);
     cutOff.addEventListener('abort', this.onCutOff, { once: true });
     if (cutOff.aborted) this.onCutOff();
@@ -88,8 +88,8 @@ export class LeaseKeeper {
   }
 
   /**
-   * Starts no renewal until `resumeWithout`. A renewal beside a finalize could deadlock with it, and would take the finalized
-   * deliveries for lost. Returns false while one still runs, but not for longer than the lease.
+   * Suspends renewals until `resumeWithout`: during a finalize, a renewal could deadlock or report finalized deliveries
+   * as lost. Returns false while a renewal is still running and the lease is held.
    */
   suspend(): boolean {
     this.isSuspended = true;

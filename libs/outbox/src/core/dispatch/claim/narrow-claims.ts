@@ -12,7 +12,7 @@ const MOST_CLAIMS_BETWEEN_TRIES = 63;
  */
 export class NarrowClaims {
   private isNarrow = false;
-  /** A narrow claim with short chains spends a publish on a small batch, so tries back off exponentially. */
+  /** Narrowing is retried with exponential backoff, because short chains waste a publish on a small batch. */
   private claimsBetweenTries = 0;
   private claimsUntilTry = 0;
 

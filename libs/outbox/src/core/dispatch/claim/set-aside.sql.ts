@@ -10,7 +10,7 @@ export const SET_ASIDE = namedParameters({
 });
 const p = SET_ASIDE.placeholders;
 
-/** Heads overtake only if at most this many aggregates are in the way, and the destination has at most this many in all. */
+/** Heads overtake a backlog only within these limits on the blocking aggregates and on all aggregates. */
 const MOST_IN_THE_WAY = 4;
 const MOST_AGGREGATES = 100;
 /** An aggregate with no more deliveries than this is cheap to set aside. */
@@ -29,7 +29,7 @@ export function setAsideSql(names: OutboxNames): string {
 select exists (select from overtaken) or exists (select from set_aside), may_overtake, are_leased from choice`;
 }
 
-/** A head that overtakes becomes due just before the first delivery in the way. Its mark lets the claim take its followers. */
+/** Moves other aggregates' heads ahead of the backlog, and sets `has_waiters` so that claims take their followers. */
 function overtake(names: OutboxNames): string {
   const { delivery } = names;
   const firstKey = (condition: string): string =>
@@ -66,9 +66,9 @@ function overtake(names: OutboxNames): string {
 }
 
 /**
- * Removes waiting deliveries from `…_ready`. The head is marked under its lock, so the transaction that finalizes it
- * sees the mark, and its trigger resumes the aggregate. A head that was never rescheduled becomes due here if the clock
- * went back since it was written.
+ * Removes waiting deliveries from `…_ready`. Sets `has_waiters` on their head under its row lock, so the transaction
+ * that finalizes the head sees the flag, and a trigger resumes the aggregate. A head that was never rescheduled becomes
+ * due here if the clock went back since it was written.
  */
 function setAside(names: OutboxNames): string {
   const { delivery } = names;

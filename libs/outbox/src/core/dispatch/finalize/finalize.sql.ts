@@ -8,12 +8,10 @@ const delivered = FINALIZE_DELIVERED.placeholders;
 const OURS = `id = any (${delivered.ids}) and lease_version = ${delivered.token} and status <> ${DONE}`;
 
 /**
- * Completes delivered events. A success is kept even for a dead letter, if the token is still its own: it was reaped
- * while the publish was running. A delivery that has had a failed attempt is archived with its history, unless it is
- * kept.
- *
- * Uses the primary key. One row for each delivery that carried the token. An erased one counts as lost, so that the
- * dispatcher does not start the erased events behind it.
+ * Completes delivered events. This includes a delivery that was reaped during its publish and still has the token.
+ * A delivery that has had a failed attempt is archived with its history, unless `completion` is `keep`.
+ * Uses the primary key. Returns one row for each delivery that carried the token. An erased delivery is omitted and
+ * counts as lost, so that the dispatcher does not start the erased events behind it.
  */
 export function finalizeDeliveredSql(names: OutboxNames, completion: Completion): string {
   if (completion === 'keep') {
@@ -35,7 +33,7 @@ select id from kept where not is_erased`;
 select id from gone where not is_erased`;
 }
 
-/** The same for `completion: 'delete'` and a role that may not write to the archive. The history is lost. */
+/** Deletes delivered rows without archiving their history, for a role that may not write to the archive. */
 export function finalizeWithoutHistorySql(names: OutboxNames): string {
   return `with gone as (
   delete from ${names.delivery} where ${OURS} returning id, is_erased
@@ -95,8 +93,8 @@ select ((select count(*) from rescheduled) + (select count(*) from dead) + (sele
 export const REFUND_FOLLOWERS = namedParameters({ destination: 'text', keys: 'bigint[]' });
 
 /**
- * Clears the expired leases in some aggregates, and refunds their attempts: their head was what
- * stopped the process. Uses `…_key` and skips locked rows. Zero rows mean that no follower was claimed with the head.
+ * Clears the expired leases of followers and refunds their attempts, because their head caused the crash.
+ * Uses `…_key` and skips locked rows. Zero rows mean that no follower was claimed with the head.
  */
 export function refundFollowersSql(names: OutboxNames): string {
   const p = REFUND_FOLLOWERS.placeholders;

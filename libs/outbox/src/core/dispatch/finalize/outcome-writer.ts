@@ -132,7 +132,7 @@ export class OutcomeWriter {
     this.close(group, isWritten ? 0 : group.results.length);
   }
 
-  /** If the database rejects the data of one outcome, the others are written one by one, except those behind it. */
+  /** If the database rejects an outcome's data, writes the others one by one, except later ones of its aggregate. */
   private async writeSeparately(group: Group): Promise<void> {
     const { store, log } = this.parts;
     const rejection = (outcomes: Finalization): Promise<unknown> =>
@@ -240,12 +240,12 @@ export async function reportReaped(
   }
   telemetry.attempted('dead', reaped.length);
   const keys = reaped.flatMap(({ orderingKey }) => orderingKey ?? []);
-  // After a failure the followers are refunded with their next outcome.
+  // If this refund fails, the followers are refunded with their next outcome.
   if (keys.length > 0)
     await log.withAvailability('claim', () => store.refundFollowers(destination, keys)).catch(() => undefined);
   const skipped = reaped.filter(({ orderingKey, type }) => orderingKey !== undefined && onDead(type) === 'skip');
   if (skipped.length > 0) {
-    // After a failure the aggregates stay blocked, which is safe, and an operator can release them.
+    // If this write fails, the aggregates stay blocked, which is safe, and an operator can release them.
     await log.withAvailability('claim', () => store.unblock(skipped.map(({ id }) => id))).catch(() => undefined);
   }
   return { ...nothingDispatched, claimed: reaped.length, dead: reaped.length };

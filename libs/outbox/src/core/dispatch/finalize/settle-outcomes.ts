@@ -11,9 +11,9 @@ import type { Postponement } from '../retry/endpoint-gate.js';
 import { deferralMs } from '../retry/receiver-store.js';
 
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
-/** A postponed delivery is resumed long before this, unless only dispatchers of an earlier release are left. */
+/** The delay of a postponed delivery. It only elapses if all dispatchers are of a release too old to resume it. */
 const POSTPONED_FALLBACK_MS = 3_600_000;
-/** Longer than the time between two sweeps, which resume a postponed delivery as the probe. */
+/** Extra delay for an event that keeps failing, long enough for a sweep to pick another delivery as the probe. */
 const PROBE_HEAD_START_MS = 2000;
 
 /** An outcome, and whether the transport classified it or just threw. */
@@ -26,7 +26,7 @@ export interface Published extends CallOutcome {
   readonly delivery: ClaimedDelivery;
   /** The label of the delivery's endpoint. */
   endpoint?: string;
-  /** Set if it was not sent because of its endpoint. Its outcome is then `held`. */
+  /** Set if the delivery was not sent because its endpoint is busy or down. The outcome is then `held`. */
   postponement?: Postponement;
   failure?: {
     readonly receiver: string;
@@ -115,7 +115,7 @@ function settle(result: Published, rules: SettlementRules): Settlement {
       if (postponement === undefined) return { kind: 'released' };
       return { kind: 'wait', error: 'postponed', delayMs: halfJitterMs(POSTPONED_FALLBACK_MS, random) };
     case 'defer': {
-      // An event that is refused again and again, and is due just as the pause ends, would take every probe of its endpoint.
+      // Delay a repeatedly refused event beyond the pause, or it would be chosen for every probe of its endpoint.
       const yieldsProbe =
         outcome.scope === 'endpoint' && result.endpoint !== undefined && delivery.failedAtMs !== undefined;
       const delayMs = deferralMs(outcome.delayMs, destination) + (yieldsProbe ? PROBE_HEAD_START_MS : 0);
@@ -151,7 +151,7 @@ function backOff(result: Published, error: string, { destination, random }: Sett
     if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) {
       return { kind: 'retry', delayMs: chosen, error };
     }
-    // An async function can also reject.
+    // Prevent an unhandled rejection if `backoff` is an async function.
     Promise.resolve(chosen).catch(() => undefined);
     const problem = `"backoff" must return a number from 0 to ${LONGEST_BACKOFF_MS}.`;
     return { kind: 'retry', delayMs, error: `${error} (${problem})` };

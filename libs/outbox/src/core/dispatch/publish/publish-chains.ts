@@ -61,7 +61,7 @@ export async function publishChains(
   try {
     const isSent = entry === undefined || entry.kind === 'admitted';
     const unsent = entry?.kind === 'unlocated' ? [{ outcome: entry.outcome, isUnclassified: false }] : [];
-    // An error of the call may quote any of its events, and a listener may change the payload.
+    // Collect the sensitive values first: a listener may change the payload, and an error may quote any event.
     const values = sendables.flatMap(({ delivery: { envelope, sensitivePaths } }) =>
       sensitivePaths === undefined ? [] : sensitiveValues(envelope?.payload, sensitivePaths),
     );
@@ -111,7 +111,7 @@ function takeResults(
     let isBroken = false;
     for (const delivery of chain) {
       let callOutcome = outcomeByDelivery.get(delivery) ?? unreadable(delivery);
-      // Only the first failure may hold the aggregate, even if a transport went on against its promise.
+      // Only a chain's first failure may block the aggregate, even if the transport wrongly continued after it.
       if (isBroken && callOutcome?.outcome.kind !== 'delivered')
         callOutcome = { ...(callOutcome ?? NOT_TRIED), outcome: held };
       if (callOutcome === undefined) break;
@@ -149,8 +149,8 @@ async function call(
   const { id, expiries = 0 } = first.delivery;
   // This process has claimed the delivery again after its lease expired. The earlier call supplies the outcome.
   if (calls.has(id)) return { callOutcomes: (await calls.get(id)) ?? [] };
-  // Each destination isolates its own suspect. The random delay keeps a harmless one from always running at the same
-  // time as another destination's event that crashes the process.
+  // Destinations isolate suspected crash causes independently. The random delay keeps a harmless event from always
+  // running at the same time as another destination's event that crashes the process.
   if (expiries >= EXPIRIES_IN_ISOLATION) await waitFor(random() * publishTimeoutMs, draining);
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
   const { acquireSlot } = transport.capabilities.batch ? {} : transport;
@@ -199,8 +199,9 @@ function maskOutcome(callOutcome: CallOutcome, values: readonly string[]): CallO
 const LAST_WAIT_MS = 100;
 
 /**
- * One call of a transport. Its signal aborts after `timeoutMs`, with a TimeoutError, or when the lease's signal aborts. A call
- * that continues is awaited, so that it is not repeated beside itself, until the hard limit or the shutdown. Never rejects.
+ * Calls the transport. The call's signal aborts after `timeoutMs`, with a TimeoutError, or with the lease's signal. A
+ * call that ignores the abort is awaited until the hard limit or shutdown, so that its retry does not overlap it. Never
+ * rejects.
  */
 async function callTransport(
   transport: Transport,

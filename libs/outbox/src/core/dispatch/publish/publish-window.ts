@@ -7,7 +7,7 @@ import type { Chain, HeldClaim } from '../claim/held-claim.js';
 const LOOK_AHEAD_MS = 100;
 /** Deliveries that cannot start within this time return to the queue for other dispatchers. */
 const LONGEST_WAIT_MS = 1000;
-/** The weight of one call in the moving geometric mean of their durations. */
+/** The weight of the latest call in the moving geometric mean of call durations. */
 const SMOOTHING = 0.1;
 
 /** What one slot publishes: a chain, or all chains of a claim for a transport that takes batches. */
@@ -16,7 +16,7 @@ export interface Job {
   readonly chains: readonly Chain[];
   /** The number of deliveries behind the heads, as of the job's last call. */
   followers: number;
-  /** Monotonic time at which it last started to wait or to run. */
+  /** Monotonic time at which the job last started to wait or to run. */
   since: number;
   hasRun: boolean;
 }
@@ -72,7 +72,7 @@ export class PublishWindow {
       [...reserved].reduce((sum, room) => sum + (room[limit] ?? 0), 0);
     let maxChains: number | undefined;
     if (this.takesBatches) {
-      // A job that needs further calls takes turns with new ones.
+      // Count only jobs that have not run yet, so that a job that needs several calls does not block new claims.
       const fresh = [...this.running, ...this.waiting].filter(({ hasRun }) => !hasRun).length;
       const claimsAhead = rateLimit === undefined && this.typicalMs !== undefined && this.typicalMs < LONGEST_WAIT_MS;
       if (fresh + reserved.size >= (claimsAhead ? batchesInFlight : this.slots)) return undefined;

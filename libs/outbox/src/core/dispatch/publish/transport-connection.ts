@@ -6,15 +6,15 @@ import type { DispatchParts } from '../dispatch-parts.js';
 import type { Breakers } from '../retry/breakers.js';
 
 /**
- * Registers the destination and connects its transport before the first claim. A failure pauses only this process: others
- * may be connected, and would never reach the end of a pause that this one kept extending.
+ * Registers the destination and connects its transport before the first claim. A failure pauses only this process,
+ * because a shared pause, extended by each failure, would also stop the processes that are connected.
  */
 export class TransportConnection {
   isConnected = false;
   private opening: Promise<NextClaim> | undefined;
   private connecting: Promise<void> | undefined;
   private failures = 0;
-  /** Monotonic time before which it does not try again. */
+  /** Monotonic time of the earliest next connection attempt. */
   private retryAt = 0;
 
   constructor(

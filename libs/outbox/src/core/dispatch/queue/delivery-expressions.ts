@@ -27,7 +27,7 @@ export function timeOfUs(parameter: string): string {
   return `coalesce('epoch'::timestamptz + ${parameter} * interval '1 microsecond', '-infinity')`;
 }
 
-/** The newest entries that a delivery keeps; a row must stay small. */
+/** The history of a delivery keeps only this many of its newest entries, so that the row stays small. */
 const LONGEST_HISTORY = 20;
 /** Errors in the history are cut to this many characters. `last_error` has the full text of the newest. */
 const LONGEST_ERROR = 500;

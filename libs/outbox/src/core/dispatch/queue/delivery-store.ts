@@ -20,7 +20,7 @@ export interface ClaimedDelivery {
   readonly id: string;
   /** Attempts including this one, since the last redrive. */
   readonly attempts: number;
-  /** The number of the last redrive or replay that queued it, or 0. */
+  /** The number of the last redrive or replay that queued the delivery, or 0. */
   readonly redrives: number;
   /** 64-bit key of the aggregate; undefined for unordered events. */
   readonly orderingKey: string | undefined;
@@ -63,7 +63,7 @@ export interface Claim {
   readonly destination: string;
   /** The lane leased with this claim; undefined without ordered deliveries, and in a store that leases single aggregates. */
   readonly lane: number | undefined;
-  /** The destination could not be reached before; this claim's single delivery finds out whether it can now. */
+  /** The circuit breaker is open, and this claim's single delivery tests whether the destination has recovered. */
   readonly isProbe: boolean;
   /** The destination has accepted nothing since its last failure. */
   readonly isFailing?: true | undefined;
@@ -109,7 +109,7 @@ export interface Rescheduled {
   readonly receiver?: string | undefined;
   /** @deprecated It is ignored. */
   readonly failedAtMs?: number | undefined;
-  /** It was not sent. It keeps its last error, and becomes due early when its receiver is resumed. */
+  /** The delivery was not sent. It keeps its last error, and becomes due early when its receiver is resumed. */
   readonly isPostponed?: boolean;
 }
 
@@ -138,7 +138,7 @@ export interface WindowRequest extends ClaimRequest {
   readonly maxFollowers?: number | undefined;
   /** Whether the claim may prefer long chains to many, because a whole chain is published in one call. */
   readonly mayNarrow?: boolean;
-  /** Whether one delivery that may have stopped a process can be taken. Undefined turns isolation off. */
+  /** Whether the claim may take one delivery that is suspected of crashing a process. Undefined disables isolation. */
   readonly mayIsolate?: boolean | undefined;
   /** Shared by all claims: one delivery per `spacingMs`. Unused time accumulates up to `burstMs`. */
   readonly rate?: { readonly spacingMs: number; readonly burstMs: number } | undefined;
@@ -159,7 +159,7 @@ export interface EarlyRetries {
   readonly destination: string;
   readonly receiver: string;
   readonly afterId: string;
-  /** The time of each attempt from the first one. A delivery whose last attempt was not due yet keeps its backoff. */
+  /** When each attempt is due, counted from the first. A delivery that is ahead of this schedule keeps its backoff. */
   readonly attemptTimesMs: readonly number[];
 }
 
@@ -172,7 +172,7 @@ export interface ClaimOutcomes {
 export interface Finalized {
   /** For each group, how many deliveries were no longer held. */
   readonly missed: readonly number[];
-  /** Undefined without a request. */
+  /** The result of the claim; undefined if no claim was requested. */
   readonly answer: ClaimAnswer | undefined;
 }
 

@@ -29,7 +29,7 @@ import type {
 import { findBusySql, prepareDestinationSql, refundRateSql } from './destinations.sql.js';
 import * as waitingSql from './waiting-deliveries.sql.js';
 
-/** Waiting deliveries come in runs, so this many are examined for each one that a claim met. */
+/** setAsideSql examines this many rows per blocked delivery that a claim saw, because more usually follow. */
 const EXAMINED_PER_BLOCKED = 32;
 const MOST_EXAMINED = 2000;
 /** Enough to share the lanes, set deliveries aside and claim. The caller's lease deadline runs from the first try. */
@@ -61,7 +61,7 @@ function statementsOf(names: OutboxNames, completion: Completion) {
 
 export class PostgresDeliveryStore implements DispatchStore {
   private readonly sql: ReturnType<typeof statementsOf>;
-  /** By destination: what was in the way of the last claim. The next claim clears it first. */
+  /** By destination: the unshared lanes or waiting deliveries that blocked the last claim, for the next to clear. */
   private readonly obstacles = new Map<string, ClaimFacts>();
   /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
   private readonly withOrder = new Set<string>();
@@ -179,8 +179,8 @@ export class PostgresDeliveryStore implements DispatchStore {
   }
 
   /**
-   * One transaction: prepare the destination again, share the lanes, write the outcomes, resume postponed deliveries, set blocked ones aside, and claim.
-   * Only the claim is always there. The results start with those of `writes`.
+   * One transaction: prepare the destination again, share the lanes, write the outcomes, resume postponed deliveries,
+   * set blocked ones aside, and claim. All steps but the claim are optional. `results` starts at `writes`.
    */
   private async claimAfter(
     writes: readonly Step[],
@@ -209,7 +209,7 @@ export class PostgresDeliveryStore implements DispatchStore {
     const rows = results.at(-1)?.rows ?? [];
     const [hasChanged, mayOvertake, areLeased] =
       (blocked && results.at(-2)?.rows[0]?.map((text) => text === 't')) ?? [];
-    // A head can lie before `fromUs`. The caller looks there after a claim that found nothing.
+    // A head may be due before `fromUs`. The full scan that follows an empty claim will find it.
     const isWayClear = mayOvertake && (areLeased || request.fromUs !== undefined);
     const facts = isWayClear ? { ...factsOf(rows), blocked: null } : factsOf(rows);
     if (facts.token === undefined && this.prepared.has(destination) && !preparesAgain) {

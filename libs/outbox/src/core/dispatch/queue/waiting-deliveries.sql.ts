@@ -18,10 +18,9 @@ ${resumeWanted(names, p.destination)}`;
 }
 
 /**
- * Like resumeChosenSql, for every receiver with postponed deliveries. One whose circuit breaker is open gets one
- * delivery when its probe is due: the newest or a random one, because bad events may be at the front. Reads a few index
- * entries per receiver.
- * Returns one row: whether any delivery was postponed.
+ * Resumes postponed deliveries of every receiver. If its circuit breaker is open, resumes only one, as the probe, when
+ * that is due: the newest or a random delivery, because failing events may be at the front.
+ * Reads a few index entries per receiver. Returns one row: whether any delivery was postponed.
  */
 export function resumeAllSql(names: OutboxNames): string {
   const p = RESUME_ALL.placeholders;
@@ -48,7 +47,7 @@ export function resumeAllSql(names: OutboxNames): string {
 select exists (select from wanted)`;
 }
 
-/** The key is a range so that only `…_by_receiver` can supply the order, whatever the statistics say. */
+/** Matches the receiver as a range, so that the planner must use `…_by_receiver`, whatever the statistics say. */
 function resumeWanted(names: OutboxNames, destination: string): string {
   return `update ${names.delivery} set is_postponed = false, available_at = least(available_at, now())
   where id = any (array(

@@ -18,7 +18,7 @@ const MOST_REPORTED = 10_000;
 export class Breakers {
   /** How often this process has opened the destination's own breaker. Deliveries claimed before that are not started. */
   openings = 0;
-  /** How often it has ended a probe of the destination without opening it again. An older `paused` result is out of date. */
+  /** How often this process has closed the destination's breaker or freed its probe. Reveals stale `paused` results. */
   closings = 0;
   /** The keys of the receivers that this process has reported as down. */
   private readonly reported = new Set<string>();
@@ -47,7 +47,7 @@ export class Breakers {
     return this.end(visit, 'close');
   }
 
-  /** The probe was not sent, so another call can have it. */
+  /** Releases a probe that was not sent, so that another call can take it. */
   giveProbeBack(visit: Visit): Promise<void> {
     return this.end(visit, 'giveProbeBack');
   }
@@ -105,7 +105,7 @@ export class Breakers {
     { requestedMs }: Failure,
   ): Pick<TripRequest, 'baseMs' | 'capMs' | 'jitter' | 'isRequested'> {
     const { destination, random } = this.parts;
-    // A probe of the destination bypasses the rate limit, so the pause must keep it. The jitter can halve a pause.
+    // A destination's probe bypasses the rate limit, so the pause must enforce it, even when jitter halves the pause.
     const spacingMs = receiver.kind === 'destination' ? (rateOf(destination)?.spacingMs ?? 0) : 0;
     if (requestedMs !== undefined) {
       const pauseMs = Math.max(spacingMs, deferralMs(requestedMs, destination));
@@ -132,7 +132,7 @@ function reportOf(destination: string, { receiver }: Visit, { label, host }: End
   return { destination, endpoint: label, host, scope: receiver.kind === 'host' ? 'host' : 'endpoint' };
 }
 
-/** Unused time accumulates for this long, so that claims at a high rate take several events. */
+/** An unused rate limit accumulates for this long, so that claims at a high rate take several events. */
 const LONGEST_BURST_MS = 50;
 
 /** The spacing includes the burst, so that no interval holds more than `limit` events. */

@@ -24,11 +24,11 @@ export interface Postponement {
   readonly kind: 'postponed';
   readonly endpoint: Endpoint;
   readonly receiver: Receiver;
-  /** It waits for a slot, and not for a circuit breaker. */
+  /** True if the event waits for a free slot, false if it waits for a circuit breaker. */
   readonly isBusy: boolean;
 }
 
-/** The endpoint was not found in time. Its lookup concerns no other event, so only this one waits. */
+/** `Transport.locate` timed out. Only this event is deferred, because the lookup concerns no other event. */
 export interface Unlocated {
   readonly kind: 'unlocated';
   readonly outcome: PublishOutcome;
@@ -47,7 +47,7 @@ export class EndpointGate {
   private readonly awaited = new Map<string, Pick<Postponement, 'endpoint' | 'receiver'>>();
   /** The former receivers of events whose URL has changed. Their postponed deliveries may have a new URL too. */
   private readonly left = new Set<string>();
-  /** The read that has not started yet. Events that arrive together share one statement. */
+  /** The next query for receiver states, not yet sent. Events that arrive together share it. */
   private nextRead: { readonly keys: Set<string>; readonly states: Promise<States> } | undefined;
   private lastRead: Promise<unknown> = Promise.resolve();
 
@@ -85,7 +85,7 @@ export class EndpointGate {
     const entry = endpoint && (await this.pass(endpoint, whenBusy));
     const receivers = endpoint === undefined ? [] : receiversOf(endpoint);
     const hasMoved = delivery.receiver !== undefined && !receivers.some(({ key }) => key === delivery.receiver);
-    // Events that move between receivers which are all down would resume each other without end.
+    // Do not resume the old receiver's deliveries if the new one is down too: they would resume each other forever.
     const isStillDown = entry?.kind === 'postponed' && !entry.isBusy;
     if (hasMoved && !isStillDown) this.left.add(delivery.receiver);
     return entry;
@@ -162,7 +162,7 @@ export class EndpointGate {
     }
   }
 
-  /** The probe of a host can go to a silent endpoint, so the next one does not wait for its end. */
+  /** A host's probe gets a short lease, so that an unresponsive endpoint does not delay the next probe. */
   private takeProbe({ key, kind }: Receiver): Promise<boolean> {
     const { destination, receivers, log } = this.parts;
     const leaseMs = kind === 'host' ? destination.pauseBaseMs : destination.leaseMs;

@@ -9,7 +9,7 @@ import type { Claim } from '../queue/delivery-store.js';
 import type { Breakers } from './breakers.js';
 import { type Failure, type FailureStreak, failureOf, spendsAttempt, type Visit } from './receiver-store.js';
 
-/** After a shorter outage, the retries are due soon anyway. */
+/** Retries are brought forward only after an outage this long. After a shorter one, they are due soon anyway. */
 const SHORTEST_OUTAGE_MS = 60_000;
 const UNKNOWN_STREAK: FailureStreak = { failingMs: 0, failedCount: 0, isOpen: false };
 
@@ -68,7 +68,7 @@ export class ReceiverMonitor {
     return next;
   }
 
-  /** Returns the failures that the delivery has ended, if there were any. */
+  /** Records a successful delivery. Returns the failure streak that it has ended, if any. */
   private async noteDelivery(visit: Visit): Promise<FailureStreak | undefined> {
     const { destination, receivers, log } = this.parts;
     const { key, kind } = visit.receiver;
@@ -97,14 +97,14 @@ export class ReceiverMonitor {
     const { failure, result } = worst;
     const isRepeated = streak.failedCount >= FAILURES_IN_A_ROW || (visit.isProbe && failure.didNothing);
     const isDown = failure.isOutage === 'yes' || (failure.isOutage === 'maybe' && isRepeated);
-    // Under a rate limit, even the spaced retries of one endpoint take requests from the others.
+    // Pause a failing endpoint under a rate limit: even with backoff, its retries use up other endpoints' share.
     const sharesRateLimit = visit.endpoint !== undefined && destination.rateLimit !== undefined;
     const pauses = isDown && (isFree(worst) || sharesRateLimit || failure.requestedMs !== undefined);
     const pauseMs = pauses ? await this.breakers.open(visit, failure, result.delivery.id) : undefined;
     if (isDown) this.breakers.reportDown(visit, failure, pauseMs);
 
     for (const one of failed) {
-      // An event that is refused while others are accepted would otherwise pause its receiver again and again.
+      // The delay grows while an event fails, so that one refused event does not keep pausing a healthy receiver.
       const ownDelayMs = halfJitterMs(Math.min(eventFailingMs(one.result), destination.pauseCapMs), random);
       const delayMs = Math.max(ownDelayMs, pauseMs ?? halfJitterMs(destination.pauseBaseMs, random));
       one.result.failure = { receiver: visit.receiver.key, freeDelayMs: isFree(one) ? delayMs : undefined };

@@ -17,20 +17,20 @@ export interface FailureNote {
   readonly receiver: Receiver;
   /** How many deliveries failed. */
   readonly count: number;
-  /** When the oldest of them was queued or redriven. */
+  /** When the oldest failed delivery was queued or redriven. */
   readonly queuedAtMs: number;
   /** The failure is an outage, which the event cannot have caused. */
   readonly isDown: boolean;
   readonly isProbe: boolean;
-  /** Undefined if it concerns only the event. */
+  /** Undefined if the error concerns only the event, and not the receiver. */
   readonly error: string | undefined;
   /** The delivery whose failure `error` describes. */
   readonly deliveryId?: string | undefined;
 }
 
-/** The failures of a receiver since it last accepted an event, or since nothing waited for it. */
+/** A receiver's consecutive failures. The streak ends when it accepts an event, or no delivery waits for it. */
 export interface FailureStreak {
-  /** The time since the first of them. */
+  /** The time since the first failure. */
   readonly failingMs: number;
   readonly failedCount: number;
   readonly isOpen: boolean;
@@ -41,7 +41,7 @@ export interface ReceiverState {
   readonly key: string;
   /** Set while its circuit breaker is open: the time until the next probe, or 0 if it is due. */
   readonly probeInMs: number | null;
-  /** It has accepted nothing since its last failure. */
+  /** The receiver has accepted nothing since its last failure. */
   readonly isFailing: boolean;
   readonly hasPostponed: boolean;
 }
@@ -97,7 +97,7 @@ export interface Visit {
   readonly receiver: Receiver;
   /** Undefined for the destination itself. */
   readonly endpoint: Endpoint | undefined;
-  /** The call has the lease on the probe of its open circuit breaker. */
+  /** The receiver's circuit breaker is open, and this call is the probe. */
   readonly isProbe: boolean;
   /** The receiver has accepted nothing since its last failure. Cleared when a delivery has been recorded. */
   isFailing: boolean;
@@ -124,9 +124,9 @@ export function receiversOf({ host, label }: Endpoint): readonly [host: Receiver
 export interface Failure {
   /** The receiver certainly did nothing with the event. */
   readonly didNothing: boolean;
-  /** Whether it concerns every event of the receiver. */
+  /** Whether the failure concerns every event of the receiver. */
   readonly isOutage: 'yes' | 'maybe' | 'no';
-  /** Without endpoints, both mean the destination. */
+  /** If the transport has no endpoints, either value means the destination. */
   readonly scope: 'endpoint' | 'host';
   readonly error: string;
   readonly cause?: unknown;
@@ -156,7 +156,7 @@ export function spendsAttempt(failure: Failure, failingMs: number, { maxOutageMs
   return !failure.didNothing || failingMs >= maxOutageMs;
 }
 
-/** Limits a delay that a transport has chosen. One of zero would repeat the call without a pause. */
+/** Limits a delay that a transport has chosen. Zero becomes `retryBaseMs`, to prevent a busy loop. */
 export function deferralMs(delayMs: number, { retryBaseMs, maxDeferAgeMs }: ResolvedDestination): number {
   return delayMs > 0 ? Math.min(delayMs, maxDeferAgeMs) : retryBaseMs;
 }

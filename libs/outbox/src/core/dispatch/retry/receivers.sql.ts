@@ -21,8 +21,8 @@ export const TRIP_BREAKER = namedParameters({
 });
 
 /**
- * Opens a circuit breaker. Returns the rest of the pause, but never more than the pause of a failure: while a probe is out,
- * `resume_at` is the end of its lease, and a call that was already running must not wait for that.
+ * Opens a circuit breaker. Returns the time until `resume_at`, capped at the length of one pause: during a probe,
+ * `resume_at` is the end of the probe's lease, which the retry of an earlier call must not wait for.
  */
 export function tripBreakerSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
   const p = TRIP_BREAKER.placeholders;
@@ -50,7 +50,7 @@ export function giveProbeBackSql(names: OutboxNames, table: ReceiverTable = 'des
   return `${updateReceiver(names, table, OF_RECEIVER.placeholders, 'resume_at = now()')} and t.failures > 0`;
 }
 
-/** For an endpoint or host; a claim takes the probe of a destination. Zero rows mean that no probe is due. */
+/** Leases the probe of an endpoint or host (claims lease a destination's). Zero rows mean that no probe is due. */
 export function takeProbeSql(names: OutboxNames): string {
   const p = TAKE_PROBE.placeholders;
   return `${updateReceiver(names, 'receiver', p, `resume_at = now() + ${milliseconds(p.leaseMs)}`)}
@@ -146,7 +146,7 @@ function awaitsReceiver(names: OutboxNames, destination: string, receiver: strin
   return `(${either.join(' or ')})`;
 }
 
-/** The key is a range so that only `…_by_receiver` can supply the order, whatever the statistics say. */
+/** Matches the receiver as a range, so that the planner must use `…_by_receiver`, whatever the statistics say. */
 function hasDelivery(names: OutboxNames, destination: string, receiver: string, condition: string): string {
   return `(select d.id from ${names.delivery} d
     where d.destination = ${destination} and d.status = ${PENDING} and d.receiver >= ${receiver} and d.receiver <= ${receiver}

@@ -18,9 +18,8 @@ export type ScheduleOptions = Pick<ResolvedDispatcher, 'schedule' | 'pollInterva
 const SHORTEST_SHARE = 0.75;
 
 /**
- * Ticks within the poll interval or by a cron expression, and shows it in the application's SchedulerRegistry when
- * there is one, so that it can be listed and stopped there like any other schedule.
- *
+ * Ticks at the poll interval or by a cron expression. The timer is registered in the application's SchedulerRegistry,
+ * if there is one, where it can be listed and stopped like any other schedule.
  * The poll is jittered: instances that started together, or lost their wake-ups together, do not poll together.
  */
 export class DispatchSchedule {
@@ -57,7 +56,7 @@ export class DispatchSchedule {
   relyOnWakeUps(areArriving: boolean): void {
     if (this.areWakeUpsArriving === areArriving) return;
     this.areWakeUpsArriving = areArriving;
-    // An application that deleted it from the registry wants no more ticks.
+    // Do not restart a timer that the application has deleted from the SchedulerRegistry.
     if (this.scheduler === undefined || this.isRegistered()) this.poll?.(this.random() * this.intervalMs());
   }
 

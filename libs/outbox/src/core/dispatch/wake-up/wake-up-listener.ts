@@ -13,14 +13,14 @@ export interface WakeUpListenerEvents {
   readonly onWake: (payload: string | undefined) => void;
   /** Called with true when a notification proves that the connection works, and with false when it has failed. */
   readonly onListening: (isListening: boolean) => void;
-  /** The connection failed; it will be replaced. Called once until it listens again, however long that takes. */
+  /** The connection failed and will be replaced. Called once per outage. */
   readonly onLost: (error: unknown) => void;
   /** A pooler accepts LISTEN, but no notification ever came through it. Called once. */
   readonly onPooled: () => void;
 }
 
 export interface WakeUpListenerTimes {
-  /** A probe is sent after this long without a notification. */
+  /** A probe (a test NOTIFY) is sent after this long without a notification. */
   readonly checkIntervalMs: number;
   /** The timeout for connecting, for the arrival of a probe, and for a ping. */
   readonly checkTimeoutMs: number;
@@ -39,7 +39,7 @@ const TIMES: WakeUpListenerTimes = {
   pooledRetryMs: 600_000,
 };
 
-/** The listening connection did not receive a probe that another connection sent. */
+/** A test NOTIFY from another connection succeeded, but the LISTEN connection did not receive it. */
 class DeafConnectionError extends ConnectionError {
   constructor(
     readonly isPooled: boolean,

@@ -66,7 +66,7 @@ export class WakeUp {
   /** Wakes other processes, so that they claim the deliveries that this one has released. */
   async notifyOtherProcesses(): Promise<void> {
     for (const destination of this.parts.destinations) this.notifier?.notify(destination);
-    // TypeORM closes its pool next, and a closed pool never serves a request that is still queued.
+    // Wait for the NOTIFY now: TypeORM closes its pool next, and a closed pool never serves a queued request.
     await this.notifier?.stop();
   }
 
@@ -218,7 +218,7 @@ const SHORTEST_GAP_MS = 5;
 /** Under a high commit rate, fewer and larger claims leave more database capacity to the writers. */
 const LONGEST_GAP_MS = 25;
 
-/** The delay until the next claim or notification: one millisecond for each wake-up that the last one covered. */
+/** The delay until the next claim or notification: one millisecond per wake-up coalesced into the previous one. */
 export function gapMs(wakeUps: number): number {
   return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps), LONGEST_GAP_MS);
 }

@@ -2,7 +2,7 @@ import type { OutboxNames } from '../../database/sql.js';
 import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../database/sql-fragments.js';
 import { releaseDedupeKeys } from './release-dedupe-keys.js';
 
-/** The ids of the audit log are integers. Those above this one are left to operators. */
+/** Audit log ids are 32-bit. Cancellations are not recorded above this id, to leave ids for operator actions. */
 const LAST_CANCELLATION_ID = 2_000_000_000;
 
 const IN_TRANSACTION = '($3::xid8 is null or pg_current_xact_id_if_assigned() = $3::xid8)';
@@ -57,14 +57,14 @@ where $2::xid8 is null or pg_current_xact_id_if_assigned() = $2::xid8
 on conflict do nothing`;
 }
 
-/** An expression. It is true for a role that may not read the table's sequence. */
+/** An expression: the table's ids are below LAST_CANCELLATION_ID. True if the role may not read the sequence. */
 function hasSpareIds(table: string): string {
   const sequence = `pg_get_serial_sequence('${table.replaceAll("'", "''")}', 'id')`;
   return `case when has_sequence_privilege(${sequence}, 'usage, select')
     then coalesce(pg_sequence_last_value(${sequence}::regclass), 0) < ${LAST_CANCELLATION_ID} else true end`;
 }
 
-/** An expression. Under row-level security, the role needs a policy that allows every row, and none that restricts it. */
+/** An expression: the role may insert. Row-level security must allow every row and have no restrictive policy. */
 function mayInsertInto(table: string): string {
   const oid = `to_regclass('${table.replaceAll("'", "''")}')`;
   const allowsAll = `pg_get_expr(coalesce(polwithcheck, polqual), polrelid) = 'true'`;

@@ -13,8 +13,8 @@ import type { Statement } from '../../database/statement.js';
  */
 export interface EventRelay {
   /**
-   * Stores all events or none in the caller's transaction, in place of the insert statements, and returns a row like
-   * theirs. Stores none if the takeover is no longer `events`.
+   * Replaces the statements of insert-events.sql.ts, and returns the same columns. Stores all events or none in the
+   * caller's transaction, and none if the takeover is no longer `events`.
    */
   store(emit: PendingEmit): Promise<SqlRow>;
   /** Starts writing what the relay has taken over. Returns undefined if the options leave that to other processes. */

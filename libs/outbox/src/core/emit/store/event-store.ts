@@ -40,7 +40,7 @@ export const SCHEDULED_WAKE_UP = ' ';
 export interface StoredEvents {
   /** Set if nothing was stored because the dedupe key is in use: the ids that were stored with it. */
   readonly firstIds?: readonly string[];
-  /** Whether their deliveries commit with them; otherwise the relay queues them later. */
+  /** Whether the deliveries commit together with the events; otherwise the relay queues them later. */
   readonly areQueued: boolean;
 }
 

@@ -6,8 +6,8 @@ import { insertDeliveries } from './insert-deliveries.js';
 const UNLESS_TAKEN_OVER = "(select takeover from relay) <> 'events'";
 
 /**
- * The takeover (event-relay.ts) is read under the lock that an insert takes on the log, so a switch that holds that
- * lock falls between two emits. `input` is empty unless `condition` is true.
+ * The CTEs `relay` and `input`. The takeover (event-relay.ts) is read under the insert's lock on the event log, so a
+ * relay switch, which locks that table, cannot overlap an emit. `input` is empty unless `condition` is true.
  */
 function relayAndInput(names: OutboxNames, emitted: EmittedInput, condition: string): string {
   return `relay as materialized (

@@ -69,7 +69,7 @@ export class PostgresEventStore implements EventStore {
     const { names } = this;
     const execute = (text: string): Promise<PgResult> =>
       client.query((transactionId) => ({ text, values: [id, key, transactionId] }));
-    // Both are queued at once. An emit that the caller starts next could otherwise run between them and be canceled.
+    // Queue both statements at once, or the caller's next emit could run between them and be canceled.
     const [, { rows }] = await Promise.all([execute(lockCancelKeySql(names)), execute(cancelEventsSql(names))]);
     const { is_canceled: isCanceled, details } = rows[0] ?? throwEnded();
     if (typeof details === 'string') {

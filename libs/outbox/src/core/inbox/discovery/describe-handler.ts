@@ -118,8 +118,7 @@ export interface FormedListener {
 }
 
 /**
- * Groups listeners by consumer. Those of one consumer share a destination, so their forms must agree.
- *
+ * Groups listeners by consumer. A consumer's listeners share a destination, so their options must agree.
  * @throws ConfigurationError
  */
 export function groupForms(listeners: readonly FormedListener[]): ReadonlyMap<string, readonly FormedListener[]> {
@@ -149,7 +148,10 @@ function conflictOf(one: ListenerForm, other: ListenerForm): string | undefined 
   return name && `they differ in "${name}"`;
 }
 
-/** Checks that a method can be called in the form that it declares. @throws ConfigurationError */
+/**
+ * Checks that a method's parameters and decorators suit its `batch`, `transaction` and `background` options.
+ * @throws ConfigurationError
+ */
 export function checkListener(method: HandlerMethod): void {
   const problem = problemOf(method);
   if (problem !== undefined) throw new ConfigurationError(`${method.where} ${problem}`);

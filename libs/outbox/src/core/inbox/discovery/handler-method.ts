@@ -40,7 +40,7 @@ const EXTRAS_METADATA = 'microservices:pattern_extras';
 const HANDLER_TYPE_METADATA = 'microservices:handler_type';
 const TRANSPORT_METADATA = 'microservices:transport';
 const EVENT_HANDLER = 2;
-/** No server of Nest has this transport id. */
+/** The subscription of a golevelup handler. Its transport id matches no Nest server. */
 const GOLEVELUP: Subscription = { transportId: Symbol('golevelup'), isRequest: false };
 
 /** Every method of every controller and provider of the application, inherited ones included. */
@@ -56,8 +56,8 @@ export function discoverMethods(discovery: DiscoveryService, scanner: MetadataSc
 }
 
 /**
- * Whether the handler that Nest adds to a server is this method. Nest passes both values on from the method's metadata,
- * which is read again here because applications change it at startup to make topics configurable.
+ * Whether a handler that Nest adds to a server is this method. Nest takes `pattern` and `extras` from the method's
+ * metadata, which is read again here because applications change it at startup to make topics configurable.
  */
 export function isRegisteredAs({ method, isOfController }: HandlerMethod, pattern: unknown, extras: unknown): boolean {
   const patterns: unknown[] = [Reflect.getMetadata(PATTERN_METADATA, method) ?? []].flat();
@@ -108,7 +108,7 @@ export interface GolevelupHandler {
   readonly type?: 'subscribe' | 'rpc';
   /** The key of the handler's settings in the options of golevelup's module. */
   readonly name?: string;
-  /** Name of the connection that it is limited to. */
+  /** Name of the connection that the handler is limited to. */
   readonly connection?: string;
   readonly errorBehavior?: string;
   readonly errorHandler?: unknown;

@@ -30,7 +30,7 @@ export class InboxHandlers {
   private readonly byClass = new Map<unknown, Map<unknown, GuardedHandler>>();
   private registered: readonly RegisteredHandler[] | undefined;
 
-  /** It adds the interceptors at once, because Nest registers routes before any lifecycle hook. */
+  /** Adds the interceptors in the constructor, because Nest registers routes before any lifecycle hook. */
   constructor(
     private readonly discovery: DiscoveryService,
     readonly inbox: InboxServices,
@@ -109,7 +109,7 @@ export class InboxHandlers {
     throw new ConfigurationError(`${method.where} is guarded by InboxGuard, but has no consumer name.`);
   }
 
-  /** The instance that Nest made of a class. Undefined if there is one for each request, or none. */
+  /** The singleton that Nest created for a class. Undefined if the class is request-scoped or not provided. */
   instanceOf(controller: unknown): object | undefined {
     const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
     const instances = wrappers.filter(
@@ -144,15 +144,14 @@ export class InboxHandlers {
   }
 }
 
-/** A guard on a class also covers its other methods, which nothing calls with a message. */
+/** Whether the method receives messages. A guard on a class also covers its helper methods, which do not. */
 function isCalled({ isRoute, isInProcess, subscription }: HandlerMethod): boolean {
   return isRoute || isInProcess || subscription !== undefined;
 }
 
 /**
- * Chooses a handler's inbox: the one that it names, else the only one, else that of the default DataSource.
- *
- * @param inboxes tokens of the DataSources that have one.
+ * Chooses a handler's inbox: the inbox that it names, else the only inbox, else the default DataSource's inbox.
+ * @param inboxes tokens of the DataSources that have an inbox.
  * @throws ConfigurationError when there is no such inbox.
  */
 function chooseInbox(

@@ -76,7 +76,7 @@ export function DeclareConsumer(consumer: string, options: InboxConsumerOptions)
     requireStalePolicy(consumer, options.onStale);
     wholeNumber(`@Inbox('${consumer}'): maxBodyBytes`, options.maxBodyBytes, 1, 1, MAX_ROUTE_BYTES);
     const method = descriptor?.value as object | undefined;
-    // A listener keeps its form if it is declared again, for example as a route.
+    // A listener keeps its options if it is declared again, for example as a route.
     const form = backgroundForm(consumer, options) ?? (method && findConsumer(method)?.form);
     Reflect.defineMetadata(CONSUMER, { form, ...options, consumer } satisfies ConsumerDeclaration, method ?? target);
   };

@@ -49,7 +49,7 @@ export class HandlerCaller {
   private readonly interceptors: EnhancerCreator<NestInterceptor>;
   private readonly pipes: EnhancerCreator<PipeTransform>;
 
-  /** Derives an object from Nest's context creator, which has no options for these changes and must not be modified. */
+  /** Overrides members on a derived object, because Nest's shared context creator has no options for them. */
   constructor(
     private readonly original: ExternalContextCreator,
     modules: ModulesContainer,
@@ -111,7 +111,7 @@ export class HandlerCaller {
     );
     return (message, data, context) => {
       attachMessages(context, [message]);
-      // Without other enhancers, InboxGuard and InboxInterceptor would do no more than this.
+      // Without other enhancers, bypass InboxGuard and InboxInterceptor: `process()` does all their work.
       return hasEnhancers ? call(data, context) : message.process(() => call(data, context));
     };
   }
@@ -205,7 +205,7 @@ export class GlobalEnhancerWatch {
   pipe(pipe: PipeTransform): PipeTransform {
     return {
       transform: (value: unknown, metadata) => {
-        // With `validateCustomDecorators` and `whitelist`, it would strip the context's fields.
+        // Skip the `@Ctx()` value: `validateCustomDecorators` with `whitelist` would strip its fields.
         if (pipe instanceof ValidationPipe && messagesOf(value).length > 0) return value;
         return this.watching('pipe', pipe, async () => pipe.transform(value, metadata));
       },

@@ -25,11 +25,11 @@ export class InboxInterceptor implements NestInterceptor {
     let values: readonly unknown[] = [];
     // Both the call and the subscription must happen inside the transaction, or the handler is not in its context.
     const callHandler = async (): Promise<unknown> => {
-      // Nest passes on an Observable of another copy of rxjs as a value. Unsubscribed, its work would never run.
+      // Nest treats an Observable from another copy of rxjs as a plain value. Subscribe, or its work never runs.
       values = await valuesOf(next.handle().pipe(mergeMap((value) => (isObservable(value) ? value : of(value)))));
       return values.at(-1);
     };
-    // The reply to a request over a broker has every value. Only the last one is kept for duplicates.
+    // A broker request is replied to with all of the Observable's values. Only the last is kept for duplicates.
     return defer(() => message.process(callHandler)).pipe(
       mergeMap((result) => (context.getType() === 'rpc' && values.length > 1 ? from(values) : of(result))),
     );
@@ -94,7 +94,7 @@ class BrokerErrorFilter implements ExceptionFilter {
   }
 }
 
-/** Nest tries the last filter of a method first, so no filter of the application can discard the error. */
+/** Appends the filter. Nest tries a method's last filter first, so no application filter can discard the error. */
 export function addBrokerErrorFilter(method: object, where: string): void {
   const filters: readonly unknown[] = Reflect.getMetadata(EXCEPTION_FILTERS_METADATA, method) ?? [];
   if (filters.some((filter) => filter instanceof BrokerErrorFilter)) return;

@@ -81,8 +81,8 @@ export function isInProcessHandler(method: object): boolean {
 const DEFAULTS = Symbol('nestjs-transactional-outbox:default-parameters');
 
 /**
- * Gives an undecorated first parameter of a listener the event, as `@InboxEvent` would. If no parameter is decorated,
- * the second one gets the context, which Nest passes by position only while a method has no entries.
+ * Injects the event into a listener's undecorated first parameter, as `@InboxEvent` would. If no parameter is
+ * decorated, the second gets the context, because Nest stops passing arguments by position once any is decorated.
  */
 function addDefaultParameters(
   prototype: object,
@@ -115,7 +115,7 @@ function addDefaultParameters(
   Reflect.defineMetadata(DEFAULTS, added, prototype, member);
 }
 
-/** Nest lets a method inherit the entries of one that it overrides, whose defaults are for other events. */
+/** Removes default parameters that Nest inherits from an overridden method, because they are for other events. */
 function dropInheritedDefaults(prototype: object, member: string | symbol): void {
   const defaults: readonly unknown[] | undefined = Reflect.getMetadata(DEFAULTS, prototype, member);
   if (defaults === undefined) return;

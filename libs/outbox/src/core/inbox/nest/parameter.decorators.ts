@@ -24,7 +24,7 @@ type EventClasses = () => readonly EventClass[];
 /** Finds the value of a parameter. `context` is the value of `@Ctx()`, for a handler that is not a route. */
 type Reader = (message: InboundMessage, context: unknown) => unknown;
 
-/** By the factory that Nest stores for a parameter. */
+/** The Reader of each inbox parameter decorator, keyed by the factory that Nest stores in its metadata. */
 const READERS = new Map<unknown, Reader>();
 
 const EventParameter = parameterOf((message) => message.requireInput('instance'));
@@ -83,7 +83,7 @@ export function inboxDecoratorsOf(prototype: object, member: string): readonly D
   return Reflect.getMetadata(DECORATORS, prototype, member) ?? [];
 }
 
-/** Adds to the method's own classes, which hide those of a method that it overrides. */
+/** Adds event classes to a method. They hide the event classes of a method that it overrides. */
 export function addEventClasses(prototype: object, member: string | symbol, classes: EventClasses): void {
   const earlier = Reflect.getOwnMetadata(PARAMETERS, prototype, member) as EventClasses | undefined;
   Reflect.defineMetadata(PARAMETERS, () => [...(earlier?.() ?? []), ...classes()], prototype, member);

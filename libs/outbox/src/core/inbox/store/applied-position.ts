@@ -8,22 +8,19 @@ export interface PositionKey {
 /** How far a consumer has applied the events of an aggregate. */
 export interface AppliedPosition {
   readonly sequence: bigint;
-  /**
-   * When the newest applied event was created. Absent if no event had a time, or an earlier version applied the last
-   * one.
-   */
+  /** When the newest applied event was created. Absent if no event had a time, or an older release applied it. */
   readonly createdAtMs?: number | undefined;
   /** Absent unless the producer's numbering went back. */
   readonly restore?: Restore | undefined;
 }
 
-/** The last time that the numbering of an aggregate went back. */
+/** The last restore of the producer, detected because the sequence numbers of an aggregate went back. */
 export interface Restore {
-  /** The highest sequence that was applied before it. */
+  /** The highest sequence that was applied before the restore. */
   readonly lostSequence: bigint;
-  /** When the last event that was applied before it was created. */
+  /** The creation time of the last event that was applied before the restore. */
   readonly afterMs: number;
-  /** When the first event that was applied after it was created. */
+  /** The creation time of the first event that was applied after the restore. */
   readonly beforeMs: number;
 }
 

@@ -31,12 +31,9 @@ export type RecordOutcome =
  */
 export interface InboxStore {
   /**
-   * Records the event for the consumer.
-   *
-   * Waits for another transaction that is recording the same one, at most `waitMs` (from 1): if that one rolls back,
-   * this one records; if it takes longer, the call rejects with an error that is transient.
-   *
-   * @returns not recorded when the consumer has recorded it before; the transaction is usable afterwards.
+   * Records the event for the consumer. Waits up to `waitMs` (from 1) for a transaction that is recording the same
+   * event, and records it if that transaction rolls back. After `waitMs`, the call rejects with a transient error.
+   * @returns `isRecorded: false` for a duplicate; the transaction is usable afterwards.
    */
   record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome>;
 
@@ -55,7 +52,7 @@ export interface InboxStore {
     aggregateDigest?: string,
   ): Promise<void>;
 
-  /** Reads the position of an aggregate, after any transaction that has locked it. Sequence 0 if nothing was applied. */
+  /** Locks and reads the position of an aggregate. The sequence is 0 if nothing was applied. */
   lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition>;
 
   /** Replaces a position that this transaction has locked. */

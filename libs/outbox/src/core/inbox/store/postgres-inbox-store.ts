@@ -106,7 +106,7 @@ export class PostgresInboxStore implements InboxStore {
   }
 }
 
-/** Zero would mean no limit. */
+/** At least 1 ms, because a `lock_timeout` of zero means no limit. */
 function lockTimeout(waitMs: number): string {
   return String(Math.max(1, Math.ceil(waitMs)));
 }

@@ -92,13 +92,13 @@ export class InProcessTransport implements Transport {
     return (await handlers.handleBatch(destination, deliveries, signal)).map(toPublishOutcome);
   }
 
-  /** A listener that ignores its signal continues, and its result counts. */
+  /** Awaits the listener even after the signal aborts, because its late result still counts. */
   async #handleToCompletion(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     const handled = this.#handle(event, signal);
     signal.addEventListener('abort', () => this.#waitAtShutdown?.(handled), { once: true });
     const outcome = await handled;
     if (!signal.aborted || outcome.kind === 'delivered' || outcome.kind === 'dead') return outcome;
-    // The listener may have done its work, even if it takes the abort for an outage.
+    // Spend an attempt: the listener may have done its work, even if it reports the abort as an outage.
     const cause = 'cause' in outcome ? outcome.cause : undefined;
     return withCause({ kind: 'retry', error: `the listener did not finish in time: ${describeError(cause)}` }, cause);
   }

@@ -22,7 +22,7 @@ export function relay(names: OutboxNames): SchemaStep {
       // automatically.
       `create index ${names.index('event', 'wal_xid')} on ${names.event} using brin ((wal_xid::text::bigint)) with (autosummarize = on)`,
       `create sequence if not exists ${names.relayMode} as smallint minvalue 1 maxvalue 3 start 1`,
-      // A sequence that outlived its tables may still select a relay that no longer runs.
+      // Reset the relay mode: a sequence that outlived its tables may still select a relay that no longer runs.
       `alter sequence ${names.relayMode} restart`,
       // Every emitting role reads the mode, including roles whose grants predate it. Changing it needs a separate
       // grant.

@@ -4,9 +4,9 @@ import type { SchemaStep } from '../component.js';
 /**
  * Leases per aggregate and isolation after expired leases (docs/decisions/0001).
  *
- * A delivery that `is_waiting` behind an earlier one of its aggregate is not in the index that claims walk. When a delivery
- * that `has_waiters` stops holding its aggregate, a trigger returns the next one to that index. A trigger also covers
- * released dispatchers, the released CLI and manual SQL, none of which know these columns.
+ * A delivery that `is_waiting` behind an earlier one of its aggregate is not in the index that claims scan. When a
+ * delivery that `has_waiters` stops holding its aggregate, a trigger returns the next one to that index. The trigger
+ * also covers older dispatchers, older CLIs and manual SQL, none of which know these columns.
  */
 export function streamingDispatch(names: OutboxNames): SchemaStep {
   const { delivery, schema } = names;
@@ -34,7 +34,7 @@ end`;
   add column has_waiters boolean not null default false,
   add column expiries smallint not null default 0,
   add column is_isolated boolean not null default false`,
-      // One predicate names the key and the other the lane, so that no statement can use the wrong index.
+      // One predicate tests `ordering_key` and the other `lane`, so that no statement can use the wrong index.
       `create index ${ready} on ${delivery} (destination, available_at, id) where status = 0 and ordering_key is not null and not is_waiting`,
       `create index ${key} on ${delivery} (destination, ordering_key, id) where lane is not null and (status = 0 or holds_key)`,
       `create or replace function ${resume} returns trigger language plpgsql set enable_seqscan = off set enable_sort = off set jit = off as ${literal(body)}`,

@@ -1,20 +1,20 @@
 import { literal, type OutboxNames } from '../../database/sql.js';
 import type { SchemaStep } from '../component.js';
 
-/** What a receiver has done lately. The destination's row and each row of the receiver table have these columns. */
+/** Columns that track a receiver's recent failures, in both the destination table and the receiver table. */
 const EVIDENCE_COLUMNS = {
   /** The first failure since the receiver last accepted an event. Null if there is none. */
   failing_since: 'timestamptz',
   failed_at: 'timestamptz',
   /** Failures since `failing_since`. */
   failed_count: 'integer not null default 0',
-  /** The delivery that has failed since `failing_since`. Null if several have. */
+  /** Unused: the library only sets this column to null. */
   only_failed_id: 'bigint',
   /** The last failure cannot have been caused by its event. */
   is_down: 'boolean not null default false',
-  /** The newest claim of which the receiver accepted an event. It is written only after a failure. */
+  /** Unused, like `only_failed_id`. */
   accepted_at: 'timestamptz',
-  /** When a success last closed a circuit breaker that bad events may have opened. */
+  /** Unused, like `only_failed_id`. */
   recovered_at: 'timestamptz',
 };
 
@@ -98,7 +98,7 @@ export function failingReceivers(names: OutboxNames): SchemaStep {
   };
 }
 
-/** A role that dispatches needs the new table as soon as it exists. One that has `update` gets the privileges `forUpdate`. */
+/** Copies a table's grants, so that dispatchers can use table `to` at once. `update` is replaced by `forUpdate`. */
 export function copyGrants(from: string, to: string, forUpdate = 'update, delete'): string {
   const body = `declare
   given record;

@@ -11,7 +11,7 @@ interface Progress {
   count: number;
   /** The transactions that wait for a second connection, by request. */
   readonly waiting: Map<Promise<unknown>, readonly { readonly isOver: boolean }[]>;
-  /** How many were waiting when such a wait failed. Unset once the pool's queue is empty. */
+  /** How many transactions were waiting when one timed out. Unset once the pool's queue is empty. */
   exhaustedBy?: number;
   standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
 }
@@ -79,7 +79,7 @@ async function connect(runner: QueryRunner, pool: PgPool, timeoutMs: number): Pr
     seen = progress.count;
     if (await resolvesWithin(timeoutMs, connected)) return;
   }
-  // The request cannot be withdrawn. Its failure adds nothing to the error below.
+  // A pool request cannot be canceled, so release its connection on arrival. The error below covers a failure.
   connected.then(() => runner.release()).catch(() => undefined);
   throw new DatabaseUnreachableError(
     `the pool provided no connection for ${timeoutMs} ms. Check that PostgreSQL is reachable, that query runners are released, and that transactions do not wait for a second connection.`,
@@ -113,8 +113,8 @@ export function watchCheckOuts(pool: PgPool): Progress {
     progress.count += 1;
     if (pool.waitingCount === 0) progress.exhaustedBy = undefined;
     progress.standstill?.timer.refresh();
-    // The pool removes its error listener now, and TypeORM adds one only after a promise resolves. An error in between,
-    // from the packet that made the connection available, would end the process.
+    // Add an error listener: the pool removes its own now, and TypeORM adds one only after a promise resolves. An error
+    // in between, from the packet that made the connection available, would end the process.
     ConnectionState.of(client);
   });
   checkOuts.set(pool, progress);

@@ -128,7 +128,7 @@ interface ProbeClient extends PgClient {
 
 const BACKEND = 'from pg_stat_activity where pid = $1 and datname = current_database() and usename = session_user';
 
-/** The response of a backend that became idle a moment ago may still be in transit. */
+/** A backend counts as stranded only after one idle second, because its response may still be in transit. */
 const READ_STATE_SQL = `select pg_backend_pid() as own_pid, coalesce((select case
     when state like 'idle%' and state_change < clock_timestamp() - interval '1 second' then 'stranded'
     when wait_event_type = 'Lock' then 'locked'
@@ -179,7 +179,7 @@ export class BackendProbe {
     await this.query(`select pg_cancel_backend(pid) ${BACKEND} and wait_event_type = 'Lock'`);
   }
 
-  /** Cancels the silent connection's statement if it waits for a lock of one of these, which are in a transaction. */
+  /** Cancels the silent connection's statement if it waits for a lock held by a transaction of `holders`. */
   async cancelWaitFor(holders: readonly PgClient[], sql: string): Promise<boolean> {
     const state = await this.read();
     if (state !== 'locked' && state !== 'unknown') return false;

@@ -74,7 +74,7 @@ export function withMethods(query: PgQuery, replacements: object): PgQuery {
 export async function destroyConnection(runner: QueryRunner, reason: Error): Promise<void> {
   const destroyable = runner as unknown as { releasePostgresConnection?(error: Error): Promise<void> };
   if (destroyable.releasePostgresConnection) await destroyable.releasePostgresConnection(reason);
-  // SQLite's only runner is reused. Its ROLLBACK fails when SQLite has already rolled back.
+  // SQLite's only runner is reused, so reset it. Its ROLLBACK fails when SQLite has already rolled back.
   else Object.assign(runner, { isTransactionActive: false, transactionDepth: 0 });
 }
 

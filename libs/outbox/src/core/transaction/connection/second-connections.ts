@@ -37,7 +37,7 @@ async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, 
   const countWaiting = (): number =>
     new Set([...progress.waiting.values()].flat().filter(({ isOver }) => !isOver)).size;
   progress.waiting.set(request, holders);
-  // The calls in the queue would exhaust the pool again, and each group would block the application for another timeout.
+  // Fail at once if as many wait as when the pool last ran out, or each such group would block for another timeout.
   const mayWait = progress.exhaustedBy === undefined || countWaiting() < progress.exhaustedBy;
   try {
     if (mayWait) {
@@ -45,13 +45,13 @@ async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, 
       const stalled = await stalledBy(request, holders);
       const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
       if (isServed || stalled.every(({ isOver }) => isOver)) return request;
-      // One waiter behind slow queries has not exhausted the pool, unless that has one connection.
+      // A single waiter may just be behind slow queries, so exhaustion takes two, unless the pool has one connection.
       progress.exhaustedBy ??= Math.max(countWaiting(), Math.min(2, pool.totalCount));
     }
   } finally {
     progress.waiting.delete(request);
   }
-  // The request cannot be withdrawn. Its failure adds nothing to the error below.
+  // A pool request cannot be canceled, so release its connection on arrival. The error below covers a failure.
   request.then(([, release]) => release()).catch(() => undefined);
   throw secondConnectionError(mayWait ? timeoutMs : undefined);
 }
@@ -67,7 +67,7 @@ function limitLockWait<T>(dataSource: DataSource, runner: QueryRunner, sql: stri
     }
   };
   void watch();
-  // The connection is not reused while a cancellation may be on its way.
+  // Wait for a pending cancellation, so that it cannot hit the connection's next statement.
   return statement
     .finally(() => cancellation)
     .catch(async (error: unknown) => {
@@ -93,7 +93,7 @@ async function cancelIfBlocked(
   }
 }
 
-/** The open transactions that the running code was started in, or has left, other than that of `runner`. */
+/** The open transactions around the running code, including those it has left, except the one on `runner`. */
 function holdersBeside(dataSource: DataSource, runner: QueryRunner | undefined): TrackedTransaction[] {
   return enclosingEntries().flatMap(({ dataSource: owner, openRunner }) => {
     const isBeside = owner === dataSource && openRunner !== undefined && openRunner !== runner;

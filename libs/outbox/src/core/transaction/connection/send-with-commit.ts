@@ -66,7 +66,7 @@ export function canSendWithCommit({ runner, client, Query }: Session): boolean {
     client.getTransactionStatus?.() === 'T' &&
     // This timeout abandons a statement without canceling it, and the COMMIT behind it would still run.
     !client.connectionParameters?.query_timeout &&
-    // The hook must not run for a transaction whose events are rejected.
+    // `beforeTransactionCommit` would run before the insert, even if PostgreSQL then rejects the events.
     subscribers.every((subscriber) => subscriber.beforeTransactionCommit === undefined)
   );
 }
@@ -85,7 +85,7 @@ async function commitAfter(last: LastStatement, commit: unknown[], query: PgClie
     onResult(result);
     return committed;
   }
-  // Instrumentation has changed the text of COMMIT, which is then sent as it is.
+  // Instrumentation has changed the text of COMMIT, so send the statement and that text separately.
   const stored = withWatchdog(session.runner, async () => (await query(config)) as PgResult);
   onResult(await stored.catch((error: unknown) => Promise.reject(asNotStored(error, session.runner))));
   return query(...commit);

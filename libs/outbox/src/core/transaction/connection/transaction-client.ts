@@ -158,7 +158,7 @@ function epochOf(client: PgClient, connection: EventEmitter): Epoch {
   const known = epochs.get(client);
   if (known !== undefined) return known;
   const epoch: Epoch = { value: 0 };
-  // ROLLBACK does not count: ROLLBACK TO SAVEPOINT has the same tag. The status after a real one does.
+  // Ignore the tag ROLLBACK, which ROLLBACK TO SAVEPOINT shares. The idle status below detects a full rollback.
   connection.prependListener('commandComplete', (message: { text?: string }) => {
     if (/^(COMMIT|BEGIN|START TRANSACTION)$/.test(message.text ?? '')) epoch.value += 1;
   });

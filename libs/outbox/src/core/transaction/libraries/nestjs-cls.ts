@@ -48,7 +48,7 @@ function hookHost(prototype: TransactionHost): void {
     const work = args.find((argument) => typeof argument === 'function');
     const isInScope = ambientScope(dataSource) !== undefined;
     if (propagation === 'NEVER' && isInScope) throw neverError(work?.name);
-    // Inside these, `host.tx` is the manager of the DataSource, which takes part in the ambient transaction.
+    // MANDATORY and SUPPORTS just run: `host.tx` is the DataSource's manager, which joins the ambient transaction.
     if (propagation === 'MANDATORY' && isInScope) return work?.();
     if (propagation === 'SUPPORTS' && (isInScope || enclosingPlainTransaction(dataSource))) return work?.();
     return proceed();

@@ -14,7 +14,7 @@ interface Run {
   readonly callback: () => unknown;
   readonly context: AmbientContext;
   readonly outer: Run | undefined;
-  /** The callback has made its first use of the storage, which tells what the run is for. */
+  /** True after the callback's first `get()` or `set()`, which reveals why the package called `run()`. */
   hasStarted: boolean;
   /** The DataSource of the transactional method. */
   dataSource?: DataSource;
@@ -46,7 +46,7 @@ export function connectTypeormTransactional(dataSource: DataSource): void {
 class StorageHooks {
   private readonly original: Storage;
   private running: Run | undefined;
-  /** Where the package created hooks of its own. */
+  /** For each hook emitter that the package has created: the scope and DataSource that were current then. */
   private readonly origins = new WeakMap<object, { readonly scope?: Scope; readonly dataSource?: DataSource }>();
 
   constructor(private readonly found: Package) {
@@ -93,7 +93,7 @@ class StorageHooks {
     return dataSource && enlisted.has(dataSource) && isOfLeftTransaction(own as EntityManager) ? undefined : own;
   }
 
-  /** REQUIRES_NEW, NESTED and NOT_SUPPORTED. */
+  /** Leaves the ambient transaction for REQUIRES_NEW, NESTED and NOT_SUPPORTED, which store a new hook emitter. */
   private leaveTransaction(hooks: object): void {
     const run = this.running;
     if (run === undefined) return;
@@ -151,7 +151,7 @@ interface Enums {
   Propagation: object;
 }
 
-/** The copy that the application has initialized. It is not a dependency of this library. */
+/** Loads the application's initialized copy of typeorm-transactional, which is not a dependency of this library. */
 function loadPackage(): Package | undefined {
   for (const base of [import.meta.url, join(process.cwd(), 'package.json')]) {
     try {

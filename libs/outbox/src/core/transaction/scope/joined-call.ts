@@ -38,7 +38,7 @@ export async function runNestedTransaction<T>(
       return value;
     });
   } catch (error) {
-    // TypeORM also prefers the error of the work to that of a subscriber.
+    // As TypeORM does, ignore a subscriber's error during the rollback and throw the original error.
     if (hasStarted && !open.transaction.isOver) await broadcastRollback(runner).catch(() => undefined);
     throw error;
   }

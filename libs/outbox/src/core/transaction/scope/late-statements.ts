@@ -44,7 +44,7 @@ export async function readOnItsOwn(
 
 /** Takes the place of the query runner of a transaction that has ended. It reads from the pool and rejects writes. */
 export function readOnlyRunner(dataSource: DataSource, rejection: () => Error): QueryRunner {
-  // Derived, because SQLite's only runner is shared. On PostgreSQL the base runner never connects.
+  // Derive from the runner without changing it, because SQLite shares it. On PostgreSQL `base` never connects.
   const base = dataSource.createQueryRunner();
   const runner: QueryRunner = Object.create(base);
   const reject = (): Promise<never> => Promise.reject(rejection());

@@ -3,7 +3,7 @@ import type { Savepoint } from './savepoint-stack.js';
 const SET_LOCAL = /\bset\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
 /** Does not match if the last argument is `false`, which changes the session. */
 const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*false\s*\))/gi;
-/** PostgreSQL restores this one at RELEASE, and rejects an earlier attempt. */
+/** PostgreSQL restores this setting itself at RELEASE, and rejects restoring it earlier. */
 const READ_ONLY = 'transaction_read_only';
 /** The condition skips text that only looked like a setting, whose name PostgreSQL would reject. */
 const RESTORE_SQL = 'select set_config($1, $2, true) where current_setting($1, true) is distinct from $2';
@@ -47,7 +47,7 @@ export class LocalSettings {
   /** @param query sends a statement in the transaction, whatever the state of its scopes. */
   constructor(private readonly query: (sql: string, values: unknown[]) => Promise<Rows>) {}
 
-  /** Await it before the statement that changes these settings is sent. */
+  /** Saves the current values of these settings. Await it before sending the statement that changes them. */
   async note(names: readonly string[], owner: Savepoint): Promise<void> {
     for (const name of names) {
       if (this.changes.some((change) => change.name === name && change.owner === owner)) continue;

@@ -1,12 +1,12 @@
 /** A savepoint and the work done since it was set. A rollback of its parent also undoes it. */
 export class Savepoint {
-  /** Savepoints outside this one whose code wrote while this one was the newest. A rollback to it loses their writes. */
+  /** Unrelated savepoints whose code wrote while this one was on top. Rolling this one back loses their writes. */
   readonly outsideWriters = new Set<Savepoint>();
   /** Code in this savepoint, or in a nested one, has sent a statement that may write. */
   hasWritten = false;
   /** Code in this savepoint, or in a nested one, has sent a statement that may have locked a row or changed a setting. */
   needsIsolation = false;
-  /** It is no longer needed, but a newer savepoint has kept it on the stack. */
+  /** The savepoint is no longer needed, but cannot be released while a newer one is in use. */
   isFinished = false;
   private rollback: { readonly cause: unknown } | undefined;
 

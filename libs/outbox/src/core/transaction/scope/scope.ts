@@ -47,7 +47,7 @@ export class Scope {
   private hasOverlapped = false;
   /** Errors that keep the scope from succeeding, unless their savepoint is rolled back. */
   private readonly failures: { readonly error: unknown; readonly savepoint: Savepoint }[] = [];
-  /** Stands for a `dataSource.transaction()`, which would have had a connection and settings of its own. */
+  /** True for a nested `dataSource.transaction()`, which without the library would have its own settings. */
   hasOwnSettings = false;
   /** Resolves when the next call inside this scope may set its savepoint. */
   private nextCallMayStart: Promise<unknown> | undefined;
@@ -126,14 +126,14 @@ export class Scope {
       if (this.state === 'closing') this.fail(error, savepoint);
       onUnhandled(error, () => {
         const scope = this.activeOrOutcome();
-        // If the call has rejected with this error, it is the call's promise that nothing handles.
+        // If the enclosing call rejected with this error, its own promise is the unhandled one, so Node reports it.
         if (scope === 'committed' || (scope === 'rolled-back' && (savepoint.undone?.cause ?? error) === error))
           return false;
         if (scope !== 'rolled-back') scope.fail(error, savepoint);
         logUnawaited(error);
         return true;
       });
-      // Node reports unhandled rejections before the next iteration of the event loop.
+      // Keep the scope open for one more iteration of the event loop, by which Node has reported unhandled rejections.
       void this.track(yieldToEventLoop(), savepoint);
     });
     return this.track(emit, savepoint);
@@ -170,7 +170,7 @@ export class Scope {
   close<T>(state: 'closing' | 'ending', next: () => Promise<T>): Promise<T> {
     this.state = 'closing';
     if (this.pending.size > 0) {
-      // One more iteration of the event loop admits an emit that follows the write which has just ended.
+      // Wait one more iteration of the event loop, in case an emit follows the write that has just ended.
       const finished = this.waitForWorkIn(this.savepoint).then(() => yieldToEventLoop());
       return finished.then(() => this.close(state, next));
     }
@@ -204,7 +204,7 @@ export class Scope {
   }
 
   private admitsWhileClosing(kind: WorkKind): boolean {
-    // An emit is of no use after the commit.
+    // Emits are always admitted, because they cannot be stored after the commit.
     if (kind === 'emit' || currentContext().operation?.isRunning || this.transaction.order.isInCommand) return true;
     // An unfinished call may depend on an operation from elsewhere, through a mutex or a batching loader.
     return kind === 'operation' && this.pendingCalls > 0;

@@ -29,7 +29,7 @@ export class StatementOrder {
     return whenSettled(result, () => this.running.delete(result));
   }
 
-  /** Call it inside `step()`. */
+  /** Sends a command once the running statements have ended. Call it inside `step()`. */
   sendCommand<T>(send: () => Promise<T>): Promise<T> {
     if (this.running.size === 0) return this.asCommand(send);
     return Promise.allSettled(this.running).then(() => this.asCommand(send));

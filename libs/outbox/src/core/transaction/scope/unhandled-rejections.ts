@@ -46,7 +46,7 @@ export function asRefusal<E extends Error>(error: E): E {
   return error;
 }
 
-/** For the error of an outermost transaction. It was awaited there, so a script that does not catch it must still fail. */
+/** Lets Node report an outermost transaction's error as unhandled, so that a script that ignores it still fails. */
 export function leaveToNode(error: unknown): void {
   const isLateWork = error instanceof TransactionEndedError || enclosingEntries().length > 0;
   if (!isLateWork) handlers.delete(Object(error));

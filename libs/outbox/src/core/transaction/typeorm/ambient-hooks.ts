@@ -135,7 +135,7 @@ function asTransaction(manager: Manager, method: Method, args: unknown[]): unkno
   if (work === undefined || dataSource === undefined || !enlisted.has(dataSource)) return method.apply(manager, args);
   connectTypeormTransactional(dataSource);
   const scope = scopeOf(manager);
-  // A nested transaction that no call of the library encloses stays TypeORM's, even if the library has joined.
+  // Leave the transaction to TypeORM unless a library call encloses it, even if the library has used the runner.
   if (scope === undefined || ambientScope(dataSource)?.transaction !== scope.transaction) {
     const transact = async (callback: Callback): Promise<unknown> =>
       method.apply(
@@ -144,7 +144,7 @@ function asTransaction(manager: Manager, method: Method, args: unknown[]): unkno
       );
     return new PlainTransaction(dataSource).run(transact, work);
   }
-  // On the manager of a transaction TypeORM sets a savepoint and ignores the level. Other managers would start afresh.
+  // TypeORM ignores the isolation level on a transaction's own manager. On others it would open a new transaction.
   const hasOwnSettings = manager[OWN_RUNNER] === undefined;
   const isolation = hasOwnSettings && typeof args[0] === 'string' ? args[0] : undefined;
   return scope.admit('call', {
@@ -235,7 +235,7 @@ function invalidate(
 ): Promise<void> {
   const scope = ambientScope(dataSource)?.activeOrOutcome();
   if (given !== undefined || typeof scope !== 'object') return remove(given);
-  // Until the commit, other connections can cache the old value again.
+  // Invalidate again after the commit, because until then other connections can cache the old value.
   const onCommit = (): void => {
     remove().catch((error: unknown) => {
       new Logger('Outbox').warn(`the query cache was not invalidated after the commit: ${describeError(error)}`);

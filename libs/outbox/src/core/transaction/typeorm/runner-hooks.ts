@@ -123,7 +123,7 @@ function sendCommitOf(root: Scope, send: Send): Promise<unknown> {
 async function start(runner: QueryRunner, startTransaction: () => Promise<void>): Promise<void> {
   const previous = unfinishedRoot(runner)?.transaction;
   if (previous !== undefined && !runner.isTransactionActive) {
-    // It was already ending when the library joined it, so the hooks did not see its end.
+    // The previous transaction was already ending when the library joined it, so the hooks did not see its end.
     previous.abandon(undefined);
     previous.holdsRunner = false;
   }
@@ -214,9 +214,9 @@ export async function sendStatement(
     const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner).then(send);
     return await transaction.sendWrite(savepoint, names.length === 0 ? send : noteAndSend);
   } catch (error) {
-    // SQLite undoes only the failed statement. PostgreSQL refuses the commit by itself.
+    // On SQLite a failed write does not count, because only it is undone. PostgreSQL aborts the whole transaction.
     if (isWrite && hasSingleConnection(scope.dataSource)) countAtomicWrite(-1);
-    // Outside a call, the error is the same without the library.
+    // Outside a library call, rethrow the error unchanged: it would also occur without the library.
     const isInCall = ambientScope(scope.dataSource)?.transaction === transaction;
     if (!isInCall || !hasState(error, IN_FAILED_TRANSACTION)) throw error;
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add('refused');

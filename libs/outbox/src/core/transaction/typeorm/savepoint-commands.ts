@@ -91,7 +91,7 @@ export class SavepointCommands {
     const oldest = this.stack.releasableWith(savepoint);
     if (oldest !== undefined && this.stack.typeormDepthAt(savepoint) !== undefined) throw unfinishedWorkError();
     await this.settings.restore(savepoint);
-    // Either statement fails after a swallowed error.
+    // Without a savepoint to release, `select 1` still reveals whether a swallowed error aborted the transaction.
     await this.send(oldest === undefined ? 'select 1' : `RELEASE SAVEPOINT ${oldest.name}`);
     savepoint.isFinished = true;
     if (oldest !== undefined) this.stack.release(oldest);

@@ -26,7 +26,7 @@ function parseCommand(statement: string): TransactionCommand[] {
 
 const LOCKS_OR_WRITES = /\bfor\s+(update|share|no\s+key|key)\b|\binto\b|;\s*\S/i;
 const BEFORE_PARENTHESIS = /([\w."$]+)\s*\(/g;
-/** The keywords and functions of the reads that TypeORM builds. */
+/** Keywords and functions in TypeORM's SELECTs that have no side effects. */
 const WITHOUT_EFFECT = /^(select|distinct|from|join|on|where|and|or|not|in|any|exists|count|sum|min|max|avg)$/i;
 
 /** False for plain reads and inserts, whose results do not depend on keeping other transactions out. */
@@ -35,7 +35,7 @@ export function needsIsolation(sql: string): boolean {
   return !isPlainInsert && !isPlainRead(sql);
 }
 
-/** True for a SELECT that takes no row lock and calls no function that might write. A rollback cannot undo it. */
+/** True for a SELECT that takes no row lock and calls no function that might write, so a rollback loses nothing. */
 export function isPlainRead(sql: string): boolean {
   if (!/^\s*select\b/i.test(sql) || LOCKS_OR_WRITES.test(sql)) return false;
   return [...sql.matchAll(BEFORE_PARENTHESIS)].every(([, word = '']) => WITHOUT_EFFECT.test(word));
