@@ -7,7 +7,7 @@ import { headline, relayLine } from './sentences.js';
 import { drawSign } from './signs.js';
 import { state } from './state.js';
 
-/** @import { RelayHealth } from '../../wal/relay-health.js' */
+/** @import { RelayHealth } from '../../wal/relay-state.js' */
 /** @import { DashboardCounts } from '../dashboard-figures.js' */
 /** @import { Sample } from '../dashboard-history.js' */
 /** @import { Figures } from './destination-row.js' */
