@@ -61,6 +61,15 @@ describe('connect() of a transport', () => {
     expect(transport.received[0]?.attempt).toBe(1);
   });
 
+  it('is called again if it throws synchronously', async () => {
+    const transport = new ConnectingTransport((nth) => {
+      if (nth === 1) throw new Error('refused');
+      return Promise.resolve();
+    });
+    const dispatcher = dispatcherOver(transport);
+    await eventually(async () => expect(await dispatcher.dispatchOnce()).toMatchObject({ delivered: 1 }));
+  });
+
   it('counts as unreachable while it hangs, is not called again meanwhile, and may still succeed', async () => {
     const connected = gate();
     const transport = new ConnectingTransport(() => connected.opened);

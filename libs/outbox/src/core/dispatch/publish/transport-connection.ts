@@ -70,14 +70,13 @@ export class TransportConnection {
   }
 
   private startConnecting(): Promise<void> {
-    const connecting = (async () => {
-      try {
-        await this.parts.destination.transport.connect?.();
-        this.isConnected = true;
-      } finally {
-        this.connecting = undefined;
-      }
-    })();
+    const connect = async (): Promise<void> => {
+      await this.parts.destination.transport.connect?.();
+      this.isConnected = true;
+    };
+    const connecting = connect().finally(() => {
+      this.connecting = undefined;
+    });
     connecting.catch(() => undefined); // a late failure has no caller left to handle it
     return connecting;
   }
