@@ -12,7 +12,7 @@ export const durationMs: (text: string) => number = optionParser(parseDuration);
 
 export const moment: (text: string) => Date = optionParser(parseTime);
 
-/** Applications choose these values, and any text is valid, so they cannot be cleaned up like other input. */
+/** Warns about quotes and whitespace in filter values. They cannot be stripped, because any text is a valid value. */
 export function strayCharacterWarnings(options: object): string[] {
   return Object.entries(options)
     .filter(([name]) =>
@@ -44,7 +44,7 @@ export function withChange(command: Command): Command {
   return command.option('--yes', 'skip the confirmation').option('--dry-run', 'preview the change');
 }
 
-/** The parser would keep only the last value, and the change would ignore the others. */
+/** Rejects a flag with two values. Commander would keep only the last, and the change would ignore the others. */
 function rejectSecondValue(command: Command, flag: string): void {
   const values = new Set<string>();
   command.on(`option:${flag}`, (value: string) => {

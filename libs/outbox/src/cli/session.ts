@@ -117,7 +117,7 @@ export class Session {
     return database;
   }
 
-  /** The tables of this configuration; without one, those of the outbox. */
+  /** The schema components that the configuration uses. Without a configuration, the outbox is assumed. */
   async components(withInbox: boolean): Promise<readonly SchemaComponent[]> {
     const { outbox, inbox } = this.config ?? {};
     const hasOutbox = outbox !== undefined || inbox === undefined;
@@ -138,7 +138,7 @@ export class Session {
     return this.dataSource();
   }
 
-  /** For commands that start the application, which ignores `--url`. @throws UsageError when the two databases differ. */
+  /** @throws UsageError if `--url` is not the configured database, because a started application ignores `--url`. */
   async requireConfiguredDatabase(): Promise<void> {
     if (this.given.url === undefined || this.configured === undefined) return;
     const chosen = await new DatabaseInspection(await this.dataSource()).identity();
@@ -172,10 +172,7 @@ async function requireTables(dataSource: DataSource, component: SchemaComponent)
   if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
 }
 
-/**
- * Without a configuration, looks for the tables. If there are none, it assumes an outbox, so that the command reports
- * them missing.
- */
+/** Looks for the tables if they are not configured. Assumes an outbox if none exist, so it is reported missing. */
 export async function findComponents(session: Session): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
   const { outbox, inbox } = session.config ?? {};
   if (inbox !== undefined) return { hasOutbox: outbox !== undefined, hasInbox: true };
@@ -191,7 +188,7 @@ export async function findComponents(session: Session): Promise<{ hasOutbox: boo
 /** The services of an outbox without its application. */
 export interface OutboxServices extends OutboxOperations {
   readonly database: DatabaseInspection;
-  /** For `status`, whose thresholds may exceed the bounds of the health service. */
+  /** Used by `outbox status`, whose thresholds may exceed the bounds of the health service. */
   vitalSigns(destinations: readonly string[]): Promise<readonly VitalSigns[]>;
   readonly recovery: TableRecovery;
   readonly restoredEvents: RestoredEvents;

@@ -28,7 +28,7 @@ export interface CommitOptions extends EmitOptions {
 /** Commits the events of a `@nestjs/cqrs` aggregate through the outbox. List it in a module's `providers`. */
 @Injectable()
 export class OutboxEventPublisher implements OnModuleInit {
-  /** By the EventBus's id of an event class: the name of a handler that only the EventBus reaches. */
+  /** Maps the EventBus id of an event class to the name of a handler that lacks `@DurableHandler`. */
   private readonly busHandlers = new Map<unknown, string>();
 
   constructor(
@@ -64,7 +64,7 @@ export class OutboxEventPublisher implements OnModuleInit {
     }
     const events = [...aggregate.getUncommittedEvents()];
     for (const event of events) this.requireDeliverable(event);
-    // Before the await, so that an overlapping commit neither repeats these events nor loses newer ones.
+    // Clear before the await, so that an overlapping commit neither repeats these events nor loses newer ones.
     aggregate.uncommit();
     try {
       return await (manager === undefined

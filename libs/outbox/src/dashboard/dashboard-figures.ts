@@ -4,7 +4,7 @@ import type { DestinationHealth } from '../operations/health/health.service.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';
 
-/** A pause comes first because it explains the others. */
+/** Status labels by priority. `paused` comes first, because a pause explains the other conditions. */
 const LABELS = ['paused', 'unreachable', 'failing', 'undecided', 'stopped', 'lagging'] as const;
 
 /** What one card of the page shows. */
@@ -12,7 +12,7 @@ export interface DestinationFigures {
   readonly name: string;
   readonly status: DestinationStatus;
   readonly reasons: readonly string[];
-  /** The reason that names its failing endpoints and hosts, if it has any. */
+  /** The entry of `reasons` that names the destination's failing endpoints and hosts, if any. */
   readonly endpointsReason: string | undefined;
   readonly lastError: string | undefined;
   readonly oldestUndeliveredMs: number | undefined;
@@ -96,13 +96,13 @@ function statusOf(health: DestinationHealth | undefined): DestinationStatus {
   return LABELS.find((label) => health.conditions?.includes(label)) ?? 'degraded';
 }
 
-/** The totals of the overview. One that cannot be read is undefined. */
+/** The totals of the overview. A total that cannot be read is undefined. */
 export interface DashboardCounts {
   /** 10,000 stands for that many or more. */
   readonly scheduled: number | undefined;
   readonly retrying: number;
   readonly dead: number;
-  /** Without an InboxModule, those of the inboxes in the outbox's database, up to 10,000. */
+  /** Without an InboxModule, counts up to 10,000 parked messages of the inboxes in the outbox's database. */
   readonly parked: number | undefined;
 }
 

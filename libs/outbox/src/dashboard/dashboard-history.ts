@@ -12,7 +12,7 @@ const MAX_CACHE_AGE_MS = 1000;
 
 export interface Sample {
   readonly atMs: number;
-  /** By destination: deliveries a second since the sample before (null when unknown), and the age of the oldest in ms. */
+  /** By destination: deliveries per second since the previous sample (null if unknown), and the lag in ms. */
   readonly destinations: Readonly<Record<string, readonly [perSecond: number | null, oldestMs: number]>>;
 }
 

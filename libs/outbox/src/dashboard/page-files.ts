@@ -27,7 +27,7 @@ export class PageFiles {
     }),
   );
 
-  /** @param folder where the browser finds `assets/`, with a slash at its end; not from the request. */
+  /** @param folder the path before `assets/`, with a trailing slash. It must not come from the request. */
   page(folder: string): string {
     return this.html.replaceAll('{{folder}}', folder);
   }

@@ -10,7 +10,7 @@ export const STRUCTURED_TYPE = 'application/cloudevents+json; charset=UTF-8';
 
 /** A CloudEvent in binary mode: the payload is the body, and the attributes travel as headers. */
 export interface CloudEventMessage extends CustomMessage {
-  /** Every attribute but `datacontenttype`, by its name, as text. Only `id` with the `encode` option. */
+  /** Every attribute except `datacontenttype`, as text. With the `encode` option, `id` is the only attribute. */
   readonly attributes: Readonly<Record<string, string>>;
 }
 

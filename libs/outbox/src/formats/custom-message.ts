@@ -21,7 +21,7 @@ export interface CustomMessage {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** For clients that serialize values themselves. */
+/** The result of the `encode` option, for clients that serialize values themselves. */
 export interface CustomValue {
   readonly value: unknown;
 }

@@ -11,7 +11,7 @@ export interface EncodedEvent<M> {
   readonly message: M;
 }
 
-/** The events that can be sent, and the outcomes of the others. The transport adds the outcomes of those that it sends. */
+/** The events to send, and the outcomes of the unsendable events. The transport adds the remaining outcomes. */
 interface EncodedBatch<M> {
   readonly encoded: readonly EncodedEvent<M>[];
   readonly outcomes: Map<OutgoingEvent, PublishOutcome>;

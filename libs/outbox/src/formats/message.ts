@@ -31,7 +31,7 @@ export function parseBody(text: string): unknown {
 }
 
 /**
- * For a source, whose sender cannot be changed: a number that would be rounded becomes a string.
+ * Parses a body for an InboxSource. The sender cannot be changed, so a number that would round becomes a string.
  *
  * @throws InboxRefusedError (400) if the text is not JSON, or is nested too deeply.
  */
@@ -101,7 +101,7 @@ export function headerTexts(headers: Readonly<Record<string, unknown>> | undefin
   );
 }
 
-/** Some clients give a repeated header as a list. Returns its value if all are the same, and anything else unchanged. */
+/** Some clients give a repeated header as a list. Collapses a list of equal values; leaves anything else alone. */
 export function withoutCopies(header: unknown): unknown {
   if (!Array.isArray(header) || header.length < 2) return header;
   const [first] = header;
@@ -177,7 +177,7 @@ export function requireSingleId(ids: readonly (string | undefined)[]): void {
 /** Clients and proxies join the values of a repeated header with a comma and a space. The bound limits backtracking. */
 const JOINED_COPIES = /^(.{1,1000}?)(?:, \1)+$/;
 
-/** The id in the value of a header: `Z` for `Z, Z`. Any other value is an id as it is, also with commas. */
+/** Undoes the joining of a repeated id header: `Z, Z` becomes `Z`. Other values stay unchanged, even with commas. */
 export function idInHeader(value: string): string {
   return JOINED_COPIES.exec(value)?.[1] ?? value;
 }
@@ -204,7 +204,7 @@ export function isNearDeliveryLimit({ properties }: AmqpMessage): boolean {
   return Number(properties.headers?.['x-delivery-count']) >= MAX_REQUEUES;
 }
 
-/** A held message is still redelivered after each `consumer_timeout`, so it must be parked before the limit drops it. */
+/** False if the message must be parked before redeliveries after `consumer_timeout` reach the delivery limit. */
 export function canBeHeld({ headers }: RawMessage): boolean {
   return !(Number(headers['x-delivery-count']) >= MAX_HELD_DELIVERIES);
 }

@@ -18,7 +18,7 @@ export interface ReceivedMessage {
   readonly body: string;
   /** Where binary mode has its attributes, for error messages: `ce- headers`. */
   readonly attributeLocation: string;
-  /** Those attributes by their names; empty when there are none. */
+  /** The binary-mode attributes by name; empty if there are none. */
   attributes(): Readonly<Record<string, string>>;
 }
 
@@ -57,7 +57,7 @@ function structuredAttributes(event: unknown): Attributes {
   return Object.fromEntries(Object.entries(event).filter(([name, value]) => value !== null || name === 'data'));
 }
 
-/** Some SDKs encode all data that they were given as bytes, including JSON. */
+/** Decodes JSON in `data_base64`, where some SDKs put all data that they were given as bytes. */
 function withDecodedData(attributes: Attributes): Attributes {
   const { data, data_base64: encoded, datacontenttype: type } = attributes;
   if (typeof encoded !== 'string' || data != null || typeof type !== 'string' || !isJson(mediaTypeOf(type)))

@@ -144,7 +144,7 @@ function embeddedEvent({ headers }: RawMessage, body: unknown): unknown {
   return candidates.find((candidate) => memberAt(candidate, 'specversion') !== undefined);
 }
 
-/** All headers but `id` depend on the connector's configuration; see docs/guides/debezium.md. */
+/** Reads a Debezium record. All headers but `id` depend on the connector's settings; see docs/guides/debezium.md. */
 function routedEvent({ headers, source }: RawMessage, id: string, payload: unknown): ReceivedEvent {
   requireSingleId([id, headers[SECOND_ID_HEADER]]);
   return {

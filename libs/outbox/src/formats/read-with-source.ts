@@ -88,7 +88,7 @@ export function toSourceMessage(raw: RawMessage): SourceMessage {
   };
 }
 
-/** The same message for finding only its type. Reading `body` or `json` does not reject it, and values may be inexact. */
+/** A copy of the message for finding its type. Its `body` and `json` getters never throw, but may be inexact. */
 function toLenientMessage(message: SourceMessage): SourceMessage {
   const { headers, bytes, origin } = message;
   const body = valueOr(
@@ -120,8 +120,8 @@ function unusableValue(): unknown {
 const PACKET_ORIGIN = /^(?:NATS subject|Redis channel|TCP pattern) "/;
 
 /**
- * A source gets only the data of a packet from these servers. Earlier versions parked the whole packet if it was not
- * exact JSON, so this returns the data of such a packet, and any other text unchanged.
+ * On Nest's NATS, Redis and TCP servers, a source gets only a packet's data. Earlier versions parked the whole packet
+ * if it was not exact JSON, so this returns the data of such a packet, and any other text unchanged.
  */
 function unwrapParkedPacket(text: string, origin: string): string {
   if (!PACKET_ORIGIN.test(origin) || !text.includes('"pattern"') || !isNestPacket(peekJson(text))) return text;
@@ -160,12 +160,12 @@ function toReceivedEvent(event: SourceEvent, message: SourceMessage): ReceivedEv
 function idText(id: unknown, { bytes, headers }: SourceMessage): string {
   if (typeof id === 'string') return mayBeJoined(id, headers) ? idInHeader(id) : id;
   if (typeof id === 'bigint' || Number.isSafeInteger(id)) return String(id);
-  // `json` leaves a larger integer a number if it keeps its digits. One that is not in the body has been rounded.
+  // An unsafe integer is accepted only if its digits appear in the body. Otherwise it has been rounded.
   if (typeof id === 'number' && Number.isInteger(id) && bytes?.includes(digitsOf(id))) return digitsOf(id);
   throw new InboxRefusedError('the event id is missing, or is neither a string nor an exact integer.', 400);
 }
 
-/** Whether the id comes from a header that a client could have repeated. A signature proves that it has not. */
+/** Whether the id may be the joined values of a repeated header. A signed id is known to be a single value. */
 function mayBeJoined(id: string, headers: SourceMessage['headers']): boolean {
   const isSigned = 'webhook-signature' in headers || 'svix-signature' in headers;
   const signedIds = isSigned ? [headers['webhook-id'], headers['svix-id']] : [];
@@ -177,7 +177,7 @@ function toSequence(sequence: bigint | number | string): bigint {
   return BigInt(typeof sequence === 'number' && Number.isInteger(sequence) ? digitsOf(sequence) : sequence);
 }
 
-/** The digits that were sent. `BigInt(712345678901234600)` has others, and `String(1e21)` has an exponent. */
+/** Formats an integer as it was sent. `BigInt(712345678901234600)` changes digits; `String(1e21)` has an exponent. */
 function digitsOf(integer: number): string {
   return integer.toLocaleString('en-US', { useGrouping: false });
 }

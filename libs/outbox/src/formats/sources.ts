@@ -97,7 +97,7 @@ function bridgeEventType({ json }: SourceMessage): unknown {
   return memberAt(isSnsNotification(json) ? peekJson(json.Message) : json, 'detail-type');
 }
 
-/** These servers pass on only the data of a packet. The origin, which a parked message keeps, names the pattern. */
+/** Finds the pattern in a message's origin, which survives parking. These servers pass on only a packet's data. */
 const PATTERN_IN_ORIGIN = /^(?:Kafka topic|NATS subject|Redis channel|TCP pattern) "(.*)"/s;
 
 /**

@@ -2,7 +2,7 @@ import { DEFAULT_DEDUPE_WINDOW_MS } from '../core/inbox/inbox-options.js';
 import { wallClockMs } from '../core/support/timing.js';
 import { durationInWords } from './doctor/in-words.js';
 
-/** The warning to show before events of these times are sent again, if consumers may no longer recognize one. */
+/** Returns a warning if an event to be sent again is older than the consumers' deduplication window. */
 export function dedupeWarning(
   times: readonly (Date | undefined)[],
   knownWindowMs: number | undefined,

@@ -61,7 +61,7 @@ export function createOutboxOperations(
   const client = new DataSourceClient(dataSource);
 
   const relay = new PostgresRelayControl(dataSource, names);
-  // A concurrent build waits for every open transaction, and blocks no writer meanwhile.
+  // No timeout, because a concurrent index build waits for every open transaction. It blocks no writer meanwhile.
   const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
   const retentionTurns = new Turns(dataSource, `retention of ${names.event}`);
   const recovery = new TableRecovery(dataSource, outboxTables(names));

@@ -71,7 +71,7 @@ function isRetried({ state }: UnfinishedDelivery): boolean {
 }
 
 function add(one: DispatchSummary, other: DispatchSummary): DispatchSummary {
-  // Both have the same keys, and every value is a number.
+  // Both summaries have the same keys, and every value is a number.
   const counts = Object.entries(one).map(([name, count]) => [name, count + other[name as keyof DispatchSummary]]);
   return Object.fromEntries(counts) as DispatchSummary;
 }

@@ -27,7 +27,7 @@ export async function rollBackAfter<T>(
     await runner.startTransaction();
     return await service.enlist(runner, () => work(runner.manager));
   } finally {
-    // More than one when a nested transaction was not awaited.
+    // Several rollbacks are needed if a nested transaction was not awaited.
     while (runner.isTransactionActive && !runner.isReleased) await runner.rollbackTransaction();
     await runner.release();
   }

@@ -2,9 +2,9 @@ import type { OutboxNames } from '../core/database/sql.js';
 import { DEAD, DONE, PENDING } from '../core/database/sql-fragments.js';
 
 /**
- * Events of the log, oldest first, those of the running transaction among them. $1 is a type, or null for all. Locks nothing
- * and reads the whole log: for tests. No rows: nothing was emitted that this transaction can see.
- * Every column is text, because the caller's connection may have custom type parsers.
+ * Reads the logged events of type $1 (null for all), oldest first, including the current transaction's events. Locks
+ * nothing, but reads the whole log, so it suits only tests. No rows: this transaction can see no such event. Every
+ * column is text, because the caller's connection may have custom type parsers.
  */
 export function readEmittedEventsSql(names: OutboxNames): string {
   return `select e.id::text, e.type, e.aggregatetype, e.aggregateid, e.payload::text, e.headers::text, e.version::text,
@@ -15,8 +15,8 @@ order by e.created_at, e.id`;
 }
 
 /**
- * What has not been delivered, oldest first, with what keeps it. Locks nothing and reads the whole queue: for tests.
- * No rows: everything was delivered or discarded.
+ * Reads the unfinished deliveries, oldest first, each with the reason why it waits. Locks nothing, but reads the whole
+ * queue, so it suits only tests. No rows: everything was delivered or discarded.
  */
 export function readUnfinishedSql(names: OutboxNames): string {
   return `select d.id::text, d.event_id::text, d.destination, e.type,
@@ -56,8 +56,8 @@ select count(*)::int as moved from due`;
 }
 
 /**
- * Acts as if `maxOutageMs` had passed for every receiver whose circuit breaker bad events may have opened. Locks those rows: for
- * tests. Zero rows mean that no destination is in that state.
+ * Acts as if `maxOutageMs` had passed for every receiver whose circuit breaker is open without a certain outage. Locks
+ * those rows, and is meant for tests. Zero rows mean that no destination is in that state.
  */
 export function endOutageWaitsSql(names: OutboxNames): string {
   const ended = "set failing_since = 'epoch' where failing_since is not null and failures > 0 and not is_down";

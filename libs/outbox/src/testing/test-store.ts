@@ -54,7 +54,7 @@ export class PostgresTestStore {
 
   /** @param type of the events; undefined for all. */
   async emitted(type?: string): Promise<EmittedEvent[]> {
-    // Read first, so that an event that becomes due in between is not missed.
+    // Read scheduled events before the log, so that an event that becomes due in between is not missed.
     const scheduled = await this.scheduledRows<EventRow>(sql.readScheduledEventsSql(this.names), [type ?? null]);
     const logged = await this.rows<EventRow>(sql.readEmittedEventsSql(this.names), [type ?? null]);
     const ids = new Set(logged.map(({ id }) => id));
@@ -104,7 +104,7 @@ export class PostgresTestStore {
   }
 
   private async rows<Row>(text: string, values: readonly unknown[] = []): Promise<readonly Row[]> {
-    // The columns are those of the statement; a test prepares it against the migrated schema.
+    // `Row` lists the statement's columns; a test prepares each statement against the migrated schema.
     return (await this.client.query(text, values)).rows as unknown as readonly Row[];
   }
 }

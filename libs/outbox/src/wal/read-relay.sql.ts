@@ -30,7 +30,7 @@ export function findRelayRowSql(names: OutboxNames): string {
   return `select from ${names.relay}`;
 }
 
-/** Restores that row. It has no horizon, so every event that was left to the relay counts as unread. */
+/** Recreates the relay's row. It records no progress, so every event that was left to the relay counts as unread. */
 export function restoreRelayRowSql(names: OutboxNames): string {
   return `insert into ${names.relay} default values on conflict do nothing`;
 }

@@ -87,7 +87,7 @@ export async function readRelay(client: SqlClient, names: OutboxNames): Promise<
   return toRelayState(rows[0] ?? {});
 }
 
-/** As readRelay, before a change: the row that records it must exist. */
+/** Like `readRelay`, but first recreates the relay's row if it is missing, because a change is recorded there. */
 export async function readRelayForChange(client: SqlClient, names: OutboxNames): Promise<RelayState> {
   const { rows } = await client.query(findRelayRowSql(names), []);
   if (rows.length === 0) await client.query(restoreRelayRowSql(names), []);

@@ -31,7 +31,7 @@ export function sendEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string
   );
 }
 
-/** As sendEventsSql, if the next reader will continue from the slot instead of replacing it. Reads the relay's row. */
+/** Like `sendEventsSql`, for an idle slot that the next reader will resume, not replace. Reads the relay's row. */
 export function sendEventsToIdleSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   return sendIf(
     names,
@@ -42,7 +42,7 @@ export function sendEventsToIdleSlotSql(names: OutboxNames, emitted = ALL_EMITTE
   );
 }
 
-/** As insertOrderedEventsSql, in `wal-only` mode too: without a usable slot, rows are the only safe place for events. */
+/** Stores events as rows even in `wal-only` mode, because WAL messages would be lost without a usable slot. */
 export function insertEventsWithoutSlotSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   return insertOrderedEventsSql(names, emitted, 'true');
 }

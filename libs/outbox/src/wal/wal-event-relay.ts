@@ -13,10 +13,11 @@ import { readRelayMode } from './relay-state.js';
 import { insertEventsWithoutSlotSql, sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
 
 /**
- * Connects the WAL relay to emit and dispatch. Every process has one, because the mode is stored in the database: a
- * process with `relay: 'poll'` never reads the WAL, but must emit in every mode.
+ * Connects the WAL relay to emit and dispatch. Every process has an instance, because the mode is stored in the
+ * database: a process with `relay: 'poll'` never reads the WAL, but must emit in every mode.
  *
- * `poll` takes over nothing, `wal` the deliveries, and `wal-only` the events.
+ * In `poll` mode an emit inserts events and deliveries. In `wal` the reader inserts the deliveries, and in `wal-only`
+ * the reader inserts both.
  */
 export class WalEventRelay implements EventRelay {
   private readonly writer: WalOnlyWriter;
@@ -75,7 +76,7 @@ class WalOnlyWriter {
     const statements = emit.hasDedupeKey ? this.deduplicating : this.plain;
     const streamed = await emit.execute(statements.toStreamedSlot);
     if (isStoredOrDuplicate(streamed) || streamed.takeover !== 'events') return streamed;
-    // No reader streams the slot. The transaction now shares the senders' lock, so the mode cannot change.
+    // No reader streams the slot. The transaction now holds the shared `sendersOf` lock, so the mode cannot change.
     if (streamed.may_read_relay === true) {
       const idle = await emit.execute(statements.toIdleSlot);
       if (isStoredOrDuplicate(idle)) return idle;
@@ -91,7 +92,7 @@ function isStoredOrDuplicate(row: SqlRow): boolean {
 export const WAL_ONLY_DEPRECATION =
   'the wal-only relay is deprecated, because it can lose committed events. To leave it, run `outbox relay switch poll` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.';
 
-/** Logs one warning if the option or the database selects `wal-only`. Reading the database is a startup check. */
+/** Logs one warning if the option or the database selects `wal-only`. `startUpChecks: 'off'` skips the database. */
 export async function warnOfWalOnly(
   dataSource: DataSource,
   names: OutboxNames,

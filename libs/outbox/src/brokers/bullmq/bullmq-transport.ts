@@ -138,7 +138,7 @@ export class BullmqTransport implements Transport {
     const { createClient, queue: name, prefix } = this.#options;
     const client = await openClient(createClient());
     try {
-      // The queue's settings belong to the application's own Queue.
+      // skipMetasUpdate keeps the queue settings that the application's own Queue has stored.
       const queue = new Queue(name, { connection: client, prefix, skipMetasUpdate: true });
       queue.on('error', () => undefined); // the affected commands reject as well
       const connection: Connection = { client, queue };
@@ -200,7 +200,7 @@ function failureOf(error: unknown, { client }: Connection): PublishOutcome {
 /** Redis hashes the text between the first `{` and the next `}`, unless it is empty. */
 const HASH_TAG = /^[^{]*\{[^}]+\}/;
 
-/** Neither error is structured: Redis's reply, and the plain Error of ioredis with automatic pipelining. */
+/** Matches Redis's cross-slot reply and the error of ioredis's automatic pipelining. Neither has an error code. */
 const CROSS_SLOT = /^(CROSSSLOT|All the keys in a pipeline command should belong to the same slot)/;
 
 /**

@@ -141,7 +141,7 @@ export class ClientProxyTransport implements Transport {
       await lastValueFrom(this.#client[this.#method](pattern, message), { defaultValue: undefined });
       return delivered;
     } catch (error) {
-      // A handler's retry control arrives as a plain object.
+      // A handler's NonRetryableError or RetryLaterError arrives as a plain object.
       const { code, delayMs } = Object(error);
       if (code === 'NON_RETRYABLE') return withCause({ kind: 'dead', error: describeError(error) }, error);
       if (code === 'RETRY_LATER') return { kind: 'defer', reason: describeError(error), delayMs: Number(delayMs) };
@@ -156,7 +156,7 @@ export class ClientProxyTransport implements Transport {
 /** Nest's clients have no common place for headers, so the encoded value has to carry the event id itself. */
 export function toCustomPacket(value: unknown, eventId: string, client: object): CustomValue | Dead {
   const record: Record<string, unknown> = Object(value);
-  // ClientKafka treats such an object as a record and drops its other properties.
+  // ClientKafka treats an object with `key` or `value` as a record and drops its other properties.
   const isKafkaRecord = 'subscribeToResponseOf' in client && ('key' in record || 'value' in record);
   if (contains(isKafkaRecord ? [record.key, record.value, record.headers] : value, eventId)) return { value };
   return invalidEncoding('a value that contains envelope.id, in its data or its record headers');

@@ -76,7 +76,7 @@ function classify(error: unknown): PublishOutcome {
   return { kind: 'retry', error: `Kafka did not acknowledge: ${text}`, mayBeOutage: !isAboutTopic(error) };
 }
 
-/** Whether the events of other topics may be sent without those that the error is about. */
+/** Whether the error concerns only one topic, so that the events of other topics can be sent separately. */
 export function isAboutTopic(error: unknown): boolean {
   return hasCode(error, TOPIC_ERRORS);
 }

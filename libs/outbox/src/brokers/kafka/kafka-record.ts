@@ -37,7 +37,7 @@ export function bytesOf({ key, value, headers }: KafkaRecord): number {
   return fields.reduce((sum, field) => sum + Buffer.byteLength(field) + FIELD_OVERHEAD_BYTES, RECORD_OVERHEAD_BYTES);
 }
 
-/** Each group belongs to a single partition. */
+/** Groups records by topic and key, so that each group goes to a single partition. */
 export function groupByKey(records: readonly KafkaRecord[]): (readonly KafkaRecord[])[] {
   return [...groupBy(records, ({ topic, key }) => `${topic} ${key}`).values()];
 }

@@ -74,7 +74,8 @@ export function kafkaJsProducers(config: KafkaJsConfig): () => Promise<KafkaProd
       );
     });
     const brokers = Array.isArray(config.brokers) ? rotateBrokers(config.brokers, created++) : config.brokers;
-    // For connecting only. KafkaJS's default delays outlast a publish, so an outage would look like a timeout.
+    // These retries apply only to connecting. KafkaJS's default delays outlast a publish, so an outage would look like
+    // a timeout.
     const retry = { initialRetryTime: 50, maxRetryTime: 200, ...config.retry };
     const producer = new Kafka({ logLevel: logLevel.NOTHING, ...config, brokers, retry }).producer({
       idempotent: false,

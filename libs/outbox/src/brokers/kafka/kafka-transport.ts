@@ -120,10 +120,10 @@ export type KafkaRequest = readonly EncodedEvent<KafkaRecord>[];
 /** Stays below the default request limits of brokers and clients, because only some topics may accept more. */
 const MAX_REQUEST_BYTES = 1_000_000;
 
-/** Each rejection costs a new producer, so more parts per step are cheaper than bisection. */
+/** How many parts a rejected request is split into. Halving causes more rejections, and each costs a producer. */
 const PARTS_AFTER_REJECTION = 4;
 
-/** Keeps the order. A record above the limit is sent alone. */
+/** Splits the records, in order, into requests within the size limit. A record above the limit is sent alone. */
 function splitBySize(entries: KafkaRequest, maxBytes: number): KafkaRequest[] {
   const requests: EncodedEvent<KafkaRecord>[][] = [];
   let freeBytes = 0;
@@ -139,7 +139,7 @@ function splitBySize(entries: KafkaRequest, maxBytes: number): KafkaRequest[] {
   return requests;
 }
 
-/** Smaller requests that isolate the topic or record which caused the error; none if it applies to the whole request. */
+/** Splits a request to isolate the topic or record that caused the error. Empty if splitting cannot help. */
 export function splitAfterError(request: KafkaRequest, error: unknown): KafkaRequest[] {
   const isAboutRecord = ['dead', 'defer'].includes(kafkaFailure(error).kind);
   const byTopic = [...groupBy(request, ({ message }) => message.topic).values()];

@@ -46,7 +46,7 @@ export class ProducerSession {
     try {
       await withDeadline('Kafka', DISCONNECT_TIMEOUT_MS, Promise.resolve(this.producer.disconnect()));
     } catch {
-      // No outcome depends on it, and the client closes its sockets when their requests time out.
+      // A failed disconnect changes no outcome, and the client closes its sockets when their requests time out.
     }
   }
 }
@@ -54,7 +54,7 @@ export class ProducerSession {
 /** All in-sync replicas. */
 const ACKS_ALL = -1;
 
-/** Sequence numbers belong to the producer object, which a user's function may return repeatedly, to several transports. */
+/** One guard per producer, which owns the sequence numbers. Several sessions and transports may share a producer. */
 const GUARDS = new WeakMap<KafkaProducer, ProducerGuard>();
 
 /**
@@ -64,7 +64,7 @@ const GUARDS = new WeakMap<KafkaProducer, ProducerGuard>();
 class ProducerGuard {
   #queue: Promise<unknown> = Promise.resolve();
   #isConfluent = false;
-  /** Whether the last result could have hidden a skipped partition. */
+  /** Send one key per request, because the last send may have skipped a partition without reporting it. */
   #sendsByKey = false;
   /** Partitions that have acknowledged since the last error; undefined before the first error. */
   #realigned: Set<string> | undefined;
@@ -85,7 +85,7 @@ class ProducerGuard {
       return 'stored';
     };
     if (!this.#mayReuseSequences) return send();
-    // One at a time: a concurrent send would take the sequence numbers of one that is being retried.
+    // Send one batch at a time: a concurrent batch would take the sequence numbers of a batch being retried.
     const sending = this.#queue.then(send);
     // After an error, the caller gets a turn of the event loop to abort the waiting sends.
     this.#queue = sending.catch(() => new Promise((resolve) => setImmediate(resolve)));
@@ -110,7 +110,7 @@ class ProducerGuard {
     return sendThroughConfluent(this.producer, records);
   }
 
-  /** A request with a single key has a single partition, which a retry cannot skip. */
+  /** Resends records in doubt, one key per request if needed: a retry cannot skip a request's only partition. */
   async #sendUntilProven(records: readonly KafkaRecord[], timeoutMs: number): Promise<void> {
     const pending = groupByKey(records);
     const allKeys = pending.length;
@@ -178,7 +178,7 @@ interface ConfluentProducer extends KafkaProducer {
   _getInternalClient?(): { readonly globalConfig?: Readonly<Record<string, unknown>> } | null;
 }
 
-/** Confluent's client throws this before it sends anything. The error identifies it even behind a wrapper. */
+/** Detects Confluent's client, even behind a wrapper, by the error that it throws before it sends anything. */
 function rejectsSendOptions(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === INVALID_ARGUMENT;
 }

@@ -102,13 +102,13 @@ export class NatsTransport implements Transport {
         headers: headersOf(message),
         timeout: this.#options.ackTimeoutMs,
       });
-      // The client accepts any JSON from any subscriber. Only a stream and a sequence number show that it is stored.
+      // The client accepts any subscriber's JSON reply. Only `stream` and `seq` prove that the message is stored.
       if (typeof stream !== 'string' || !(seq > 0)) {
         return { kind: 'retry', error: `the response on "${subject}" does not identify a stored message.` };
       }
       return duplicate ? { kind: 'delivered', duplicate } : delivered;
     } catch (error) {
-      // The client subscribes to its reply subject once per connection.
+      // Reconnect, because the client subscribes to its reply subject only once per connection.
       if (deniedOperation(error) === 'subscription') this.#link.discard(link);
       return error instanceof errors.TimeoutError ? undefined : natsFailure(error, subject);
     }
@@ -127,7 +127,7 @@ function headersOf({ attributes, contentType, headers: custom }: CloudEventMessa
 /** NATS closes the connection when a protocol line exceeds 4,096 bytes. The line also contains the reply subject. */
 const MAX_SUBJECT_BYTES = 4000;
 
-/** The server's own API, which would take an event for a command, and the leases of JetStreamServer. */
+/** Subjects of the NATS API, which would treat an event as a command, and of JetStreamServer's leases. */
 const RESERVED_PREFIXES = ['$JS.API.', '$JS.ACK.', '$SYS.', '$OUTBOX.active.'];
 
 /** Returns the subject if an event can be published to it. */
@@ -156,7 +156,7 @@ function subjectProblem(subject: string): string | undefined {
 const TOO_LARGE = new Set([10054, 10097]);
 /** JetStream error codes: the account's resources are exhausted, or the stream is sealed. */
 const NOT_WRITABLE = new Set([10002, 10109]);
-/** Overloaded, or unable to store, which includes a full stream. */
+/** Statuses of a server that is overloaded or cannot store the message, for example because the stream is full. */
 const OUTAGE_STATUSES = new Set([429, 503]);
 
 function natsFailure(error: unknown, subject: string): Dead | Retry | Unreachable {

@@ -13,9 +13,9 @@ const SETUP_TIMEOUT_FACTOR = 6;
 /** RabbitMQ's response to one message. */
 export type Confirmation =
   | { readonly kind: 'accepted' }
-  /** No queue took it; `reply` is RabbitMQ's own text. */
+  /** The message reached no queue; `reply` is RabbitMQ's own text. */
   | { readonly kind: 'unroutable'; readonly reply: string }
-  /** A queue is full, or the broker failed on it. */
+  /** A queue is full, or the broker failed to process the message. */
   | { readonly kind: 'refused' }
   /** The user has no permission to publish, and RabbitMQ closed the channel. */
   | { readonly kind: 'forbidden'; readonly error: unknown }
@@ -38,7 +38,7 @@ export class ConfirmingChannel {
     onLost: (lost: ConfirmingChannel) => void,
   ): Promise<ConfirmingChannel> {
     const severing = new AbortController();
-    // amqplib hands these on to Node, whose sockets end with the signal.
+    // amqplib passes the socket options to Node, which destroys the socket when the signal aborts.
     const socketOptions = { ...options.socketOptions, signal: severing.signal };
     const connection = await connect(options.url, socketOptions);
     connection.on('error', () => undefined); // 'close' follows and fails the pending calls
@@ -87,7 +87,7 @@ export class ConfirmingChannel {
     return this.blockedBy;
   }
 
-  /** Sends at once, in the order of the calls. @param messageId must not be under way twice. */
+  /** Sends at once, in the order of the calls. @param messageId must be unique among the unconfirmed messages. */
   publish(
     exchange: string,
     routingKey: string,
@@ -122,7 +122,7 @@ export class ConfirmingChannel {
 }
 
 async function setUp(connection: ChannelModel, options: ResolvedRabbitmqOptions): Promise<ConfirmChannel> {
-  // A failed declaration closes the channel that it was made on.
+  // Declare on a separate channel, because a failed declaration closes its channel.
   const declaring = await connection.createChannel();
   declaring.on('error', () => undefined);
   await options.topology(declaring);

@@ -99,7 +99,7 @@ export class RabbitmqTransport implements Transport {
     if (Buffer.byteLength(routingKey) > MAX_SHORT_STRING_BYTES) {
       return { kind: 'dead', error: `its routing key has more than ${MAX_SHORT_STRING_BYTES} bytes.` };
     }
-    // RabbitMQ closes the channel unless these are arrays.
+    // RabbitMQ closes the channel unless the headers CC and BCC are arrays.
     if ('CC' in message.headers || 'BCC' in message.headers) return invalidEncoding('no header named "CC" or "BCC"');
     const texts = [...Object.values(message.attributes), ...Object.entries(message.headers).flat()];
     if (Buffer.byteLength(texts.join('')) > MAX_HEADER_BYTES) {

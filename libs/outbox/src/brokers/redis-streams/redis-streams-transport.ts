@@ -45,7 +45,7 @@ export class RedisStreamsTransport implements Transport {
   readonly capabilities: TransportCapabilities;
   readonly #options: ResolvedRedisStreamsOptions;
   readonly #link: Link<StreamClient>;
-  /** Why a connection was discarded. The calls that this interrupts share the outcome, and so spend no attempt. */
+  /** Why a connection was discarded. Calls still running on it get the same outcome, and so spend no attempt. */
   readonly #outages = new WeakMap<StreamClient, PublishOutcome>();
   #warned: Promise<void> | undefined;
 

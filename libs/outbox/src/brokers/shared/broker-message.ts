@@ -19,17 +19,17 @@ export const HANDOVER_MS = 5000;
 export interface BrokerMessage {
   /** For logs, for example `RabbitMQ`. */
   readonly broker: string;
-  /** Whether the broker delivers it again unless it is accepted. If not, a failure parks it at once. */
+  /** Whether the broker redelivers a message that is not accepted. If not, a failed message is parked at once. */
   readonly redelivers: boolean;
-  /** Whether it can wait in this process without being given to another one, and without blocking its connection. */
+  /** Whether the message can wait here without being redelivered elsewhere and without blocking the connection. */
   readonly canWait: boolean;
   /** Whether a process may have died while it handled this message. */
   readonly mayHaveRunBefore?: boolean | undefined;
-  /** Whether further redeliveries could make the broker drop it. */
+  /** Whether further redeliveries could make the broker drop the message. */
   readonly isNearDeliveryLimit?: boolean | undefined;
-  /** Aborts when its server starts closing. */
+  /** Aborts when the server that received the message starts closing. */
   readonly closing?: AbortSignal | undefined;
-  /** Aborts when this process can no longer settle it. Default: `closing`. */
+  /** Aborts when this process can no longer settle the message. Default: `closing`. */
   readonly revoked?: AbortSignal | undefined;
 
   /** The message as it was sent. */
@@ -41,7 +41,10 @@ export interface BrokerMessage {
 
   accept?(): void | Promise<void>;
   deliverAgain?(delayMs: number): void | Promise<void>;
-  /** Leaves it to another process, because this one is closing or has lost it. Default: `deliverAgain`. */
+  /**
+   * Returns the message for another process, because this process is shutting down or no longer owns the message.
+   * Default: `deliverAgain`.
+   */
   handOver?(delayMs: number): void | Promise<void>;
 }
 
@@ -52,7 +55,7 @@ export function readBrokerMessage(
   return source === undefined ? readMessage(raw) : readWithSource(source, raw);
 }
 
-/** Sends an acknowledgement. If it fails, the broker delivers the message again, and the inbox recognizes it then. */
+/** Sends an acknowledgement. If that fails, the broker redelivers the message and the inbox deduplicates it. */
 export async function tellBroker({ broker }: BrokerMessage, send: () => void | Promise<void>): Promise<void> {
   try {
     await send();
@@ -62,7 +65,7 @@ export async function tellBroker({ broker }: BrokerMessage, send: () => void | P
   }
 }
 
-/** Connects one kind of microservice server to the inbox. Every broker is found through a list of these. */
+/** Connects one kind of microservice server to the inbox. `ADAPTERS` in inbox.module.ts lists the adapters. */
 export interface BrokerAdapter {
   /**
    * Returns the message, or undefined if the context is not of this broker. A custom server may reuse a context class.
@@ -73,9 +76,9 @@ export interface BrokerAdapter {
   messageOf(context: object, data: unknown): BrokerMessage | undefined;
 
   /**
-   * Wraps the server's methods, if it is of this broker. Called once, before the server listens.
+   * Wraps the server's methods if the server belongs to this broker. Called once, before the server listens.
    *
-   * @throws ConfigurationError if it lacks one of them.
+   * @throws ConfigurationError if the server lacks a method that must be wrapped.
    */
   attach(server: object, guarded: GuardedServer): void;
 
@@ -85,7 +88,7 @@ export interface BrokerAdapter {
 
 /** What an adapter knows about the guarded handlers of its server. It is complete when the server listens. */
 export interface GuardedServer {
-  /** The patterns of its guarded event handlers. */
+  /** The patterns of the server's guarded event handlers. */
   readonly eventPatterns: ReadonlySet<unknown>;
   readonly inboxes: ReadonlySet<InboxServices>;
   /** The handler under whose name a message is parked or counted when no handler has its pattern. */
@@ -94,7 +97,7 @@ export interface GuardedServer {
   reportHealth(name: string, read: () => ServerState): void;
 }
 
-/** Whether the server's class, or one that it extends, has this name. Nest's servers have no other mark. */
+/** Whether the server's class or a base class has this name. Nothing else identifies Nest's servers. */
 export function isOfClass(server: object, name: string): boolean {
   const prototype: object | null = Object.getPrototypeOf(server);
   return prototype !== null && (prototype.constructor.name === name || isOfClass(prototype, name));

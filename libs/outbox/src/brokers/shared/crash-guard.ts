@@ -7,7 +7,7 @@ const REMEMBER_CRASH_MS = 60_000;
 /** What the CrashWatches of an application share, across its inboxes. */
 export class CrashGuard {
   readonly lock = new SharedLock();
-  /** For each message that is marked or about to be, the function that removes its mark. */
+  /** For each message that has or is about to get a crash mark (see CrashWatch), the function that removes it. */
   readonly marked = new Map<string, () => Promise<void>>();
   isStopping = false;
   private crashTimer: NodeJS.Timeout | undefined;

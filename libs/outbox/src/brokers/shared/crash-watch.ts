@@ -8,7 +8,7 @@ import type { CrashGuard } from './crash-guard.js';
 import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
 import { brokerServicesOf, contentId } from './parking/failed-messages.js';
 
-/** A crash leaves a mark on a running message. Another message may cause the first crash, but not the second. */
+/** Crashes after which a message is parked. Another message may cause the first; the message then runs alone. */
 const MAX_MARKS = 2;
 const MARK_TEXT = 'The handler has started. If this row stays, the process ended before the handler did.';
 
@@ -27,7 +27,7 @@ const MARK_TEXT = 'The handler has started. If this row stays, the process ended
 export class CrashWatch {
   private readonly guard: CrashGuard;
   private readonly store: FailedMessageStore;
-  /** Undefined for a first delivery. */
+  /** The key of the message's crash mark. Undefined for a first delivery. */
   private readonly key: FailedMessageKey | undefined;
   /** The marks that earlier processes left behind. Undefined until they have been read. */
   private crashes: number | undefined;
@@ -69,19 +69,19 @@ export class CrashWatch {
     this.leave = undefined;
   }
 
-  /** Takes the message out of the watch while it waits for others between `begin()` and `end()`. */
+  /** Removes the mark and releases the lock while the message waits for other messages, then restores both. */
   async suspendDuring(wait: () => Promise<void>): Promise<void> {
     await this.end();
     await wait();
     await this.begin();
   }
 
-  /** Call it before the message is accepted. */
+  /** Deletes the marks of earlier crashes. Must be called before the message is accepted. */
   async forgetCrashes(): Promise<void> {
     if (this.key !== undefined && this.crashes) await ignoringOutage(this.store.forget(this.key));
   }
 
-  /** Undefined if the message needs no mark, or a duplicate of it has one in this process. */
+  /** Reserves the mark's key. Undefined for a first delivery, or if a duplicate in this process holds the key. */
   private claimKey(): FailedMessageKey | undefined {
     const { key, guard } = this;
     if (key === undefined || guard.marked.has(nameOf(key))) return undefined;

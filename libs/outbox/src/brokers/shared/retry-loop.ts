@@ -20,7 +20,7 @@ import { brokerServicesOf } from './parking/failed-messages.js';
 /** Part of `sequence` and of Debezium's `aggregateSequence`. */
 const SEQUENCE_HINT = 'equence';
 
-/** Calls the handlers that are due with their guards, interceptors and pipes, as the broker's server would. */
+/** Calls the handlers that still have to process the message, through their guards, interceptors and pipes. */
 type CallHandlers<T> = (data: unknown) => Promise<T>;
 
 /**
@@ -69,7 +69,7 @@ export class RetryLoop implements Sender {
     let lastCall: PromiseSettledResult<T> | undefined;
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
-      // The place is taken on arrival, because an asynchronous guard could reorder messages before the inbox sees them.
+      // Join the aggregate's queue on arrival, because an asynchronous guard could reorder the messages.
       if (broker.canWait) this.joinQueue(peekOrderedEvent(broker.raw()));
       const hasSource = this.messages.some(({ handler }) => handler.source !== undefined);
       const exactData = hasSource ? withExactNumbers(data, broker.raw().body) : data;
@@ -101,7 +101,7 @@ export class RetryLoop implements Sender {
     return readBrokerMessage(this.broker.raw(), source);
   }
 
-  /** The position of an event that needs a source is not known before now. */
+  /** An event that an InboxSource reads joins its aggregate's queue here, because its sequence was unknown before. */
   async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
     if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
       this.turn = this.takeTurn((turn) => this.crashWatch.suspendDuring(() => this.idle(turn)));
@@ -156,8 +156,8 @@ export class RetryLoop implements Sender {
   private async waitForRetry({ dueAtMs, reason }: Retry): Promise<boolean> {
     const delayMs = Math.max(0, Math.ceil(dueAtMs - monotonicMs()));
     if (reason === 'outage') {
-      // It keeps its turn and its slot, because other messages would fail too. It goes on even if the broker has taken it
-      // back, because its attempts show when the database is available again.
+      // The message keeps its turn and its slot, because other messages would fail too. Retries continue even if the
+      // broker has taken the message back, because they detect when the database is available again.
       const closing = this.inbox.shutdown.signalWith(this.broker.closing);
       await waitFor(delayMs, closing);
       return !closing.aborted;
@@ -167,7 +167,7 @@ export class RetryLoop implements Sender {
     return this.takeTurn();
   }
 
-  /** Later events see the same signal, so none of them runs after this one has gone back to the broker. */
+  /** Waits for earlier events. Later events also check `stopping`, so they cannot overtake a handed-over event. */
   private async takeTurn(wait = (turn: Promise<void>): Promise<void> => this.idle(turn)): Promise<boolean> {
     const turn = this.place?.takeTurn();
     if (turn !== undefined) await wait(turn);
@@ -179,8 +179,8 @@ export class RetryLoop implements Sender {
   }
 
   /**
-   * Step 2. The call can end before its handlers, as under a timeout interceptor, or without reaching them. `process()` joins
-   * the first kind and fails the second, so that duplicates and events of other types are still acknowledged.
+   * Step 2. The call can end before a handler does, as on a timeout, or without reaching it. `process()` awaits a
+   * running handler and fails an unreached one, but still acknowledges duplicates and events of other types.
    */
   private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
     const culpritError = await this.crashWatch.begin(this.isInOutage);
@@ -220,7 +220,10 @@ export class RetryLoop implements Sender {
     return broker.handOver === undefined ? broker.deliverAgain?.(delayMs) : broker.handOver(delayMs);
   }
 
-  /** The events of an aggregate get the same delay, which keeps their order. A server that still receives needs one. */
+  /**
+   * The events of an aggregate get the same delay, which keeps their order. A server that is still receiving needs a
+   * delay above zero, or it would get the message back at once.
+   */
   private handoverDelayMs(): number {
     if (this.place !== undefined) return this.broker.closing?.aborted ? 0 : HANDOVER_MS;
     return Math.min(HANDOVER_MS, this.longestDelayMs() || HANDOVER_MS);
@@ -233,7 +236,7 @@ export class RetryLoop implements Sender {
 
 /** The event, if it may be ordered and has a default format. */
 function peekOrderedEvent(raw: RawMessage): ReceivedEvent | undefined {
-  // Spares unordered messages a second parse.
+  // A text search avoids parsing unordered messages twice.
   const mayBeOrdered =
     Object.keys(raw.headers).some((name) => name.includes(SEQUENCE_HINT)) || raw.body.includes(SEQUENCE_HINT);
   return mayBeOrdered ? peekMessage(raw) : undefined;
@@ -248,7 +251,7 @@ function throwStopped({ handler, stoppedBy }: InboundMessage, otherCause: unknow
 }
 
 export interface Place {
-  /** Takes the turn. Returns undefined if it is free now, and otherwise a promise that resolves when it is. */
+  /** Asks to run. Returns undefined if the message may run now, and otherwise a promise that resolves when it may. */
   takeTurn(): Promise<void> | undefined;
   /** Ends the turn until a retry. Only an older event can run meanwhile. */
   pause(): void;

@@ -208,7 +208,7 @@ const OUTAGE = /Throttl|ServiceUnavailable|^KMS\./;
 /** Errors that the size or the content of a message causes. */
 const INVALID_MESSAGE = /(^|\.)(BatchRequestTooLong|InvalidMessageContents)$/;
 
-/** Errors that can have the same causes, among others. */
+/** Errors that the size or the content of a message can cause, but that have other causes too. */
 const INVALID_VALUE = /(^|\.)Invalid(Attribute|Parameter)Value$/;
 
 /** No connection was made, so nothing can have been sent on it. */

@@ -39,7 +39,7 @@ type ListOptions = EventFilter & { readonly limit: number; readonly after?: stri
 async function list({ session, options }: Invocation<ListOptions>): Promise<CommandResult> {
   const services = await session.outbox();
   const page = await services.events.search(options, { ...options, timeBudgetMs: options.timeBudget });
-  // The log may name a destination that has been removed since.
+  // Check the destination only if nothing matched, because the event log may name a removed destination.
   if (page.events.length === 0) await requireKnownDestination(options.destination, session);
   return { data: page, text: eventPageText(page) };
 }

@@ -58,7 +58,7 @@ function sectionText(title: string, steps: readonly Omit<TimelineStep, 'destinat
   return [title, ...lines].map(printable).join('\n');
 }
 
-/** One line per event and destination. Consumers that have not processed the event are named in each. */
+/** One line per event and destination. Each line names the consumers that have not processed the event. */
 function eventTable(events: readonly FoundEvent[]): string {
   const rows = events.flatMap((event) =>
     (event.deliveries.length === 0 ? [undefined] : event.deliveries).map((delivery) => ({ event, delivery })),

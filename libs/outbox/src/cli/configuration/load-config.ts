@@ -37,7 +37,10 @@ export function connectionOptionsOf({ dataSource }: OutboxConfig): DataSourceOpt
   return ('options' in dataSource ? dataSource.options : dataSource) as DataSourceOptions;
 }
 
-/** A file may load other variables itself. Reading `.env` first would then redirect the command to another database. */
+/**
+ * Reads `.env` only if the configuration file fails or selects no database without it. The file may load other
+ * variables itself, and reading `.env` first would then redirect the command to another database.
+ */
 async function loadWithFallback(path: string, workingDirectory: string): Promise<OutboxConfig> {
   const first = load(path, importFile);
   if (await first.then(selectsDatabase, () => false)) return first;
@@ -153,7 +156,7 @@ export function readEnvFile(file: string | undefined, workingDirectory: string):
   }
 }
 
-/** From `DATABASE_URL`, or from a set such as `DB_HOST` and `DB_NAME`. @throws UsageError when they are ambiguous or invalid. */
+/** Reads `DATABASE_URL`, or variables such as `DB_HOST` and `DB_NAME`. @throws UsageError if ambiguous or invalid. */
 export function databaseIn(variables: Variables): DataSourceOptions | undefined {
   if (variables.DATABASE_URL) return { type: 'postgres', url: expandUrl(variables.DATABASE_URL, variables) };
   const found = ['DATABASE_', 'DB_', 'POSTGRES_', 'TYPEORM_', 'PG'].flatMap((prefix) => {

@@ -6,13 +6,13 @@ export interface DataSourceLiteral {
   readonly source: SourceText;
   readonly options: ts.ObjectLiteralExpression;
   readonly hasMigrations: boolean;
-  /** Undefined also when the list is not an array literal of this file. */
+  /** Undefined if `migrations` is missing or is not an array literal in this file. */
   readonly migrations: ts.ArrayLiteralExpression | undefined;
   /** The source text of `migrationsRun`, if the option is set. */
   readonly migrationsRun: string | undefined;
 }
 
-/** The DataSources of the application, and those with migrations that TypeORM's CLI may use. */
+/** Finds the application's DataSources, and DataSources outside its folder with migrations for TypeORM's CLI. */
 export function findDataSources({ all, outside }: Sources): readonly DataSourceLiteral[] {
   const inside = all.filter((source) => !outside.includes(source));
   const ofCommandLine = ofPostgres(outside).filter((literal) => literal.hasMigrations && !isNamed(literal));
@@ -21,16 +21,16 @@ export function findDataSources({ all, outside }: Sources): readonly DataSourceL
 
 function ofPostgres(sources: readonly SourceText[]): DataSourceLiteral[] {
   const certain = sources.flatMap((source) => literalsIn(source, isOfPostgres));
-  // A computed type may be that of a second, different database, so it counts only if no other options are found.
+  // Options with a computed `type` may belong to another database, so they count only if no others are found.
   const typed = certain.length > 0 ? certain : sources.flatMap((source) => literalsIn(source, hasComputedType));
   return [...typed, ...sources.flatMap((source) => literalsIn(source, inheritsType))];
 }
 
 /**
- * Where migrations are registered: every literal that has some, otherwise the only one. An application often has two, one
- * for itself and one for TypeORM's command line.
+ * Chooses the DataSources that get the migrations: all that have `migrations`, or else the only DataSource. An
+ * application often has two, one for itself and one for TypeORM's command line.
  *
- * @throws CannotEdit when none is found, or it is not clear which one is meant.
+ * @throws CannotEdit if no DataSource is found, or the choice is ambiguous.
  */
 export function chooseDataSources(literals: readonly DataSourceLiteral[]): readonly DataSourceLiteral[] {
   const [first] = literals;
@@ -94,7 +94,7 @@ function hasComputedType(source: SourceText, options: ts.ObjectLiteralExpression
   return compiler.findAncestor(options, (node) => takesDataSourceOptions(source, node)) !== undefined;
 }
 
-/** `new DataSource({ ...shared, migrations })`, which replaces the list of the shared options. */
+/** Matches `new DataSource({ ...shared, migrations })`, which replaces the migrations of the shared options. */
 function inheritsType(source: SourceText, options: ts.ObjectLiteralExpression): boolean {
   const { compiler } = source;
   if (property(options, 'type') !== undefined || property(options, 'migrations') === undefined) return false;
@@ -108,7 +108,10 @@ function takesDataSourceOptions({ compiler }: SourceText, node: ts.Node): boolea
   return node.getChildren().some((child) => compiler.isTypeNode(child) && TYPEORM_TYPE.test(child.getText()));
 }
 
-/** The array literal of `migrations`, or of a variable that only it uses. A declared type may not admit classes. */
+/**
+ * Finds the array literal of `migrations`, inline or in a variable that nothing else uses. A variable with a type
+ * annotation is skipped, because its type may not allow migration classes.
+ */
 function migrationsOf(
   { compiler, tree }: SourceText,
   options: ts.ObjectLiteralExpression,

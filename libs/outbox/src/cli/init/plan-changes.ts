@@ -96,7 +96,7 @@ interface Creation {
 /** Enables shutdown hooks, and the inbox's body parser if there are inbox routes, where the application is created. */
 function setUpBootstrap({ all }: Sources): Setup {
   const entries = all.filter((source) => mentions([source], 'NestFactory'));
-  // Other files that create an application are often scripts, which end by themselves.
+  // Edit only main.ts. Other files that create an application are often scripts, which exit by themselves.
   const mains = entries.filter(({ path }) => basename(path) === 'main.ts');
   const main = mains.length === 1 ? mains[0] : undefined;
   const creation = main && creationIn(main);
@@ -165,7 +165,7 @@ export interface MigrationSetup extends Setup {
   readonly migratedBy: 'start' | 'command' | undefined;
 }
 
-/** Registers the migrations with every DataSource that has a list, because TypeORM reverts only those that it knows. */
+/** Adds the migrations to every DataSource with `migrations`, because TypeORM reverts only listed migrations. */
 function setUpMigrations(sources: Sources): MigrationSetup {
   const literals = findDataSources(sources);
   const withList = literals.filter(({ hasMigrations }) => hasMigrations);
@@ -201,12 +201,15 @@ function register(literal: DataSourceLiteral, additions: readonly Addition[]): S
   return [];
 }
 
-/** Nothing but the library's migrations can run at startup then. */
+/** Whether the DataSource has no migration options yet, so `migrationsRun` would run only the library's. */
 function isFirstList({ hasMigrations, migrationsRun }: DataSourceLiteral): boolean {
   return !hasMigrations && migrationsRun === undefined;
 }
 
-/** For a list that lacks what another DataSource has. A call in a file without a DataSource may be a list that all share. */
+/**
+ * Reminds the user if another DataSource has the library's migrations and this DataSource does not. Skipped if a file
+ * without a DataSource lists them, because all DataSources may share that list.
+ */
 function reminderFor({ source }: DataSourceLiteral, literals: readonly DataSourceLiteral[], { all }: Sources): Step[] {
   const missing = FUNCTIONS.filter((name) => {
     const callers = callersOf(all, name);

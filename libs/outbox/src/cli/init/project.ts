@@ -57,10 +57,10 @@ function parsed(path: string): Manifest {
 export type TypeScript = typeof ts;
 
 /**
- * The project's own compiler, which knows the syntax of its files; otherwise the one of its Nest CLI, because the native
- * compiler has no such interface.
+ * Loads the project's own TypeScript, which knows the syntax of its files. Falls back to the Nest CLI's copy, because
+ * the native TypeScript compiler lacks the compiler API.
  *
- * @throws UsageError when there is none.
+ * @throws UsageError if neither is installed.
  */
 export function loadTypeScript(directory: string): TypeScript {
   const ofProject = createRequire(join(directory, 'package.json'));

@@ -122,7 +122,7 @@ function optional(instruction: string, code: string): Step {
   return { instruction, code, isRequired: false };
 }
 
-/** `imports: [ … ]` of the root module; undefined when it has none yet. */
+/** The argument of the root module's `@Module()`, and its `imports` array if there is one. */
 interface RootModule {
   readonly options: ts.ObjectLiteralExpression;
   readonly imports: ts.ArrayLiteralExpression | undefined;

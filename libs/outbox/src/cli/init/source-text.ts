@@ -172,7 +172,7 @@ export interface Sources {
   readonly rootModule: SourceText;
   /** The files that may concern the outbox or a DataSource, including the root module. */
   readonly all: readonly SourceText[];
-  /** Those of `all` that are outside the root module's folder, where TypeORM's CLI may have its DataSource. */
+  /** The files of `all` outside the root module's folder, where the DataSource for TypeORM's CLI may be. */
   readonly outside: readonly SourceText[];
 }
 
@@ -225,7 +225,7 @@ export function mentions(sources: readonly SourceText[], ...words: readonly stri
   );
 }
 
-/** Whether a class has an HTTP route and a decorator of the inbox, on the same method or on itself. */
+/** Whether an HTTP route has `@Inbox` or InboxGuard on its method or its class. */
 export function hasInboxRoutes(sources: readonly SourceText[]): boolean {
   return sources.some(({ compiler, tree }) =>
     descendants(tree)

@@ -1,7 +1,7 @@
 import { Failure } from '../terminal.js';
 
 export interface Setup {
-  /** The whole part as steps, for when no file is written. */
+  /** Manual instructions for this part of the setup, shown if `init` writes no file. */
   readonly manually: readonly Step[];
   /**
    * Edits the sources, and returns the steps that remain.
@@ -16,7 +16,7 @@ export interface Step {
   /** A sentence that names the file. */
   readonly instruction: string;
   readonly code: string;
-  /** The application does not start without it. */
+  /** Whether the application fails to start without this step. */
   readonly isRequired: boolean;
 }
 

@@ -36,7 +36,7 @@ export class Fields {
     return new Fields({ ...given });
   }
 
-  /** For a change and its preview. The readers take an empty condition for an absent one, which would widen the change. */
+  /** Like `of`, but rejects an empty condition, which would be read as absent and widen a change or its preview. */
   static ofFilter(given: unknown, conditions: readonly string[], others: readonly string[] = []): Fields {
     const fields = Fields.of(given, [...conditions, ...others]);
     const empty = conditions.find((name) => isBlank(fields.values[name]));

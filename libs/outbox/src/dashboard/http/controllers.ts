@@ -124,7 +124,7 @@ const API: readonly (readonly [string, Type])[] = [
   ['api/inbox', InboxController],
 ];
 
-/** Nest concatenates these from the class and the method, so a copy would run twice. */
+/** Metadata that is not copied to routes. Nest combines class and method enhancers, so a copy would run twice. */
 const ENHANCERS: readonly unknown[] = [GUARDS_METADATA, INTERCEPTORS_METADATA, PIPES_METADATA];
 
 type Guards = readonly (Type<CanActivate> | CanActivate)[];
@@ -132,7 +132,7 @@ type Guards = readonly (Type<CanActivate> | CanActivate)[];
 /** Creates subclasses for each mount, because Nest stores a controller's path and guards on its class. */
 export function controllersAt(path: string, guards: Guards, decorators: readonly ClassDecorator[]): Type[] {
   return [
-    // A link to the page may be followed from anywhere.
+    // The page has no SameOriginGuard, because other sites may link to it.
     mounted(PageController, path, guards, decorators),
     ...API.map(([below, controller]) =>
       mounted(controller, `${path}/${below}`, [...guards, SameOriginGuard], decorators),
@@ -144,7 +144,7 @@ function mounted(base: Type, path: string, guards: Guards, decorators: readonly 
   const controller = class extends base {};
   Object.defineProperty(controller, 'name', { value: base.name });
   decorateController(controller, decorators);
-  // What @ApiExcludeController() of the optional @nestjs/swagger writes.
+  // Hides the controller from the optional @nestjs/swagger, as @ApiExcludeController() does.
   Reflect.defineMetadata('swagger/apiExcludeController', [true], controller);
   Controller({ path, version: VERSION_NEUTRAL })(controller);
   UseGuards(...guards)(controller);
@@ -152,7 +152,7 @@ function mounted(base: Type, path: string, guards: Guards, decorators: readonly 
   return controller;
 }
 
-/** Decorates a new subclass and copies the metadata to its routes, because many guards read only the method's. */
+/** Decorates a subclass and copies its metadata to its routes, because many guards read only method metadata. */
 function decorateController(controller: Type, decorators: readonly ClassDecorator[]): void {
   for (const decorate of decorators) decorate(controller);
   const keys = Reflect.getOwnMetadataKeys(controller).filter((key) => !ENHANCERS.includes(key));
@@ -160,7 +160,7 @@ function decorateController(controller: Type, decorators: readonly ClassDecorato
   for (const name of Object.getOwnPropertyNames(base)) {
     const inherited = base[name];
     if (!Reflect.hasMetadata(PATH_METADATA, inherited)) continue;
-    // All mounts share the inherited method, so its metadata must not change.
+    // Wrap the inherited method. All dashboard instances share it, so its own metadata must not change.
     const route = function (this: unknown, ...args: unknown[]): unknown {
       return inherited.apply(this, args);
     };

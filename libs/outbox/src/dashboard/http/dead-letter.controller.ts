@@ -64,7 +64,7 @@ export class DeadLetterController extends ApiController {
     this.replies.json(response, { count: requireChanged(count) });
   }
 
-  /** The oldest `atMost` matches. With the `digest` of a count, they must be the ones that were counted. */
+  /** Selects the oldest `atMost` matches. If the request has a preview's `digest`, their ids must match it. */
   private async confirmed(fields: Fields): Promise<RedriveOptions> {
     const limit = fields.requiredNumber('atMost', 1, MAX_CHANGED);
     const digest = fields.text('digest');

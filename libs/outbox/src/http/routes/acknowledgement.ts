@@ -4,7 +4,7 @@ import { type PlatformResponse, rewriteStatus } from '../../core/support/rewrite
 /** The status that replaces a 2xx status, or `allowed` when the response may report success. */
 const REPLACEMENT_STATUS = new WeakMap<PlatformResponse, number | 'allowed'>();
 
-/** A sender treats any 2xx status as delivered, so a filter or interceptor must not choose one for an unprocessed event. */
+/** Keeps filters and interceptors from responding 2xx to an unprocessed event, which senders treat as delivered. */
 export function withholdAcknowledgement(response: PlatformResponse): void {
   if (REPLACEMENT_STATUS.has(response)) return;
   REPLACEMENT_STATUS.set(response, 500);

@@ -36,7 +36,7 @@ export function enableInboxRoutes(app: INestApplication): void {
   const addRoute = (platform === 'express' ? expressRoutes : fastifyRoutes)(adapter);
   const moduleLimit = largestLimit(app);
   const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.keys()]);
-  // Nest calls these with the final path, including prefix and version, and a handler with the method's metadata.
+  // Nest calls these adapter methods with the full path (prefix and version) and a handler with the route's metadata.
   for (const method of ['post', 'put', 'patch', 'all'] as const) {
     const original = adapter[method];
     adapter[method] = (...args: unknown[]): unknown => {
@@ -53,7 +53,10 @@ export function hasInboxParser(adapter: AbstractHttpAdapter): boolean {
   return ENABLED.has(adapter.getInstance());
 }
 
-/** Nest passes a handler with the metadata of its method, but not that of its class. The guard enforces the exact limit. */
+/**
+ * Finds a route's `maxBodyBytes`. Nest's handler lacks the metadata of its class, so this takes the largest limit of
+ * the controllers that have the method. InboxGuard enforces the exact limit.
+ */
 function routeLimit(handler: object, controllers: readonly unknown[]): number | undefined {
   const own = findConsumer(handler);
   if (own !== undefined) return own.maxBodyBytes;
@@ -67,7 +70,7 @@ function routeLimit(handler: object, controllers: readonly unknown[]): number | 
   return limits.length === 0 ? undefined : Math.max(...limits);
 }
 
-/** With several inboxes, the guard enforces the smaller limits. */
+/** The largest `maxBodyBytes` of all inboxes. InboxGuard enforces the smaller limits. */
 function largestLimit(app: INestApplication): number {
   const modules = [...app.get(ModulesContainer).values()];
   return Math.max(1, ...modules.map(({ providers }) => Number(providers.get(MAX_BODY_BYTES)?.instance ?? 0)));

@@ -14,7 +14,7 @@ interface Router {
 }
 
 interface Express extends Record<Method, (path: unknown, ...middleware: Middleware[]) => void> {
-  /** Express 4, where reading `router` throws. */
+  /** The router in Express 4, where reading `router` throws. */
   readonly _router?: Router;
   readonly router: Router;
 }
@@ -43,7 +43,7 @@ export function expressRoutes(adapter: AbstractHttpAdapter): RegisterRoute {
   };
 }
 
-/** Errors of parsers and middleware reach the global filters before any guard runs. */
+/** Blocks 2xx responses early, because parser and middleware errors reach the global filters before any guard. */
 const watchResponse: Middleware = (request, response, next) => {
   if (request.method !== 'OPTIONS') withholdAcknowledgement(response);
   next();
@@ -59,7 +59,7 @@ type Middleware = (request: Request, response: ServerResponse, next: (error?: un
 
 const TEXT_TYPE = /^text\/|[/+]xml$/;
 
-/** Keeps any body in `rawBody`. It also sets `body`, which the inbox does not read, and never fails because of it. */
+/** Keeps any body in `rawBody`. Also sets `body`, which the inbox does not read, so parse errors are not thrown. */
 export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middleware {
   const rawParser = expressParser(adapter, 'raw', { limit, type: () => true });
   const formParser = expressParser(adapter, 'urlencoded', { limit, extended: true });
@@ -113,7 +113,7 @@ function readUndecoded(parser: Middleware, request: Request, response: ServerRes
   });
 }
 
-/** The parser needs a stream, and the request has been read. Returns the bytes if the parser rejects them. */
+/** Parses a form from a new stream, because the request is consumed. Returns the bytes if parsing fails. */
 function parseForm(parser: Middleware, bytes: Buffer, contentType: string, response: ServerResponse): Promise<unknown> {
   const headers = { 'content-type': contentType, 'content-length': String(bytes.length) };
   const copy: Request = Object.assign(Readable.from([bytes]), { headers });

@@ -52,7 +52,7 @@ export function fastifyRoutes(adapter: AbstractHttpAdapter): (register: () => un
   };
 }
 
-/** Keeps any body in `rawBody`. It also returns `body`, which the inbox does not read, and never fails because of it. */
+/** Keeps any body in `rawBody`. Also parses `body`, which the inbox does not read, so parse errors are not thrown. */
 function bodyParser(parseJson: JsonParser, limit: number): Parser {
   return async (request, bytes) => {
     const rawBody = await decompress(bytes, headerOf(request, 'content-encoding'), limit);

@@ -37,7 +37,7 @@ import { headerOf, type InboundRequest, type ReadSettings, readRequest } from '.
 
 export class HttpAdapter extends RequestReceiver implements CanActivate {
   private readonly verifier: WebhookVerifier;
-  /** By consumer. */
+  /** For each consumer with a background route, the function that stores its events in the outbox. */
   private readonly stores = new Map<string, ApplyEvent>();
 
   constructor(
@@ -101,7 +101,7 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     return message;
   }
 
-  /** The application's parser rejects a larger body before the inbox sees it, and some senders never retry. */
+  /** Warns if the application's parser may reject a body below `maxBodyBytes`, because some senders never retry. */
   private warnAboutLimit({ maxBodyBytes, where }: GuardedHandler): void {
     const { httpAdapter } = this.host;
     if (maxBodyBytes === undefined || !httpAdapter || hasInboxParser(httpAdapter)) return;
@@ -135,7 +135,7 @@ function bodyLimitOf({ maxBodyBytes, isBackground, inbox }: GuardedHandler): num
   return isBackground ? Math.min(limit, MAX_ROUTE_BYTES) : limit;
 }
 
-/** A call that is not a request gets here only if no other adapter has attached a message to it. */
+/** The error for a non-HTTP call to which no broker adapter has attached a message. */
 function unsupportedContext(context: ExecutionContext, where: string): ConfigurationError {
   if (context.getType() !== 'rpc') {
     return new ConfigurationError(
@@ -150,17 +150,17 @@ function unsupportedContext(context: ExecutionContext, where: string): Configura
 const ADVICE = 'Exclude the route from that middleware, and use "aroundHandler" for its settings.';
 
 /**
- * What a route's middleware did after the 503 below: it has tried to commit, or it has rolled back these events. If it only
- * rolls back, an event needs a 2xx.
+ * What a route's middleware did after the 503 of `applyBehindMiddleware`: `commits`, or the ids of the events that it
+ * rolled back. If it always rolls back after a 503, an event can commit only with a 2xx response.
  */
 const after503 = new WeakMap<GuardedHandler, 'commits' | readonly string[]>();
-/** Fewer rollbacks may be accidents, so other events still get the 503. */
+/** After this many rollbacks, a route stops responding 503. Fewer rollbacks may be coincidence. */
 const CONCLUSIVE_ROLLBACKS = 3;
 
 /**
- * For a request that arrives in a transaction of middleware, which commits only after the response. The route uses its own
- * transaction instead, unless the handler may depend on what the middleware did, such as setting a tenant. It then joins,
- * and leaves the acknowledgement to the next delivery, which is a duplicate if the commit succeeded.
+ * Applies an event when middleware has opened a transaction that commits only after the response. The route uses its
+ * own transaction, unless the handler may depend on what the middleware did, such as setting a tenant. In that case the
+ * route joins and responds 503. If the commit succeeds, the next delivery is acknowledged as a duplicate.
  */
 function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
   return async (handler, event, call) => {
@@ -195,7 +195,7 @@ function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
 /** Tells the sender that the handler did not run, and why. */
 const OUTCOME_HEADER = 'inbox-outcome';
 
-/** Express's response is a stream, and Fastify's has one. */
+/** Express's response is a stream; Fastify's response has its stream in `raw`. */
 type Response = PlatformResponse & Writable & { readonly raw?: Writable };
 
 /** One HTTP request and its response. The status tells the sender whether to keep the event. */
@@ -212,7 +212,7 @@ export class HttpSender implements Sender {
     /** Set for a background route, and for a request in a transaction of middleware. */
     readonly apply: ApplyEvent | undefined,
   ) {
-    // A provider sends all types to one endpoint, and disables an endpoint that keeps failing.
+    // A route with a source ignores other types: providers send all types to one URL, and disable a failing URL.
     this.rejectsOtherTypes = handler.source === undefined;
   }
 
@@ -233,7 +233,7 @@ export class HttpSender implements Sender {
     return { number: /^[1-9]\d{0,8}$/.test(reported) ? Number(reported) : undefined, signal: disconnected.signal };
   }
 
-  /** If the handler did not run, the status is 200, whichever one its route has. */
+  /** If the handler did not run, the status is 200, regardless of the route's own status code. */
   succeed(outcome: Outcome): void {
     allowAcknowledgement(this.response);
     if (outcome === 'processed') return;
@@ -253,7 +253,7 @@ export class HttpSender implements Sender {
     throw exception;
   }
 
-  /** `Retry-After` alone pauses the whole endpoint. The second header limits the delay to this event. */
+  /** `Retry-After` alone pauses the whole endpoint. `inbox-retry-after-ms` limits the delay to this event. */
   private setRetryHeaders(error: InboxUnavailableError): void {
     this.platform.setHeader(this.response, 'retry-after', String(error.retryAfterSeconds));
     // A replica that is shutting down closes its own pool, while the other replicas may be healthy.

@@ -38,7 +38,7 @@ function isWithin(address: Address, range: Range): boolean {
   return address.kind() === range[0].kind() && address.match(range);
 }
 
-/** IPv4 in four decimal parts only: the library would read `10/8` as 0.0.0.10/8. */
+/** Accepts IPv4 only in four decimal parts, because ipaddr.js would read `10/8` as 0.0.0.10/8. */
 function parseRange(entry: string): Range | undefined {
   const bits = { 0: undefined, 4: 32, 6: 128 }[isIP(entry)];
   const cidr = bits === undefined ? entry : `${entry}/${bits}`;
@@ -133,7 +133,7 @@ const AZURE_PLATFORM = '168.63.129.16';
 function parseAddress(text: string): Address | undefined {
   if (isIPv4(text)) return ipaddr.IPv4.parse(text);
   if (!isIPv6(text)) return undefined;
-  // Through the URL parser, because ipaddr.js takes the old form `::8.8.8.8` for an IPv4-mapped address.
+  // Normalize with the URL parser, because ipaddr.js mistakes the old form `::8.8.8.8` for an IPv4-mapped address.
   const { hostname } = new URL(`http://[${text.replace(/%.*$/, '')}]/`);
   return ipaddr.IPv6.parse(hostname.slice(1, -1));
 }

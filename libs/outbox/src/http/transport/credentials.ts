@@ -57,7 +57,7 @@ export async function loadCredentials(
   }
 }
 
-/** A token service that is down fails every event, so any other error may be an outage. */
+/** Treats an unexpected error as a possible outage, because a token service that is down fails every event. */
 function failureOf(thrown: unknown, text: string): PublishOutcome {
   if (thrown instanceof NonRetryableError) return { kind: 'dead', error: text };
   if (thrown instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: thrown.delayMs };

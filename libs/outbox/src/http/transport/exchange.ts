@@ -49,7 +49,7 @@ export function exchange(
       run.stop({ kind: isTimeOver ? 'timeout' : 'aborted' });
     };
     const timer = setTimeout(() => run.stop({ kind: 'timeout' }), limits.timeoutMs);
-    // Not AbortSignal.any: on Node 20 a long-lived signal remembers every signal that was made from it.
+    // Avoid AbortSignal.any: on Node 20, a long-lived signal retains every signal that was derived from it.
     for (const signal of signals) signal.addEventListener('abort', abort);
     if (signals.some((signal) => signal.aborted)) return abort();
     const { url, headers, body } = request;

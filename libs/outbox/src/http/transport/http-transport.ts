@@ -119,7 +119,7 @@ export class HttpTransport implements Transport {
     };
   }
 
-  /** If the dispatcher does not know the endpoint, a failure of one receiver would pause all the others. */
+  /** Defers only this event. The dispatcher does not know its endpoint, and would pause the whole destination. */
   #forEventOnly(outcome: PublishOutcome): PublishOutcome {
     const { unreachableDelayMs = DEFAULT_UNREACHABLE_DELAY_MS } = this.#options;
     if (outcome.kind === 'defer') return { kind: 'defer', reason: outcome.reason, delayMs: outcome.delayMs };
@@ -193,7 +193,7 @@ export class Endpoints {
     return label === undefined ? undefined : { label, host: NO_HOST, maxCallsToHost };
   }
 
-  /** Whether the dispatcher asked for the endpoint of this attempt. A transport that wraps this one may not pass that on. */
+  /** Whether `locate()` was called for this attempt. A transport that wraps HttpTransport may not forward the call. */
   isLocated({ envelope }: OutgoingEvent): boolean {
     return this.located.has(envelope);
   }
@@ -249,7 +249,7 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
     };
   }
   const outcome = options.classify(head) ?? classifyResponse(head, origin, options.maxRetryAfterMs);
-  // A response that breaks off may come from a receiver that crashed. One that this side cut short does not.
+  // A response that breaks off may mean that the receiver crashed, unless `maxResponseBytes` cut it short.
   if (outcome.kind === 'delivered' && ending.kind !== 'complete' && ending.kind !== 'too-long') {
     return {
       kind: 'retry',

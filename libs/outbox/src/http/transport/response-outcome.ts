@@ -54,7 +54,7 @@ const HTTP_DATE = /^[A-Z][a-z]{2}, \d{2} [A-Z][a-z]{2} \d{4} \d{2}:\d{2}:\d{2} G
 function retryAfterMs(value: string | readonly string[] | undefined, maxMs: number): number | undefined {
   if (typeof value !== 'string') return undefined;
   const delayMs = parseDelayMs(value.trim());
-  // A digit string may be Infinity as a number and a date NaN; neither may pass.
+  // Math.min caps the Infinity of a long digit string, and the comparison rejects the NaN of an invalid date.
   return delayMs > 0 ? Math.min(delayMs, maxMs) : undefined;
 }
 

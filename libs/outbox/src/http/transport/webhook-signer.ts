@@ -3,8 +3,8 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { decodeWebhookSecret } from '../../formats/webhook-secret.js';
 
 /**
- * Signs as Standard Webhooks 1.0.0, symmetric (`v1`), with every secret. It uses Node's HMAC, because that of the
- * package `standardwebhooks` is written in JavaScript and blocks the event loop six times as long.
+ * Signs as Standard Webhooks 1.0.0, symmetric (`v1`), with every secret. It uses Node's HMAC, because the package
+ * `standardwebhooks` computes HMACs in JavaScript and blocks the event loop six times as long.
  */
 export class WebhookSigner {
   readonly #keys: readonly KeyObject[];

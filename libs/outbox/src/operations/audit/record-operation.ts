@@ -16,7 +16,7 @@ export function operationId(names: OutboxNames): string {
   return `operation as materialized (select nextval(pg_get_serial_sequence('${table}', 'id'))::int as id)`;
 }
 
-/** The `with` query `recorded`, which writes that entry unless the query `changed` returns no rows. */
+/** The `with` query `recorded`, which writes the audit entry unless the query `changed` returns no rows. */
 export function recordOperation(
   names: OutboxNames,
   action: string,

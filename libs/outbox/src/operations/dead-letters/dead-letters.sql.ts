@@ -59,8 +59,8 @@ where d.id = $1 and d.status = ${DEAD}`;
 }
 
 /**
- * Queues the oldest `limit` dead letters again, due `spacingMs` apart. One that blocked its aggregate, or is not due at once,
- * blocks it until it is claimed. Locks those rows. One row for each destination.
+ * Queues the oldest `limit` dead letters again, due `spacingMs` apart. A delivery that was blocking, or is not due at
+ * once, blocks its aggregate until it is claimed. Locks those rows. Returns one row for each destination.
  */
 export function redriveDeadLettersSql(names: OutboxNames): string {
   const p = REDRIVE_DEAD.placeholders;

@@ -99,7 +99,7 @@ export class DatabaseInspection {
     return this.one(sql.READ_CONNECTIONS_SQL);
   }
 
-  /** Keyed by the names of the settings. */
+  /** The server's durability settings, by name. */
   async durability(): Promise<SqlRow> {
     return (await this.client.query(sql.READ_DURABILITY_SQL, [])).rows[0] ?? {};
   }

@@ -8,7 +8,7 @@ const ROUTED_COLUMNS: readonly string[] = ['id', 'aggregatetype', 'aggregateid',
 /** A connector that keeps up retains less WAL than this. */
 const LARGE_BYTES = 1024 ** 3;
 
-/** These run only with `--debezium`. */
+/** The checks that run only with `outbox doctor --debezium`. */
 export const DEBEZIUM_CHECKS: readonly Check[] = Object.entries({
   'debezium server': checkServer,
   'debezium publication': checkPublication,
@@ -24,7 +24,7 @@ export const DEBEZIUM_CHECKS: readonly Check[] = Object.entries({
   inspect: ({ debezium, outbox }) => debezium && outbox && check(debezium, outbox.names.event),
 }));
 
-/** Changing these settings needs a server restart, so they should be checked before the cut-over. */
+/** Checks the server's replication settings. Changing them needs a restart, so check before moving to Debezium. */
 async function checkServer(debezium: ExaminedDebezium): Promise<CheckResult> {
   const { walLevel, slotsAllowed, slotsUsed, sendersAllowed, sendersUsed } = await debezium.replication.settings();
   const slot = await debezium.replication.slot(debezium.slot);

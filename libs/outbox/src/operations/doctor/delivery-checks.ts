@@ -24,7 +24,7 @@ export const leaseCheck: Check = {
   },
 };
 
-/** A dispatcher registers each destination that it serves, so one without a row has never been served. */
+/** Dispatchers add a row for each destination that they serve, so a destination without a row was never served. */
 export const servedRoutesCheck: Check = {
   name: 'served destinations',
   runsAtStartup: false,
@@ -50,11 +50,11 @@ export const orphansCheck: Check = {
   name: 'orphans',
   runsAtStartup: true,
   async inspect({ database, outbox }) {
-    // A process that only emits need not be allowed to read the queue, and would not serve it.
+    // Skip a process that only emits: it serves no destination, and may lack the privilege to read the queue.
     if (outbox === undefined || outbox.options?.dispatcher.enabled === false) return undefined;
     const { options } = outbox;
     const { unconfigured, servedElsewhere } = await database.destinationMarks(outbox.names);
-    // Without a configuration, only the dispatchers' marks say which destinations exist.
+    // Without a configuration, rely on the destinations that dispatchers have marked as unconfigured.
     if (options === undefined && unconfigured.length === 0) return undefined;
     const destinations = new Set(options?.destinations.keys());
     if (options?.hasUnknownListeners) {
@@ -68,7 +68,7 @@ export const orphansCheck: Check = {
     const scheduled = (await database.scheduledDestinations(outbox.names)).filter(isUnknown);
     const unknown = [...new Set([...queued, ...scheduled])];
     if (unknown.length === 0) return ok('every queued or scheduled event has a configured destination');
-    // A problem can prevent the start, and scheduled events may wait for another application that is idle.
+    // Only warn about scheduled events: a problem can prevent startup, and they may belong to an idle application.
     const report = queued.length > 0 && options !== undefined ? problem : warning;
     const owner = options === undefined ? 'no running dispatcher has' : 'this configuration does not define';
     return report(

@@ -20,7 +20,7 @@ import { namesInWords } from './in-words.js';
 import { dedupeWindowCheck, partitionsCheck, retentionCheck } from './retention-checks.js';
 import { clockCheck, durabilityCheck, poolerCheck, poolShareCheck, vacuumCheck } from './server-checks.js';
 
-/** Not run at startup, where the schema guard makes the same check. */
+/** Not run at startup, where `ensureSchema` makes the same check. */
 const outboxSchemaCheck: Check = {
   name: 'outbox tables',
   runsAtStartup: false,
@@ -28,7 +28,7 @@ const outboxSchemaCheck: Check = {
     outbox && checkSchemaVersion(outbox.component, await versionOf(outbox.component)),
 };
 
-/** Not run at startup, where the schema guard makes the same check. */
+/** Not run at startup, where `ensureSchema` makes the same check. */
 const inboxSchemaCheck: Check = {
   name: 'inbox tables',
   runsAtStartup: false,
@@ -79,7 +79,7 @@ const defaultSchemaCheck: Check = {
 /** The roles with which Supabase's Data API runs requests from browsers. */
 const API_ROLES = ['anon', 'authenticated'];
 
-/** Supabase grants every new table in `public` to these roles. Only a warning, because delivery works. */
+/** Supabase grants every new table in `public` to `API_ROLES`. This check only warns, because delivery works. */
 const apiRolesCheck: Check = {
   name: 'api roles',
   runsAtStartup: true,
@@ -156,7 +156,7 @@ const tableStateCheck: Check = {
   async inspect({ outbox, inbox }) {
     const recoveries = [outbox?.recovery, inbox?.recovery].filter((recovery) => recovery !== undefined);
     if (recoveries.length === 0) return undefined;
-    // The CLI may have the options of a dispatcher, but another role.
+    // Never pass `dispatches: true`, because the CLI may use a dispatcher's options with another database role.
     const emitOnly = outbox?.options?.dispatcher.enabled === false ? outbox.recovery : undefined;
     const obstacles: Obstacle[] = [];
     for (const recovery of recoveries)
@@ -168,7 +168,7 @@ const tableStateCheck: Check = {
   },
 };
 
-/** A sequence that was behind can have caught up since, and left newer events in front of older ones. */
+/** Finds events that were queued out of order while the id sequence was behind, even if it has since caught up. */
 const queueOrderCheck: Check = {
   name: 'queue order',
   runsAtStartup: false,

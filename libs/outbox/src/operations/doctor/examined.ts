@@ -39,7 +39,7 @@ export interface ExaminedInbox {
   readonly component: SchemaComponent;
   /** Quoted and qualified. */
   readonly indexes: readonly string[];
-  /** Its tables, quoted and qualified. */
+  /** The inbox's tables, quoted and qualified. */
   readonly relations: readonly string[];
   /** True when the `schema` option is not set. */
   readonly usesDefaultSchema?: boolean;
@@ -52,11 +52,11 @@ export interface ExaminedInbox {
 
 export interface ExaminedDebezium {
   readonly replication: ReplicationInspection;
-  /** `slot.name` */
+  /** The connector's `slot.name`. */
   readonly slot: string;
-  /** `publication.name` */
+  /** The connector's `publication.name`. */
   readonly publication: string;
-  /** `database.user`; undefined: the role of this connection. */
+  /** The connector's `database.user`; undefined to check the role of this connection. */
   readonly role: string | undefined;
 }
 

@@ -42,12 +42,12 @@ where c.oid = to_regclass(${literal(names.delivery)})`;
 }
 
 /**
- * Age in ms of the oldest event of the log, by its primary key, and of the oldest dead letter; null without one. Locks
- * nothing; reads every dead letter. Those of external endpoints are left out, because no inbox of ours receives them.
+ * The ages in ms of the oldest event (by primary key) and the oldest dead letter, or null. Reads all dead letters;
+ * locks nothing. Skips destinations with `externalEndpoints`, whose receivers do not use the application's inbox.
  */
 export function readAgesSql(names: OutboxNames): string {
   const age = (since: string): string => `(extract(epoch from clock_timestamp() - ${since}) * 1000)::float8`;
-  // Through JSON, because the doctor also examines tables from before the column.
+  // Read `is_external` through JSON, because `outbox doctor` also examines older tables without that column.
   const external = `select t.destination from ${names.destination} t where to_jsonb(t) ->> 'is_external' = 'true'`;
   return `select ${age(`(select e.created_at from ${names.event} e order by e.id limit 1)`)} as oldest_event_ms,
   ${age(`(select min(d.created_at) from ${names.delivery} d where d.status = ${DEAD} and d.destination not in (${external}))`)} as oldest_dead_ms`;

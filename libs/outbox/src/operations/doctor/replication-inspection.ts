@@ -61,7 +61,7 @@ interface ReplicatedTable {
   readonly owner: string;
   /** The table or its partitions, by bare name, where a published update or delete fails. */
   readonly withoutIdentity: readonly string[];
-  /** Those that write all columns of a deleted row to the WAL. */
+  /** The table or its partitions, if they write all columns of a deleted row to the WAL. */
   readonly withFullIdentity: readonly string[];
 }
 

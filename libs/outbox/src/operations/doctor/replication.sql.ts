@@ -5,8 +5,8 @@ import { MAY_REPLICATE } from '../../core/database/sql-fragments.js';
 // which yields null for a missing one.
 
 /**
- * One row, whatever the server. `slot_limit_mb` is null if a slot keeps WAL without a limit.
- * Slots and senders are those of all databases.
+ * Returns one row with the server's replication settings. `slot_limit_mb` is null if slots keep WAL without a limit.
+ * Slots and senders are counted across all databases.
  */
 export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level') as wal_level,
   current_setting('max_replication_slots')::int as slots_allowed,
@@ -38,9 +38,8 @@ cross join lateral (
 where s.slot_name = $1::text`;
 
 /**
- * The publication $1, and what it does with the table $2 (quoted, qualified). Zero rows: there is none.
- * `has_table`: the
- * changes of the table are published under its own name; `has_partitions`: those of partitions of it, under theirs.
+ * Reads how the publication $1 publishes the table $2 (quoted, qualified). Zero rows: there is no such publication.
+ * `has_table`: changes are published under the table's name; `has_partitions`: under its partitions' names.
  * `row_filter` and `left_out`, the columns that are not published, exist from PostgreSQL 15 on.
  */
 export const READ_PUBLICATION_SQL = `with listed as (

@@ -66,10 +66,7 @@ async function oldestParkedMs({ failed }: ExaminedInbox): Promise<number | undef
 /** An event older than this suggests that retention does not run. */
 const SUSPICIOUS_AGE_MS = 90 * 86_400_000;
 
-/**
- * Retention never removes undelivered events, but a short period removes those that an operator may need to inspect or
- * replay.
- */
+/** Checks the retention period. A short period removes delivered events that an operator may inspect or replay. */
 export const retentionCheck: Check = {
   name: 'retention',
   runsAtStartup: false,

@@ -5,7 +5,7 @@ import { durationInWords } from './in-words.js';
 
 const NEAR_LIMIT_RATIO = 0.8;
 
-/** A process that gets no connection neither emits nor dispatches. */
+/** Checks that the pools fit `max_connections`. A process without a connection can neither emit nor dispatch. */
 export const poolShareCheck: Check = {
   name: 'connections',
   runsAtStartup: true,
@@ -62,7 +62,7 @@ export const clockCheck: Check = {
     const sentAtMs = wallClockMs();
     const serverMs = (await database.clock()).getTime();
     const receivedAtMs = wallClockMs();
-    // Anything between the two was the time here when the database looked.
+    // The database read its clock between sentAtMs and receivedAtMs, so only a time outside that range is skew.
     const skewMs = serverMs < sentAtMs ? sentAtMs - serverMs : Math.max(0, serverMs - receivedAtMs);
     if (skewMs <= MAX_CLOCK_SKEW_MS)
       return ok(`this machine and the database differ by ${durationInWords(skewMs)} or less`);

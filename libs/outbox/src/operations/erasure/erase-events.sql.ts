@@ -13,7 +13,7 @@ export function findEmittedSql(names: OutboxNames): string {
   return scheduledOrLogged(names, 'aggregatetype = $1 and aggregateid = $2');
 }
 
-/** The same for the events that the events $1 caused directly. The expression is that of the search index. */
+/** Like `findEmittedSql`, for events that the events $1 caused directly. The condition matches the search index. */
 export function findCausedSql(names: OutboxNames): string {
   return scheduledOrLogged(names, "left(headers ->> 'causation-id', 255) = any ($1::text[])");
 }
@@ -23,8 +23,8 @@ function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string)
 }
 
 /**
- * The same for events of background routes (see apply-event.ts). One that is stored as text is returned in
- * `json` if it contains $3, and the caller decides: PostgreSQL may be unable to parse it. Reads the whole log.
+ * Like `findEmittedSql`, for events of background routes (see apply-event.ts). Reads the whole log. PostgreSQL may be
+ * unable to parse an event stored as text, so any that contains $3 is returned in `json` for the caller to check.
  */
 export function findReceivedSql(names: OutboxNames): string {
   return `select id::text, payload ->> 'json' as json from ${names.event}
@@ -39,14 +39,14 @@ export function countUnattributedSql(names: OutboxNames): string {
 where ${IS_RECEIVED} and (${has('aggregateType')} and ${has('aggregateId')}) is not true`;
 }
 
-/** Those of the events $1 that are scheduled. Locks no row. */
+/** Finds the scheduled events with the ids $1. Locks no row. */
 export function findScheduledSql(names: OutboxNames): string {
   return `select id::text from ${names.scheduled} where id = any ($1::uuid[])`;
 }
 
 /**
- * Deletes those of the events $1 that are scheduled, and frees their dedupe keys. Waits for a dispatcher that is moving one
- * to the log, so the next statement finds it there. One row for each event.
+ * Deletes the scheduled events with the ids $1, and frees their dedupe keys. Waits for a dispatcher that is moving such
+ * an event to the log, so that the next statement finds it there. Returns one row per deleted event.
  */
 export function eraseScheduledSql(names: OutboxNames): string {
   return `with erased as (
@@ -58,9 +58,8 @@ select id::text from erased`;
 /**
  * Deletes the events $1 by primary key. Returns one row.
  *
- * The WAL relay still sees them until the commit, and could queue one that would then be a dead letter without an
- * event. So each unread event gets finished deliveries, which the relay's insert waits for and then skips. `fences` are
- * their ids.
+ * Until the commit, the WAL relay could still queue a deleted event, which would become a dead letter. So each unread
+ * event gets finished deliveries, which the relay's insert waits for and then skips. `fences` has their ids.
  */
 export function eraseLoggedSql(names: OutboxNames): string {
   return `with erased as (
@@ -77,8 +76,8 @@ select json_build_object('count', (select count(*) from erased), 'fences', array
 }
 
 /**
- * The deliveries of the events $1, except $2, and those with the ordering key $3 whose event was deleted by other means. Reads
- * the queue for $3 and locks no row. One row for each delivery.
+ * Finds the deliveries of the events $1, except the delivery ids $2. Also finds deliveries with the ordering key $3
+ * whose event was deleted by other means. Reads the queue for $3 and locks no row. One row for each delivery.
  */
 export function findDeliveriesSql(names: OutboxNames): string {
   return `with found as materialized (
@@ -92,7 +91,10 @@ select d.id::text, d.destination, d.endpoint, (d.status <> ${DONE})::text as is_
 from ${names.delivery} d join found f on f.id = d.id`;
 }
 
-/** The same, and locks them. It is a join, because PostgreSQL would process an array again for each row that was updated. */
+/**
+ * Locks the rows of `findDeliveriesSql`. That query uses a join, because PostgreSQL would process an array of ids again
+ * for each row that was updated concurrently.
+ */
 export function lockDeliveriesSql(names: OutboxNames): string {
   return `${findDeliveriesSql(names)} for update of d`;
 }
@@ -135,9 +137,9 @@ where ${hasError} and (destination, receiver) not in (select destination, receiv
 }
 
 /**
- * Removes the strings of the events $1 from the errors of other deliveries to their destinations, because all events of a batch
- * get its error. A string stays if the other event has an equal one. Reads the queue and the archive, and locks the rows that
- * it changes. Returns no rows.
+ * Removes payload strings of the events $1 from the errors of other deliveries to the same destinations, because all
+ * events of a batch share one error text. A string stays if the other event's payload contains it too. Reads the queue
+ * and the archive, and locks the rows that it changes. Returns no rows.
  */
 export function eraseQuotesSql({ event, delivery, archive }: OutboxNames): string {
   const asPattern = String.raw`regexp_replace(q.value, '[][$^(){}.*+?|\\]', '\\\&', 'g')`;

@@ -1,7 +1,7 @@
 import type { InboxNames } from '../../core/database/sql.js';
 import { ERASED } from '../../core/manual-changes/erasure.js';
 
-// These run on PostgreSQL and SQLite. Those with an aggregate's digest read the whole table and lock only its rows.
+// Statements for PostgreSQL and SQLite. A filter by aggregate digest scans the table and locks only the matches.
 
 /** The next 100 parked messages without a digest after id $1, by primary key. Locks nothing. No rows: the end. */
 export function listUnattributedSql({ failed }: InboxNames): string {
@@ -9,7 +9,7 @@ export function listUnattributedSql({ failed }: InboxNames): string {
 where parked_at is not null and aggregate_digest is null and id > $1 order by id limit 100`;
 }
 
-/** Counts the parked messages with digest $1, the results with digest $2, and the results and errors without one. One row. */
+/** Counts parked messages with digest $1, results with digest $2, and results and errors with no digest. One row. */
 export function countErasableSql({ failed, processed }: InboxNames): string {
   return `select (select count(*) from ${failed} where aggregate_digest = $1 and parked_at is not null) as parked,
   (select count(*) from ${processed} where aggregate_digest = $2) as results,

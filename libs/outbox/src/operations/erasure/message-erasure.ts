@@ -75,7 +75,10 @@ export class MessageErasure {
   }
 }
 
-/** Among the parked messages without a digest: the ids of the aggregate's, and the number of those that name no aggregate. */
+/**
+ * Reads parked messages that have no digest. `own` has the ids for this aggregate; `unknown` counts the messages that
+ * name no aggregate.
+ */
 async function readUnattributed(
   query: Query,
   request: CheckedErasure,

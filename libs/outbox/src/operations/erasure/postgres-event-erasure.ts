@@ -22,8 +22,8 @@ interface ErasedLog {
  * Erases by deleting rows, which needs no support from dispatchers or connectors of any release. The counter of an
  * ordered aggregate stays, so later events continue its sequence.
  *
- * The statements follow the way of an event: schedule, log, queue. Each has a new snapshot, so an event that moves on
- * meanwhile is found by the next. Rows that other aggregates share are locked last, after the scan of the log.
+ * The statements run in the order in which an event moves: schedule, log, queue. Each takes a new snapshot, so an event
+ * that moves meanwhile is still found. Rows that other aggregates share are locked last, after the log scan.
  */
 export class PostgresEventErasure implements EventErasure {
   constructor(private readonly names: OutboxNames) {}
@@ -34,7 +34,7 @@ export class PostgresEventErasure implements EventErasure {
     const isEmitted = origin === 'emitted';
     await requireVisibleRows(manager, outboxTables(this.names));
     const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
-    // The inbox records its own erasure, and most have stored nothing here.
+    // Skip the audit entry: the inbox records its own erasure, and most inboxes store no events in the outbox.
     if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
 
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
@@ -141,7 +141,7 @@ function erasureLockOf(names: OutboxNames): string {
   return `erasure of ${names.event}`;
 }
 
-/** Runs each statement in a transaction of its own, while no erasure is open and with a snapshot that follows the last. */
+/** Runs each statement in its own transaction while no erasure is open, so that it sees every finished erasure. */
 export class BetweenErasuresClient implements SqlClient {
   constructor(
     private readonly dataSource: DataSource,

@@ -121,7 +121,10 @@ export function assessDestination(
   };
 }
 
-/** An older dispatcher opens the circuit breaker without evidence. After `maxOutageMs`, it stays closed in an outage. */
+/**
+ * Whether there is an outage. A dispatcher of an older release opens the circuit breaker without recording `isDown` or
+ * `failingMs`. After `maxOutageMs`, the breaker stays closed even during an outage.
+ */
 function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): boolean {
   if (failures > 0) return isDown || failingMs === undefined;
   return isDown && failingMs !== undefined && oldestMs !== undefined;
@@ -145,7 +148,7 @@ function idleMsOf(signs: VitalSigns, oldestMs = 0): number {
   const { dueMs = 0, untriedDueMs = 0, progressMs = Number.POSITIVE_INFINITY } = signs;
   // Probes reschedule events, so none stays due for long during an outage.
   if (isUnreachable(signs)) return Math.min(Math.max(dueMs, oldestMs), progressMs);
-  // Failed events stay due while they wait for a probe. They may be bad events, so only the others count.
+  // Failed events stay due while they wait for a probe. They may be at fault, so only untried events count.
   if (signs.failures > 0) return Math.min(untriedDueMs, progressMs);
   // A call that runs or has just failed shows that a dispatcher is at work.
   return signs.isInFlight ? 0 : Math.min(dueMs, progressMs, signs.failureMs ?? Number.POSITIVE_INFINITY);
@@ -168,7 +171,7 @@ function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
   return `${cause}; they wait without spending attempts, up to maxOutageMs: ${error}`;
 }
 
-/** An open circuit breaker explains the delay without a missing dispatcher. */
+/** Suggests a missing dispatcher only if no open circuit breaker explains the delay. */
 function stoppedReason({ failures }: VitalSigns, idleMs: number): string {
   const idle = `nothing delivered for ${inWords(idleMs)}`;
   if (failures > 0) return `${idle} although other events are due`;
@@ -213,7 +216,7 @@ export class OutboxHealthService {
     private readonly names: OutboxNames,
     /** The destinations that this application configures. */
     private readonly configured: readonly string[],
-    /** Read only while the WAL relay is active. */
+    /** Queried only while the WAL relay is active. */
     private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly findObstacles: () => Promise<readonly Obstacle[]>,
   ) {}

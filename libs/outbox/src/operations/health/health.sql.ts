@@ -8,7 +8,7 @@ export const FAILING_AFTER = 3;
 export const MOST_ENDPOINTS_COUNTED = 1000;
 
 const MOST_DEAD_COUNTED = 1000;
-/** A failed delivery is rescheduled behind the untried ones, so these are near the front of the queue. */
+/** How many due deliveries are searched for an untried one. Failed deliveries move back, so a few are enough. */
 const MOST_EXAMINED = 100;
 
 /**
@@ -22,7 +22,7 @@ export function readVitalSignsSql(names: OutboxNames): string {
   const { delivery } = names;
   const first = `(select d.available_at from ${delivery} d
     where d.destination = n.destination and d.lane is null and d.status = ${PENDING} order by d.available_at, d.id limit 1)`;
-  // A range, because with an equality the planner may walk the primary key for every empty lane.
+  // The lane is compared as a range, because with `=` the planner may walk the primary key for every empty lane.
   const firstOfLane = `(select d.available_at, d.created_at from ${delivery} d
       where d.destination = n.destination and d.lane >= l.lane and d.lane <= l.lane and d.status = ${PENDING} order by d.lane, d.id limit 1)`;
   const firstFree = `(select d.available_at from ${delivery} d
@@ -65,7 +65,7 @@ left join lateral (
 order by n.destination`;
 }
 
-/** An expression: since when a delivery of destination `n` is due that has never failed and waits behind no other. */
+/** An expression: the earliest due time of destination `n`'s deliveries that have not failed and are not blocked. */
 function untriedDueSince(names: OutboxNames): string {
   const first = (kind: string): string => `(select front.available_at
     from (select d.id, d.ordering_key, d.available_at, d.last_error from ${names.delivery} d
@@ -168,7 +168,7 @@ export function readInboxBacklogSql(names: InboxNames): string {
   return perConsumer(names, "statement_timestamp() - $1 * interval '1 millisecond'");
 }
 
-/** The same on SQLite: ?1 the window as a time modifier. */
+/** `readInboxBacklogSql` for SQLite: ?1 the window as a time modifier. */
 export function readInboxBacklogOnSqliteSql(names: InboxNames): string {
   return perConsumer(names, "strftime('%Y-%m-%dT%H:%M:%fZ', 'now', ?)");
 }
@@ -190,8 +190,8 @@ group by consumer_name order by consumer_name`;
 const MOST_OVERDUE_EXAMINED = 100;
 
 /**
- * For each destination of the scheduled events that have been due the longest: for how long. Reads the start of the index
- * on the due time, and locks nothing. No rows: none is due.
+ * How long scheduled events have been overdue, by destination. Reads only the start of the index on the due time, and
+ * locks nothing. No rows: no scheduled event is due.
  */
 export function readOverdueSql(names: OutboxNames): string {
   return `select destination, (extract(epoch from clock_timestamp() - min(s.due_at)) * 1000)::float8 as due_ms

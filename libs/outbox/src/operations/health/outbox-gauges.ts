@@ -14,7 +14,7 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    /** Read only while the WAL relay is active. */
+    /** Queried only while the WAL relay is active. */
     private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly destinations: readonly string[],
     private readonly telemetry: OutboxTelemetry,

@@ -11,17 +11,17 @@ export interface VitalSigns {
   /** The last error; undefined after a recovery. */
   readonly error: string | undefined;
   /**
-   * Since the first failure after the last accepted event, in ms. Undefined if there is none, and if an older dispatcher
-   * opened the circuit breaker.
+   * Milliseconds since the first failure after the last accepted event. Undefined if nothing has failed since then, or
+   * if a dispatcher of an older release opened the circuit breaker.
    */
   readonly failingMs: number | undefined;
-  /** Since the last failure, in ms. */
+  /** Milliseconds since the last failure. */
   readonly failureMs: number | undefined;
   /** A dispatcher holds a valid lease. */
   readonly isInFlight: boolean;
   /** The most failed attempts of a pending delivery; a lower bound. */
   readonly mostAttempts: number;
-  /** The last failure cannot have been caused by its event. */
+  /** Whether the last failure was certainly an outage, and not the fault of its event. */
   readonly isDown: boolean;
   /** Failing endpoints and hosts with pending deliveries, and the names of the first few. */
   readonly failingEndpoints: { readonly count: number; readonly names: readonly string[] };
@@ -29,12 +29,12 @@ export interface VitalSigns {
   readonly eventError: string | undefined;
   /** Failed attempts since the last delivery; a lower bound. */
   readonly failedAttempts: number;
-  /** A lower bound. */
+  /** The number of expired leases among the sampled deliveries; a lower bound. */
   readonly expiredLeases: number;
   readonly isPaused: boolean;
-  /** Events are scheduled for it, and no dispatcher is known to have it any more. */
+  /** Whether events are scheduled for the destination although no known dispatcher configures it any more. */
   readonly hasScheduledOrphans: boolean;
-  /** Since something was last delivered, in ms; undefined when nothing ever was. */
+  /** Milliseconds since the last delivery; undefined if nothing was ever delivered. */
   readonly progressMs: number | undefined;
   /** The age of the oldest sampled delivery, which may miss an older retry; undefined if none is pending. */
   readonly oldestMs: number | undefined;
@@ -74,7 +74,7 @@ export async function readVitalSigns(
   }));
 }
 
-/** How long scheduled events have been due, in ms by destination. A role that schedules none may have no grant on their table. */
+/** How long scheduled events have been due, in ms by destination. Empty if the role has no grant on their table. */
 async function readOverdue(client: SqlClient, names: OutboxNames): Promise<ReadonlyMap<string, number>> {
   const { isGranted, isUsed } = await readAccess(client, names);
   if (!isGranted || !isUsed) return new Map();

@@ -111,12 +111,12 @@ export class ParkedMessageService {
 }
 
 /**
- * The body of a parked message as operators see it. If its class has sensitive fields, that is the masked payload without
- * its envelope, which may repeat or encode it. If such a message cannot be read, all of it is masked.
+ * The body of a parked message for operators. If its class has sensitive fields, returns only the masked payload,
+ * because the envelope may repeat or encode those fields. If such a message cannot be read, all of it is masked.
  */
 function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[]): string {
   const handlers = all.filter(({ consumer }) => consumer === message.consumer);
-  // Where a source finds the payload in a body is not known here.
+  // Treat the message as unreadable if a handler has a source, because only the source can locate the payload.
   const event = handlers.some(({ source }) => source?.() !== undefined) ? undefined : peekMessage(message);
   const paths = event === undefined ? [] : handlers.flatMap((handler) => receivedPaths(handler, event));
   if (paths.length > 0) return JSON.stringify(maskFields(event?.payload, paths));
@@ -159,7 +159,7 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
   return isIgnoredByAll;
 }
 
-/** A message that was parked without a type may be readable now, so each event handler of its consumer gets to see it. */
+/** Finds the handlers to try. A message parked without a type may be readable now, so any event handler may fit. */
 function candidatesFor({ consumer, eventType }: ParkedMessage, handlers: InboxHandlers): readonly RegisteredHandler[] {
   const own = handlers.all.filter(({ method, handler }) => method.subscription && handler.consumer === consumer);
   const takers = own.filter(({ handler }) => handler.types?.has(eventType ?? '') ?? true);

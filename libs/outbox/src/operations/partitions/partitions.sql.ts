@@ -2,8 +2,8 @@ import type { OutboxNames } from '../../core/database/sql.js';
 import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/sql-fragments.js';
 
 /**
- * How the event log $1 (qualified name) is stored: a row for each partition, one without a name where there is none.
- * Locks nothing; zero rows mean that there is no such table. The bounds are those of its one column, `id`.
+ * Reads the partitions of the event log $1 (qualified) with their bounds on `id`. A log without partitions yields one
+ * row without a name. Locks nothing; zero rows mean that there is no such table.
  */
 export const READ_LOG_LAYOUT_SQL = `select case when p.relkind = 'p' then pg_get_partkeydef(p.oid) end as partition_key,
   (extract(epoch from clock_timestamp()) * 1000)::float8 as now_ms,

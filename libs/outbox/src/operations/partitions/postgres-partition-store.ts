@@ -73,7 +73,7 @@ export class PostgresPartitionStore {
   /** Creates the partition of a day, and moves the events of that day out of the default partition. */
   makeDay(startMs: number, lockTimeoutMs: number): Promise<Turn<MadeDay>> {
     return this.turns.take(lockTimeoutMs, async (client): Promise<MadeDay> => {
-      // Another process may have made it since.
+      // Read the layout again, because another process may have created the partition meanwhile.
       const { partitions } = await readLogLayout(client, this.names);
       if (partitions.some((partition) => coversDay(partition, startMs))) return { outcome: 'present' };
       const [fromId, toId] = [lowestIdAt(startMs), lowestIdAt(startMs + DAY_MS)];
@@ -134,7 +134,7 @@ export class PostgresPartitionStore {
     return Number(rows[0]?.moved);
   }
 
-  /** Undefined when another process has dropped it. */
+  /** Undefined if another process has dropped the partition. */
   private async contentsOf(
     table: string,
     partition: LogPartition,
@@ -200,7 +200,7 @@ export class PostgresLogConversion {
     );
   }
 
-  /** Adds an unvalidated check constraint: all ids are before `untilMs`. Emits fail from then on unless it is removed. */
+  /** Adds an unvalidated check that all ids are before `untilMs`. If it is still there at that time, emits fail. */
   addBound(untilMs: number, lockTimeoutMs: number): Promise<Turn<BoundOutcome>> {
     return this.turns.take(lockTimeoutMs, async (client): Promise<BoundOutcome> => {
       if (await this.isInUse(client, lockTimeoutMs)) return 'in use';
@@ -323,7 +323,7 @@ function dropBoundSql(table: string): string {
   return `alter table ${table} drop constraint if exists ${BOUND_CONSTRAINT}`;
 }
 
-/** Blocks all access until the transaction ends, so no later statement of it may scan the log. */
+/** Blocks all access to the log until the transaction ends, so the transaction must not scan the log afterwards. */
 function lockLogSql({ event }: OutboxNames): string {
   return `lock table ${event} in access exclusive mode`;
 }
@@ -331,7 +331,7 @@ function lockLogSql({ event }: OutboxNames): string {
 /** Makes `pg_get_viewdef` qualify every name. */
 const EMPTY_SEARCH_PATH_SQL = `set local search_path = ''`;
 
-/** @param legacy the old log, qualified. @param legacyName the same, quoted only. */
+/** @param legacy the old log's new name, qualified. @param legacyName that name, quoted but not qualified. */
 function replaceLogSql({ event }: OutboxNames, legacy: string, legacyName: string): readonly string[] {
   return [
     `alter table ${event} rename to ${legacyName}`,

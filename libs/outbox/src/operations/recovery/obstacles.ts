@@ -4,7 +4,7 @@ import type { TableRecovery, TableState, TablesState } from './table-recovery.js
 
 /** A problem that another tool has caused in the tables, and that the queue's counts do not reveal. */
 export interface Obstacle {
-  /** `down`: events are not delivered, or not in order. `degraded`: that may be so, or a feature fails. */
+  /** `down`: events are not delivered, or not in order. `degraded`: delivery may be affected, or a feature fails. */
   readonly status: 'down' | 'degraded';
   readonly found: string;
   readonly advice: string;
@@ -25,10 +25,10 @@ const LOST_RELAY_MODE: Obstacle = {
 };
 
 /**
- * The one list behind health, `outbox status`, the dashboard, `doctor` and the startup checks.
+ * Lists the table problems for health, `outbox status`, the dashboard, `outbox doctor` and the startup checks.
  *
- * @param dispatches whether this connection is a dispatcher's; undefined if that is not known. What is hidden from a process
- * without a dispatcher may be visible to the one that delivers.
+ * @param dispatches whether this connection is a dispatcher's; undefined if that is not known. Rows that are hidden
+ * from a process without a dispatcher may still be visible to the dispatcher's role.
  */
 export function obstaclesOf(
   { role, isReadOnly, hasLostRelayMode, tables }: TablesState,

@@ -7,7 +7,7 @@ const APPLIES = `p.polrelid = c.oid and p.polcmd::text in ('*', command.code)
 const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(p.polqual, p.polwithcheck), c.oid) = 'true'
         and coalesce(pg_get_expr(p.polwithcheck, c.oid), 'true') = 'true'`;
 
-/** The worst result among the commands that this role is granted: 0 no row is hidden, 1 some may be, 2 none can be read. */
+/** What row-level security hides from this role, at worst over its granted commands: 0 nothing, 1 some, 2 all. */
 const HIDDEN = `(select max(case
       when not exists (select from pg_policy p where p.polpermissive and ${APPLIES})
         then case command.code when 'r' then 2 else 1 end
@@ -35,8 +35,8 @@ left join pg_attribute a on a.attrelid = c.oid and a.attidentity <> '' and not a
 left join pg_class s on s.oid = to_regclass(pg_get_serial_sequence(t.name, a.attname))`;
 
 /**
- * A row if the tables were copied from a server whose WAL was read, but not the sequence that holds the mode. Emitters then
- * queue new events in front of the unread ones. A standby cannot see the slot of its primary.
+ * Returns a row if the tables were copied from a server with a WAL relay, but the relay mode sequence was not. Emits
+ * then queue new events ahead of unread ones. Skipped on a standby, which cannot see its primary's slot.
  */
 export function findLostRelayModeSql(names: OutboxNames): string {
   return `select from ${names.relay} r
@@ -45,8 +45,8 @@ where r.slot is not null and (select last_value from ${names.relayMode}) = ${POL
 }
 
 /**
- * Sets that sequence, $1, so that emitters leave new events to the reader, which queues them behind the unread ones. Locks
- * the relay's row, and so waits for a switch to polling. Zero rows mean that the mode was not lost.
+ * Sets the relay mode sequence $1 to `wal`, so that the reader queues new events behind the unread ones. Locks the
+ * relay's row, and so waits for a switch to polling. Zero rows mean that the mode was not lost.
  */
 export function restoreRelayModeSql(names: OutboxNames): string {
   return `with lost as materialized (${findLostRelayModeSql(names)} for update of r)
@@ -56,8 +56,8 @@ select setval($1::regclass, ${WAL}) from lost`;
 const HOLDS_AGGREGATE = `d.lane is not null and (d.status = ${PENDING} or d.holds_key)`;
 
 /**
- * The deliveries of an aggregate are claimed in the order of their ids. This finds those that have a lower id than one
- * which is older both by its time in the queue and by its event's sequence; so neither a replay nor a clock change counts.
+ * Finds deliveries that would be claimed too early, because an older delivery of their aggregate has a higher id.
+ * "Older" means both by queue time and by event sequence, so that neither a replay nor a clock change counts.
  */
 function overtaking(names: OutboxNames): string {
   return `select first.destination, first.ordering_key, first.created_at
@@ -88,8 +88,9 @@ export function countOvertakingSql(names: OutboxNames): string {
 }
 
 /**
- * Gives new ids to both kinds of deliveries and to the later ones of their aggregates, in the order in which they were queued. The
- * caller has locked the queue and advanced its sequence. One that is in flight is sent again when its lease ends.
+ * Gives new ids to overtaking deliveries, deliveries with a reused id, and the later deliveries of their aggregates, in
+ * the order in which they were queued. The caller has locked the queue and advanced its sequence. A delivery that is in
+ * flight is sent again when its lease ends.
  */
 export function restoreOrderSql(names: OutboxNames): string {
   return `with since as (

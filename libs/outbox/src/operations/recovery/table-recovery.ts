@@ -4,7 +4,7 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { pause } from '../../core/support/timing.js';
 import * as queries from './recovery.sql.js';
 
-/** The longest wait for open transactions, and so the longest that other writers wait behind a repair that has not begun. */
+/** How long a repair waits for its locks. Other writers queue behind that request for at most this long. */
 const LOCK_TIMEOUT_MS = 3000;
 const TURN_RETRY_MS = 100;
 const HIDDEN_ROWS = ['none', 'some', 'all'] as const;
@@ -13,18 +13,18 @@ export interface TableState extends StateTable {
   readonly isMissing: boolean;
   /** The rows that row-level security hides from this role; `some` if a policy has a condition. */
   readonly hiddenRows: (typeof HIDDEN_ROWS)[number];
-  /** The sequence of its identity column is behind its rows. */
+  /** Whether the table's identity sequence is behind the ids in its rows. */
   readonly isBehind: boolean;
   /** This role lacks the privilege `dispatcherNeeds`. */
   readonly isDenied: boolean;
 }
 
 export interface TablesState {
-  /** Quoted. */
+  /** The current database role, quoted for SQL. */
   readonly role: string;
   /** The connection is to a standby, or to a database that is set to read-only. */
   readonly isReadOnly: boolean;
-  /** The tables were copied from a server whose WAL was read, and emitters no longer leave events to the reader. */
+  /** Whether the tables were copied from a server with a WAL relay, but the relay mode fell back to `poll`. */
   readonly hasLostRelayMode: boolean;
   readonly tables: readonly TableState[];
 }
@@ -76,7 +76,7 @@ export class TableRecovery {
     return { role: rows[0]?.role ?? '', isReadOnly: rows[0]?.is_read_only ?? false, hasLostRelayMode, tables };
   }
 
-  /** The tables with a sequence in which a repair by this role would find nothing, whatever their state. */
+  /** The tables whose sequence this role cannot check, because it cannot read the sequence or all of the rows. */
   async findUnexaminable(): Promise<string[]> {
     const isExaminable = (row: StateRow): boolean =>
       row.is_readable && row.is_sequence_readable === true && HIDDEN_ROWS[row.hidden] === 'none';
@@ -126,7 +126,7 @@ export class TableRecovery {
     return { advanced, reordered };
   }
 
-  /** Waits for the repair of another process, whose turn has time limits of its own. */
+  /** Runs `work` under the repair lock. Waiting is safe, because another process's repair has its own time limits. */
   private async inTurn<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
     for (;;) {
       const turn = await this.turns.take(LOCK_TIMEOUT_MS, work);
@@ -143,7 +143,7 @@ export class TableRecovery {
 
   private async readCatalog(): Promise<readonly StateRow[]> {
     const { rows } = await this.client.query(queries.READ_TABLE_STATES_SQL, [this.set.tables.map(({ name }) => name)]);
-    // The columns are those of the statement.
+    // StateRow lists the columns of READ_TABLE_STATES_SQL.
     return rows as unknown as readonly StateRow[];
   }
 
@@ -182,8 +182,8 @@ interface Identity {
 }
 
 /**
- * One row: whether a stored value is ahead of the sequence of table $1. The sequence is read after the snapshot was taken,
- * so a concurrent insert cannot look like one. Uses the primary key where the column is one.
+ * One row: whether a stored value is ahead of the sequence of table $1. The sequence is read after the snapshot, so a
+ * concurrent insert never appears to be ahead. Uses the index if the column is the primary key.
  */
 function isBehindSql({ column, storedIn }: Identity): string {
   const last = `(select coalesce(pg_sequence_last_value(pg_get_serial_sequence($1, '${column}')), 0))`;
@@ -212,7 +212,7 @@ function lockSql({ table }: Identity): string {
 export interface StateTable {
   /** Quoted and qualified. */
   readonly name: string;
-  /** Whether no event can be delivered or applied without it. */
+  /** Whether delivering or applying any event requires this table. */
   readonly isEssential: boolean;
   /** Another table that stores the ids which this one has generated. */
   readonly archive?: string;
@@ -247,7 +247,7 @@ export function inboxTables(names: InboxNames): TableSet {
   return { tables: [essential(names.processed), ...[names.failed, names.sequence, names.audit].map(other)] };
 }
 
-/** For an erasure, which would otherwise report success for the rows that it can see. @throws ConfigurationError */
+/** @throws ConfigurationError if row-level security may hide rows, which an erasure would silently miss. */
 export async function requireVisibleRows(manager: EntityManager, { tables }: TableSet): Promise<void> {
   const hidden: { name: string }[] = await manager.query(
     `select name from (${queries.READ_TABLE_STATES_SQL}) states where hidden > 0`,

@@ -4,9 +4,9 @@ import { APPLICATION_CANCEL, DONE, isUnread } from '../../core/database/sql-frag
 // These statements use now(), because an index cannot serve a comparison with the volatile clock_timestamp().
 
 /**
- * Removes at most $2 deliveries, each, that were kept or archived and finished more than $1 ms ago, by the database's
- * clock. Skips what another process is removing. Zero means that there is nothing left.
- * The record of a discard outlives its event; otherwise a replay would take the event for a delivered one.
+ * Deletes up to $2 kept and $2 archived deliveries that finished more than $1 ms ago, by the database's clock. Skips
+ * rows that another process is deleting. A count of zero means that nothing is left. The record of a discard is deleted
+ * only after its event; otherwise a replay would treat the event as delivered.
  */
 export function pruneDeliveriesSql(names: OutboxNames): string {
   return `with kept as (
@@ -62,8 +62,8 @@ select count(*)::int as pruned, (select max(place)::text from old) as place from
 }
 
 /**
- * Removes at most $2 records that were written more than $1 ms ago, by the database's clock; a row for each. Uses the
- * index on processed_at (which clock_timestamp() could not) and skips what another process is removing.
+ * Deletes at most $2 inbox records older than $1 ms by the database's clock, and skips locked rows. Returns one row per
+ * deleted record. Avoids clock_timestamp(), which is volatile and would prevent use of the processed_at index.
  */
 export function pruneProcessedEventsSql(names: InboxNames): string {
   return `with old as (
@@ -78,7 +78,7 @@ export function pruneProcessedEventsSql(names: InboxNames): string {
 select pruned from pruned`;
 }
 
-/** The same on SQLite: ?1 the age as a time modifier, ?2 the most records. */
+/** `pruneProcessedEventsSql` for SQLite: ?1 the age as a time modifier, ?2 the maximum number of records. */
 export function pruneProcessedEventsOnSqliteSql(names: InboxNames): string {
   return `delete from ${names.processed} where (consumer_name, event_id) in (
   select consumer_name, event_id from ${names.processed}

@@ -53,7 +53,7 @@ export function retryNowSql(names: OutboxNames): string {
 select destination, count(*)::int as count from changed group by destination`;
 }
 
-/** Deletes a scheduled event and frees its dedupe key. The row lock decides a race with a dispatcher; no row if that won. */
+/** Deletes a scheduled event and frees its dedupe key. No row if a dispatcher locked and moved the event first. */
 export function cancelScheduledSql(names: OutboxNames): string {
   const p = CANCEL_EVENT.placeholders;
   const details = `(${p.details} || (select ${CANCELLATION_DETAILS} from changed c))`;
@@ -74,11 +74,11 @@ function isRetrying(names: OutboxNames): string {
 
 const IS_FREE = '(d.lease_until is null or d.lease_until < now())';
 
-/** These may be for the endpoint or for any other: only a dispatcher can call the `url` function. */
+/** Counts deliveries with no endpoint label. Any may match, but only a dispatcher can call the `url` function. */
 const UNLABELED = `(select count(*) from candidates
     where not is_match and destination in (select destination from matching))::int as unlabeled`;
 
-/** One row: the ids that `discardPendingSql` would discard, and the numbers of those that it would leave. Locks nothing. */
+/** One row: the ids that `discardPendingSql` would discard, and how many deliveries it would skip. Locks nothing. */
 export function countPendingSql(names: OutboxNames): string {
   return `with ${matching(names)}
 select array(select id::text from matching where is_free) as ids,

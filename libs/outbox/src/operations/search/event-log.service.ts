@@ -221,7 +221,7 @@ export class EventLogService {
     return true;
   }
 
-  /** The day after the event is always searched, and the time since then as far as the budget allows. */
+  /** Finds the events that an event caused. Always searches the first day, and later days within a time budget. */
   private async causedBy({ id, emittedAt }: FoundEvent): Promise<{ caused: FoundEvent[]; notes: string[] }> {
     const dayLater = new Date(emittedAt.getTime() + DAY_MS);
     const isOld = dayLater.getTime() < wallClockMs();

@@ -12,7 +12,7 @@ import { InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
 import { SEARCH_EVENTS, SearchStart, searchEventsSql } from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
 
-/** The audit log of an application that cancels little is read in a few milliseconds, whatever the budget is. */
+/** The minimum timeout for searching canceled events, so that a small audit log is read even with a tiny budget. */
 const SHORTEST_AUDIT_TIMEOUT_MS = 1000;
 
 const TIMES: ReadonlySet<string> = new Set(['at', 'emittedAt', 'dueAt', 'nextAttemptAt', 'finishedAt']);
@@ -55,7 +55,7 @@ export class EventSearch {
     private readonly index: SearchIndex,
   ) {}
 
-  /** The notes do not mention `searchedFrom`, because what it means to the reader depends on the caller. */
+  /** Returns one page. Each caller adds its own note about `searchedFrom`, because the meaning differs by caller. */
   async page(filter: EventFilter, { limit, after, timeBudgetMs }: PageRequest): Promise<EventPage> {
     const inboxes = await InboxOutcomes.find(withoutJit(this.dataSource), this.names);
     const parkedIds = filter.state === 'parked' ? await inboxes.parkedEventIds() : undefined;
@@ -69,7 +69,7 @@ export class EventSearch {
 
     const { stoppedAt } = logged;
     const stop = stoppedAt && cursorBefore(stoppedAt);
-    // Rows beyond the stop belong to a later page.
+    // Rows older than the point where the log search stopped belong to a later page.
     const rows = newestFirst([...scheduled.rows, ...logged.rows, ...canceled.rows]).filter(
       ({ cursor }) => stop === undefined || cursor > stop,
     );
@@ -232,9 +232,9 @@ interface Scan<Row> {
 /**
  * Reads the log backwards in windows, until it has `limit` rows, the log ends or the time budget is spent.
  *
- * The first window has no timeout, so a search that is continued always advances. On a busy log it fills the page. Then come
- * a day and the whole rest, which completes most searches. If one of them takes too long, each further window is sized by
- * the time that the previous one took.
+ * The first window has no timeout, so a continued search always advances. On a busy log it fills the page. The second
+ * window covers a day and the third the rest of the log, which completes most searches. After a timeout, each further
+ * window is sized by the time that the previous window took.
  *
  * @returns `stoppedAt` if the budget was spent: every earlier event is still to be searched.
  */
@@ -246,7 +246,7 @@ async function scanBackwards<Row>(scan: Scan<Row>): Promise<{ rows: Row[]; stopp
   let before: Date | undefined;
   for (;;) {
     const startedAtMs = monotonicMs();
-    // Half of what is left, so that a shorter window can follow a timeout.
+    // Use half of the remaining budget, so that a shorter window can still follow a timeout.
     const timeoutMs = before === undefined ? undefined : Math.floor((deadlineMs - startedAtMs) / 2);
     if (timeoutMs !== undefined && timeoutMs < SHORTEST_TIMEOUT_MS) return { rows, stoppedAt: before };
 

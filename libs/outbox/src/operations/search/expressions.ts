@@ -12,7 +12,7 @@ export function queueState(names: OutboxNames): string {
     else 'pending' end`;
 }
 
-/** An expression: the index key of a header. A prefix, because an oversized index entry would fail the emit. */
+/** An expression: the index key of a header. It is truncated, because an oversized index entry fails the emit. */
 export function headerKey(header: string): string {
   return `left(headers ->> '${header}', 255)`;
 }

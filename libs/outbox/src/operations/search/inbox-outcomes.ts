@@ -2,12 +2,12 @@ import type { OutboxNames, SqlClient, SqlRow } from '../../core/database/sql.js'
 import type { ConsumerOutcome } from './event-views.js';
 import * as queries from './inbox-outcomes.sql.js';
 
-/** A database with a schema for each tenant can have thousands. */
+/** Limits the inboxes that a search reads. A database with a schema for each tenant can have thousands. */
 export const MOST_INBOXES = 20;
 
 /**
- * What the inboxes in the outbox's database did with its events. They are found in the catalog, because they may belong to
- * another service, whose table names this one does not know.
+ * Reads what the inboxes in the outbox's database did with its events. The inboxes are found in the catalog, because
+ * they may belong to another service with unknown table names.
  */
 export class InboxOutcomes {
   private constructor(

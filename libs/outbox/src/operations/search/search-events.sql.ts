@@ -94,7 +94,7 @@ function candidates(names: OutboxNames, start: SearchStart): string {
     parked: `${logged} where ${p.state} = 'parked'`,
     scheduled: `${unlogged}, e.due_at, null::json as cancellation from ${names.scheduled} e
       where coalesce(${p.state}, 'scheduled') = 'scheduled'`,
-    // The entries are chosen first, so that the columns are built for one page only.
+    // Select the audit entries first, so that the event columns are built for one page only.
     canceled: `${unlogged}, null::timestamptz as due_at, e.cancellation from (${canceledEvents(names)}) e
       where e.entry_id = any (array(select e.entry_id from (${canceledEvents(names)}) e where ${SELECTED} ${NEWEST}))
         and coalesce(${p.state}, 'canceled') = 'canceled'`,
@@ -102,8 +102,8 @@ function candidates(names: OutboxNames, start: SearchStart): string {
 }
 
 /**
- * The cancellations in the audit log, with the columns of an event. The expressions are those of the `…_op_` indexes. An erased
- * entry has no details, and one of an earlier release has only the id, the type and the aggregate.
+ * The cancellations in the audit log, with the columns of an event. The expressions match the `…_op_` indexes. An
+ * erased entry has no details. An entry from an earlier release has only the id, the type and the aggregate.
  */
 function canceledEvents(names: OutboxNames): string {
   return `select id as entry_id, ${CANCELED_EVENT_ID} as id, details ->> 'type' as type,
@@ -114,7 +114,7 @@ function canceledEvents(names: OutboxNames): string {
     from ${names.operation} where ${CANCELED_EVENT_ID} is not null`;
 }
 
-/** The limits keep both lookups on their indexes, whatever the statistics of the queue are. */
+/** Joins event `e` to its queued or archived deliveries. `limit 1` forces index lookups, whatever the statistics. */
 function deliveries(names: OutboxNames): string {
   return `from unnest(e.destinations) as t(destination)
     left join lateral (select * from ${names.delivery} where event_id = e.id and destination = t.destination limit 1) d on true

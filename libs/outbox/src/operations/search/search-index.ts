@@ -7,7 +7,7 @@ import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-events.sql.js';
 
 interface IndexPart {
   readonly definition: string;
-  /** Matches what `pg_get_indexdef` returns for it. */
+  /** A LIKE pattern for the index's definition, as `pg_get_indexdef` returns it. */
   readonly pattern: string;
 }
 
@@ -72,7 +72,7 @@ export class SearchIndex {
     );
   }
 
-  /** The parent's index adopts those of the partitions without reading rows. Future partitions copy it. */
+  /** Creates the parent's index, which adopts the partitions' indexes without a scan. New partitions inherit it. */
   private async attach({ definition, pattern }: IndexPart): Promise<boolean> {
     try {
       const { isOurs } = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {

@@ -2,14 +2,14 @@ import type { ConsumerOutcome, ConsumerStep, EventDelivery, FoundEvent, Timeline
 
 type Step = Omit<TimelineStep, 'destination'>;
 
-/** The states that are not listed are better than these. */
+/** States that are not listed, such as `delivered`, rank as better than all listed states. */
 const BEST_TO_WORST = ['discarded', 'unread', 'pending', 'in-flight', 'waiting', 'retrying', 'parked', 'dead'];
 
 export function worstFirst<Item extends { readonly state: string }>(items: readonly Item[]): Item[] {
   return items.toSorted((one, other) => BEST_TO_WORST.indexOf(other.state) - BEST_TO_WORST.indexOf(one.state));
 }
 
-/** A listener is a destination and a consumer of one name, so its success is a step of that delivery. */
+/** A listener's destination and consumer share a name, so its success is shown as a step of that delivery. */
 export function isOfListener({ consumer, state }: ConsumerOutcome, { destination }: EventDelivery): boolean {
   return consumer === destination && state === 'processed';
 }

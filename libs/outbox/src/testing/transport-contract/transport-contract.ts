@@ -313,7 +313,7 @@ function outage(under: TransportUnderTest, withTransport: WithTransport, during:
     run: withTransport(async (transport) => {
       const event = sampleEvent();
       await during(async () => {
-        // Twice, because a destination could take the second try for a duplicate of the rejected one.
+        // Publish twice, because a destination could mistake the second attempt for a duplicate of the rejected first.
         for (const _ of [1, 2]) assert.deepEqual(kindsOf(await publish(transport, [event])), ['unreachable']);
       });
       assert.deepEqual(kindsOf(await publish(transport, [event])), ['delivered']);

@@ -20,7 +20,7 @@ export class MemoryEventStore implements EventStore, EventErasure {
   events: EmittedEvent[] = [];
   /** By event id. */
   private readonly scheduled = new Map<string, ScheduledEntry>();
-  /** By event id. Unlike `events`, it has those of open transactions. */
+  /** The aggregate and cause of each event, by id. Unlike `events`, it includes the events of open transactions. */
   private readonly origins = new Map<string, { readonly aggregate: string; readonly cause: string }>();
   /** The last sequence of each aggregate, which outlives an erasure. */
   private readonly sequences = new Map<string, bigint>();
@@ -106,7 +106,10 @@ export class MemoryEventStore implements EventStore, EventErasure {
     return expiresAtMs > nowMs || ids.some((id) => this.isDueAfter(id, nowMs));
   }
 
-  /** A key whose window ends before its events are due is kept in use only by those that remain. */
+  /**
+   * Frees a dedupe key if all of its events are canceled. If only some are, and its window ends before they are due,
+   * the key stays in use only until the remaining events are due.
+   */
   private releaseDedupeKeys(canceled: readonly string[]): void {
     for (const [digest, { ids, expiresAtMs }] of this.dedupeKeys) {
       const own = ids.filter((id) => canceled.includes(id));

@@ -61,7 +61,7 @@ export class MemoryInboxStore implements InboxStore {
     const key = keyOf(consumer, aggregate);
     const read = this.positions.get(key);
     this.transactions.onCommit(() => {
-      // Nothing is locked here, so a concurrent transaction may have gone further.
+      // Nothing is locked here, so a concurrent transaction may have saved a higher sequence.
       const current = this.positions.get(key);
       if (current === read || (current?.sequence ?? 0n) <= next.sequence) this.positions.set(key, next);
     });

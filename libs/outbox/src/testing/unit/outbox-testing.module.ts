@@ -133,7 +133,7 @@ function memoryInboxProviders(
     {
       provide: RequestReceiver,
       useFactory: (host: HttpAdapterHost, queue: MemoryEventQueue, ...inboxes: InboxHandlers[]): RequestReceiver => {
-        // Not in a lifecycle hook, because most unit tests never call init().
+        // Register here instead of in a lifecycle hook, because most unit tests never call init().
         for (const inbox of inboxes) inbox.register();
         const adapters = inboxes.map((inbox) => new HttpAdapter(inbox, host, () => [queue]));
         return { receive: (context) => adapters.map((adapter) => adapter.receive(context)).find(Boolean) };

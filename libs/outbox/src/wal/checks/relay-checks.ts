@@ -17,7 +17,7 @@ export const relayServerCheck: Check = {
     if (slot === undefined && (outbox.options?.relay ?? 'poll') === 'poll') return undefined;
     const replication = await database.replication(outbox.names);
     const { keptBytes, idleTimeoutMs, maxSlots } = replication;
-    // An existing slot needs no free one, and only a process that reads the WAL needs the replication privilege.
+    // A free slot is needed only if the outbox has no slot yet, and only a reader needs the replication privilege.
     const obstacles = replicationObstacles({
       ...replication,
       slots: slot === undefined ? replication.slots : 0,

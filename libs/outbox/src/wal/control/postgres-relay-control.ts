@@ -32,8 +32,8 @@ const SEIZED_MS = 60_000;
 
 /**
  * Switches the relay mode while applications run. Even if a process dies during a switch, each committed event is
- * queued, in the order of its aggregate. Only the deliveries that `queued` counts can be duplicates, and only `wal-
- * only` can lose events. An advisory lock allows one switch at a time.
+ * queued, in the order of its aggregate. Only the deliveries that `queued` counts can be duplicates, and only
+ * `wal-only` can lose events. An advisory lock allows one switch at a time.
  *
  * | From      | To       | Method          | Blocks emits        | Events that the reader has not read             |
  * | --------- | -------- | --------------- | ------------------- | ----------------------------------------------- |
@@ -54,7 +54,7 @@ export class PostgresRelayControl {
   private readonly catchUp: RelayCatchUp;
   /** What an unfinished switch to polling has queued, across its attempts. */
   private queuedToPoll = NOTHING_QUEUED;
-  /** The epoch under which that switch holds the reader's lease. */
+  /** The epoch (fencing token) under which an unfinished switch to polling holds the reader's lease. */
   private seizedEpoch: string | undefined;
 
   constructor(
@@ -103,7 +103,7 @@ export class PostgresRelayControl {
     return this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
       if (state.relay !== 'wal') return { kind: 'unchanged' };
-      // A transaction that has numbered its events, and one that leaves that to the reader, must not overlap.
+      // In `wal` mode emits assign sequences, and in `wal-only` the reader does. The two must not overlap.
       const blockedAtMs = await this.blockRowEmits(client);
       // Read all rows first: they depend on the publication, which is not checked in `wal-only` mode.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
@@ -174,7 +174,7 @@ export class PostgresRelayControl {
     return this.withNewSlot(isNotLost, async (client, slot, beginsAt) => {
       const blockedAtMs = monotonicMs();
       const state = await readRelay(client, this.names);
-      // A transaction that found no slot numbers its own rows, and must end before the reader numbers messages again.
+      // An emit that found no slot assigns its own sequences, and must end before the reader assigns them again.
       if (state.relay === 'wal-only') await this.blockMessageEmits(client);
       await this.blockRowEmits(client);
       const unread = addQueued(ahead, await queueUnread(client, this.names));
@@ -285,7 +285,7 @@ export class PostgresRelayControl {
     for (let round = 1; round <= MAX_ROUNDS_BEFORE_BLOCKING; round += 1) {
       const turn = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
         const { slotState, isRestored } = await readRelay(client, this.names);
-        // No snapshot of this server tells which events of another one were committed.
+        // Skip restored tables: this server's snapshots do not apply to the transaction ids of another server.
         return slotState === 'lost' && !isRestored ? queueUnreadSoFar(client, this.names) : NOTHING_QUEUED;
       });
       if (!turn.isOurs) break;

@@ -56,8 +56,8 @@ export function publicationOf(names: OutboxNames, name: string): string {
 }
 
 /**
- * Whether the row `r` of the relay has the publication that it had when its slot was made. In `wal-only` mode events
- * are messages, which no publication filters.
+ * A condition on the relay row `r`: the publication is unchanged since the slot was created. Always true in `wal-only`
+ * mode, where events are WAL messages, which no publication filters.
  */
 export function isPublished(names: OutboxNames): string {
   return `((select last_value from ${names.relayMode}) = ${WAL_ONLY} or coalesce(r.publication = ${publicationOf(names, 'r.slot')}, false))`;

@@ -45,7 +45,7 @@ export class RelaySlots {
     const { rows } = await this.client.query(sql.findPublicationSql(this.names), [name]);
     if (rows[0]?.is_whole === true) return;
     try {
-      // An existing publication skips events, so it is replaced.
+      // If the publication exists, it is incomplete and would skip events, so replace it.
       await this.client.query(dropPublicationSql(name), []);
       await this.client.query(createPublicationSql(this.names, name), []);
     } catch (error) {
@@ -80,7 +80,7 @@ export class RelaySlots {
     }
   }
 
-  /** Terminates any connection that still streams the slot, because its reader has been fenced off. */
+  /** Drops the slot. First terminates any connection that still streams it, because that reader has been fenced off. */
   async drop(slot: string): Promise<void> {
     const giveUpAt = monotonicMs() + SENDER_ENDS_WITHIN_MS;
     for (;;) {
@@ -111,7 +111,7 @@ export interface ReplicationSettings {
   readonly maxSlots: number;
 }
 
-/** Why the WAL cannot be read, each with what to do; empty when it can. */
+/** The reasons why the WAL cannot be read, each with its fix. Empty if the WAL can be read. */
 export function replicationObstacles({ walLevel, mayReplicate, slots, maxSlots }: ReplicationSettings): string[] {
   return [
     ...(walLevel === 'logical'

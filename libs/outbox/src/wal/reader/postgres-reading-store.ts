@@ -16,7 +16,7 @@ export interface Reading {
   /** The fencing token. Each new reader gets a higher one. */
   readonly epoch: string;
   readonly slot: string;
-  /** Transactions whose commits begin before this are in the queue. */
+  /** Every transaction whose commit begins before this position is queued. */
   readonly position: Lsn;
   /** A transaction of which only some events are queued. */
   readonly part: ReadPart | undefined;
@@ -24,7 +24,7 @@ export interface Reading {
 
 export interface ReadPart {
   readonly commitLsn: Lsn;
-  /** How many of its events are in the queue. */
+  /** How many of the transaction's events are queued. */
   readonly taken: number;
 }
 
@@ -267,7 +267,7 @@ const BEFORE_EVERY_ID = '00000000-0000-0000-0000-000000000000';
  * this server reaches the same id, so the id is removed.
  */
 export class RestoredEvents {
-  /** Where an unfinished pass continues. */
+  /** The event id after which the next `markRead()` continues an unfinished pass. */
   private afterId: string | undefined;
 
   constructor(
@@ -275,7 +275,7 @@ export class RestoredEvents {
     private readonly names: OutboxNames,
   ) {}
 
-  /** Starts no batch after `withinMs`; the next call continues. */
+  /** Clears the transaction ids of restored events. Starts no batch after `withinMs`; the next call continues. */
   async markRead(withinMs = Number.POSITIVE_INFINITY): Promise<{ readonly marked: number; readonly isDone: boolean }> {
     const stopAt = monotonicMs() + withinMs;
     if (this.afterId === undefined) {

@@ -82,9 +82,9 @@ export class WalReader {
   }
 
   /**
-   * Resolves when it can take more.
+   * Processes one WAL change, and resolves when the reader can take the next.
    *
-   * @param isLast whether nothing else has come in yet.
+   * @param isLast whether no further change has arrived yet.
    */
   async read(change: WalChange, { isLast }: { readonly isLast: boolean }): Promise<void> {
     const isMilestone = change.kind === 'message' && change.prefix === this.prefixes.milestone;
@@ -109,7 +109,7 @@ export class WalReader {
     return this.position > this.confirmed;
   }
 
-  /** Milliseconds since the position was noted, and the lease renewed. */
+  /** Milliseconds since the position was last recorded, which also renews the lease. */
   get notedMsAgo(): number {
     return monotonicMs() - this.notedAtMs;
   }
@@ -207,7 +207,7 @@ export class WalReader {
     this.noteTaken();
   }
 
-  /** Counts an event of the transaction that is being read, and tells whether it is not in the queue yet. */
+  /** Counts an event of the current transaction. Returns true if that event is not queued yet. */
   private isNext(): boolean {
     const { transaction } = this;
     if (transaction === undefined || transaction.isKnown) return false;

@@ -97,7 +97,7 @@ export class WalRelay {
         checkSlot: () => this.upkeep.checkSlot(),
       }).run(this.stopped.signal);
     } catch (error) {
-      // A switch ends the connection of the reader, which is no failure.
+      // A relay switch closes the reader's connection, so ignore the error if this reader has been fenced off.
       if (await this.isStillOurs(reading, error)) throw error;
     } finally {
       await this.store.giveBack(reading).catch(() => undefined); // the lease ends by itself
@@ -139,7 +139,10 @@ export interface WalReadingParts {
 
 /** The position is recorded after this long without events. */
 const QUIET_MS = 500;
-/** Advancing the horizon takes two writes: one takes the snapshot, and the next passes its position. */
+/**
+ * Position writes after the last event. Marking events as read takes two: the first takes a snapshot, and the second
+ * passes that snapshot's WAL position (see `fencedProgress`).
+ */
 const NOTES_WHEN_QUIET = 2;
 const CHECK_SLOT_EVERY_MS = 10_000;
 
@@ -334,7 +337,7 @@ export class RelayUpkeep {
       slot,
       lost,
     });
-    // The mode is a sequence, which logical replication does not copy.
+    // Switch to `wal` again after a restore: the mode is a sequence, which logical replication does not copy.
     if (change.kind === 'changed' && isRestored && relay === 'poll') await this.begin();
   }
 

@@ -104,14 +104,14 @@ export class WalStream {
       stream.received += 1;
       stream.silentMs = 0;
       const message = parse(buffer);
-      // The plugin keeps this description for later rows, and has filled it with the application's global parsers.
+      // Replace the application's global type parsers, which the plugin would use for this table's later rows.
       if (message.tag === 'relation') {
         for (const column of message.columns) column.parser = DEFAULT_TYPES.getTypeParser(column.typeOid);
       }
       return message.tag === 'message' ? { ...message, content: Uint8Array.from(message.content) } : message;
     };
     const start = plugin.start.bind(plugin);
-    // While it decodes a large transaction, the server replies only once in half of its own timeout.
+    // Set wal_sender_timeout: while it decodes a large transaction, the server replies only every half of that time.
     plugin.start = async (client, slot, lsn) => {
       await client.query(`set wal_sender_timeout = ${timeoutMs}`);
       return start(client, slot, lsn);

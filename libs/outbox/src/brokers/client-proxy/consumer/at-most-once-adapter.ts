@@ -57,10 +57,10 @@ export interface ParsingServer {
 /** A custom deserializer may read another format, or handle large numbers itself. */
 const JSON_DESERIALIZERS = ['IncomingRequestDeserializer', 'NatsRequestJSONDeserializer', 'CloudEventDeserializer'];
 
-/** Each packet as it was sent, by its parsed data. */
+/** Maps the parsed data of a packet to the packet's original text or bytes. */
 const PACKETS = new WeakMap<object, unknown>();
 
-/** These servers pass on only parsed data, in which a rounded number can no longer be detected. */
+/** Records each packet's text. Nest passes on only parsed data, in which a rounded number cannot be detected. */
 function keepPacketTexts(server: ParsingServer): void {
   const { deserializer } = server;
   if (deserializer === undefined || !JSON_DESERIALIZERS.includes(deserializer.constructor.name)) return;
@@ -72,7 +72,7 @@ function keepPacketTexts(server: ParsingServer): void {
       current = text;
       return parse(text);
     };
-  // The Redis server has the first of these, and the TCP server the second.
+  // The Redis server has `parseMessage`, and the TCP server has `getSocketInstance`.
   if (server.parseMessage) wrapMethod(server, 'parseMessage', noting);
   if (server.getSocketInstance) {
     wrapMethod(server, 'getSocketInstance', (getSocketInstance) => (connection) => {
@@ -93,7 +93,7 @@ function keepPacketTexts(server: ParsingServer): void {
   };
 }
 
-/** The data as JSON. If parsing changed a value, the data as it was sent, so that it is read or parked intact. */
+/** Serializes the data. If parsing changed a value, returns the original text, so it is read or parked intact. */
 function bodyOfPacket(data: unknown): Buffer {
   const sent = PACKETS.get(Object(data));
   try {
@@ -104,7 +104,7 @@ function bodyOfPacket(data: unknown): Buffer {
   return bodyOf(data);
 }
 
-/** Nest passes on the member `data` of a packet, and any other message whole. */
+/** Returns the original bytes of `data`: the member `data` of a Nest packet, or the whole of any other message. */
 function dataAsSent(message: Buffer, data: unknown): Buffer {
   const text = message.toString();
   try {

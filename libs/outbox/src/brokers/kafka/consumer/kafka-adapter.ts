@@ -126,7 +126,7 @@ class KafkaSubscription {
     }
   }
 
-  /** An explicit `false` is respected, but a partition's position is committed before its first message is handled. */
+  /** With `fromBeginning: false`, commits a partition's position before its first message is handled. */
   async commitStartOffset({ topic, partition, message }: KafkaDelivery): Promise<void> {
     const name = `${topic} ${partition}`;
     if (this.fromBeginning !== false || this.committedPartitions.has(name)) return;
@@ -150,7 +150,7 @@ async function untilTopicsExist(subscribe: () => Promise<void>): Promise<void> {
 
 const RESTART_DELAY_MS = 2000;
 
-/** Logs and reports a crashed or stalled consumer of Nest's Kafka server, and restarts one that KafkaJS leaves stopped. */
+/** Reports a crashed or stalled Kafka consumer, and restarts the consumer if KafkaJS leaves it stopped. */
 class ConsumerWatch {
   state: ServerState = { state: 'down', reason: 'has not joined its group yet' };
   private readonly logger = new Logger('Inbox');
@@ -197,10 +197,10 @@ class ConsumerWatch {
 
   private async recover({ error, restart }: KafkaCrash): Promise<void> {
     const { signal } = this.stopping;
-    // Cancels the restart that KafkaJS schedules after this event, even if the server has closed.
+    // KafkaJS schedules a restart after a crash even if the server has closed. Disconnecting cancels it.
     if (signal.aborted) return Promise.resolve().then(() => this.consumer.disconnect());
     this.reportDown('crashed', describeError(error));
-    // With `restartOnFailure`, the application decides.
+    // If the application has set `restartOnFailure`, that function decides whether the consumer restarts.
     if (restart || this.server.options.consumer?.retry?.restartOnFailure !== undefined) return;
     for (let isRunning = false; !isRunning && !signal.aborted; ) {
       await waitFor(RESTART_DELAY_MS, signal);

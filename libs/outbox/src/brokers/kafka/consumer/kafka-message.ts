@@ -13,12 +13,18 @@ export interface KafkaContext {
 /** By consumer: the partitions from which it has received a record since it last joined its group. */
 const STARTED_PARTITIONS = new WeakMap<KafkaConsumer, Set<string>>();
 
-/** A record of Nest's Kafka server with `run: { autoCommit: false }`. Its partition keeps the order, so it never waits here. */
+/**
+ * A record of Nest's Kafka server with `run: { autoCommit: false }`. The partition keeps records in order, so a record
+ * never waits in this process.
+ */
 export class KafkaMessage implements BrokerMessage {
   readonly broker = 'Kafka';
   readonly redelivers = true;
   readonly canWait = false;
-  /** Kafka counts no deliveries. Offsets are committed one by one, so only the first record after a join can have run. */
+  /**
+   * True for a partition's first record after a group join. Kafka does not count deliveries, but offsets are committed
+   * one by one, so no later record can have been handled before.
+   */
   readonly mayHaveRunBefore: boolean;
   private readonly position: KafkaPosition;
 
@@ -83,7 +89,7 @@ function startsPartition(consumer: KafkaConsumer, { topic, partition }: KafkaPos
   return isFirst;
 }
 
-/** By consumer: the error of a commit that ran out of retries since it last joined its group. */
+/** For each consumer, the error of a commit that ran out of retries since the consumer last joined its group. */
 const FAILED_COMMITS = new WeakMap<KafkaConsumer, Error | undefined>();
 
 async function commitOffset(consumer: KafkaConsumer, position: KafkaPosition): Promise<void> {

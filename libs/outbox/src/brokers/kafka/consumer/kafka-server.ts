@@ -67,10 +67,10 @@ export interface KafkaParser {
   parse(record: KafkaRecord): KafkaRecord;
 }
 
-/** By the record that Nest passes on. `parsed` is a snapshot, which shows what a custom deserializer has replaced. */
+/** Maps a parsed record to its original. The snapshot `parsed` reveals what a custom deserializer has replaced. */
 const ORIGINALS = new WeakMap<KafkaRecord, { readonly original: KafkaRecord; readonly parsed: KafkaRecord }>();
 
-/** Nest parses every value and header that looks like JSON, which rounds numbers and replaces invalid UTF-8. */
+/** Keeps unparsed records: Nest parses JSON values and headers, which rounds numbers and replaces invalid UTF-8. */
 export function keepOriginalRecords(parser: KafkaParser): void {
   wrapMethod(parser, 'parse', (parse) => (original) => {
     const parsed = parse(original);

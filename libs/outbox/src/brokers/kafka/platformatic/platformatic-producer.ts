@@ -42,11 +42,11 @@ export function platformaticProducer(options: PlatformaticProducerOptions): () =
       ...options,
       // The Java client's partitioning, as in KafkaJS. This client's default would move aggregates to other partitions.
       partitioner: options.partitioner ?? (({ key = '' }) => murmur2(Buffer.from(key)) & 0x7fff_ffff),
-      // Rotation keeps the type of the elements.
+      // The cast is safe, because rotation keeps the type of the elements.
       bootstrapBrokers: rotateBrokers<unknown>(options.bootstrapBrokers, created++) as typeof options.bootstrapBrokers,
       serializers: { key: stringSerializer, headerKey: stringSerializer, headerValue: stringSerializer },
       idempotent: false,
-      // Its own retry sends a whole request to the new leader of the first record.
+      // The client's own retry would send the whole request to the new leader of the first record.
       retries: 0,
       repeatOnStaleMetadata: false,
     });
@@ -71,7 +71,7 @@ async function sendBatch(client: Client, { topicMessages, acks }: KafkaBatch): P
   try {
     await client.send({ messages, acks });
   } catch (error) {
-    // Not clearMetadata(): concurrent sends rely on the cached entries of their topics.
+    // Avoid clearMetadata(), because concurrent sends rely on the cached entries of their topics.
     if (isStaleMetadata(error)) await client.metadata({ topics, forceUpdate: true });
     throw error;
   }

@@ -27,7 +27,7 @@ import { connector } from '../nats-transport-options.js';
 import { JetStreamLease } from './jetstream-lease.js';
 import { type JetStreamServerOptions, OPTION_NAMES } from './jetstream-server-options.js';
 
-/** The shortest pull that the client allows. A gap in the sequence can be closed only between pulls. */
+/** The client's shortest pull, used with `activeConsumer` because a delivery gap can close only between pulls. */
 const ACTIVE_PULL_MS = 1000;
 const PULLS_PER_ACK_WAIT = 10;
 
@@ -131,7 +131,7 @@ export class JetStreamServer extends MessageServer {
     if (missing <= 0) {
       for (const message of this.gaps.close(info)) this.takeMessage(message);
     } else {
-      // Until the missing messages are due, each pull only adds new ones to those that are withheld.
+      // Wait, because until NATS redelivers the missing messages, each pull only fetches more messages to withhold.
       if (missing === this.lastMissing) await waitFor(this.durable.ackWaitMs / PULLS_PER_ACK_WAIT, this.closing);
       await this.pull(missing, ACTIVE_PULL_MS);
     }
@@ -167,7 +167,7 @@ export class JetStreamServer extends MessageServer {
     }, this.closing);
   }
 
-  /** A failure replaces the connection, which also recreates whatever was deleted. */
+  /** Runs a request. A failure replaces the connection, which also recreates a deleted consumer or lease stream. */
   private async request<T>(send: (session: Session) => Promise<T>, signal?: AbortSignal): Promise<T> {
     const session = await this.link.get(signal);
     try {
@@ -255,7 +255,7 @@ class DeliveryGaps {
     return !this.isOpen;
   }
 
-  /** Call it when no message is missing. Returns the withheld ones in stream order. */
+  /** Closes the gap when no message is missing any more. Returns the withheld messages in stream order. */
   close({ delivered }: ConsumerInfo): JsMsg[] {
     const messages = this.reset();
     this.nextDelivery = delivered.consumer_seq + 1;
@@ -304,7 +304,7 @@ class DurableConsumer {
     return millis(Math.min(config?.ack_wait ?? this.initialAckWait, ...(config?.backoff ?? [])));
   }
 
-  /** Whether this delivery is the last that `max_deliver` allows, or in the last quarter of them. */
+  /** Whether this is the last delivery that `max_deliver` allows, or within the last quarter of that limit. */
   isNearDeliveryLimit(deliveryCount: number): boolean {
     const limit = this.known?.config.max_deliver ?? -1;
     return limit > 0 && limit - deliveryCount < Math.max(1, Math.floor(limit / 4));

@@ -50,9 +50,9 @@ function isRabbitmqServer(server: object): server is RabbitmqServer {
   return (isOfClass(server, 'ServerRMQ') || 'setupChannel' in server) && Reflect.get(server, 'noAck') === false;
 }
 
-/** Nest drops every message that has no handler. This limits that to messages with a real type, and parks the others. */
+/** Nest drops every message that has no handler. This parks such a message instead if it has no event type. */
 function routeEveryMessage(server: RabbitmqServer, guarded: GuardedServer): void {
-  // A copy, because the application may use its deserializer for other servers too.
+  // Wrap the deserializer instead of modifying it, because the application may use it for other servers too.
   const { deserializer } = server;
   server.deserializer = { deserialize: (value, properties) => deserialize(server, deserializer, value, properties) };
 
@@ -87,7 +87,7 @@ function park(handler: GuardedHandler, context: RabbitmqContext): Promise<void> 
   return loop.run(undefined, async () => loop.messages[0]?.reject(error));
 }
 
-/** A foreign body can have a member named `pattern`; a packet of a Nest client has `data` as well. */
+/** Whether the pattern has a handler or comes from a Nest client. Any body can have `pattern`, so check `data`. */
 function isRoutable(server: RabbitmqServer, { pattern, data }: Packet): boolean {
   if (pattern === UNREADABLE) return false;
   const route = typeof pattern === 'string' ? pattern : JSON.stringify(pattern);
@@ -148,7 +148,7 @@ export class RabbitmqMessage implements BrokerMessage {
     }, delayMs).unref();
   }
 
-  /** The message returns to its queue when the channel closes. An earlier return would bring it back here. */
+  /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
   handOver(delayMs: number): void {
     // The channel of a custom server may stay open.
     if (this.revoked === undefined) this.deliverAgain(delayMs);
@@ -227,8 +227,8 @@ function keepSubscribed(server: SubscribingServer, guarded: GuardedServer): void
 }
 
 /**
- * Each lost channel counts as a delivery, so a long outage would reach the delivery limit by `consumer_timeout` alone.
- * Resolves with false if the application closes first.
+ * Delays resubscribing during a database outage. Each channel that `consumer_timeout` closes counts as a delivery, so a
+ * long outage would reach the delivery limit. Resolves with false if the application closes first.
  */
 async function untilDatabaseIsBack({ inboxes }: GuardedServer, channelClosed: AbortSignal): Promise<boolean> {
   for (const { health, shutdown } of inboxes) {
@@ -240,7 +240,7 @@ async function untilDatabaseIsBack({ inboxes }: GuardedServer, channelClosed: Ab
   return true;
 }
 
-/** Ignores a second settlement, for which RabbitMQ would close the channel. A guard may settle a message before the inbox. */
+/** Ignores a second ack or nack, which would close the channel. A guard may settle a message before the inbox. */
 function settleOnce(channel: Channel): void {
   const settled = new WeakSet<object>();
   for (const method of ['ack', 'nack', 'reject'] as const) {

@@ -50,8 +50,8 @@ export function attachToGolevelup(creator: ExternalContextCreator, handlers: Inb
 const HOLD_WHILE_STOPPING_MS = 1000;
 
 /**
- * A message of golevelup, which settles it by what the handler's promise does: it acknowledges when the promise resolves,
- * and requeues as soon as it rejects. A redelivery delay is therefore spent here.
+ * A message received through golevelup, which acknowledges when the handler's promise resolves and requeues as soon as
+ * it rejects. This class therefore waits out a redelivery delay before the promise rejects.
  */
 class GolevelupMessage implements BrokerMessage {
   readonly broker = 'RabbitMQ';
@@ -77,7 +77,7 @@ class GolevelupMessage implements BrokerMessage {
     return toRawMessage(this.message);
   }
 
-  /** `new Nack()` asks for the queue's dead-letter exchange. */
+  /** A handler that returns `new Nack()` sends the message to the queue's dead-letter exchange. */
   takesRejection({ error, handler, event }: Failure): boolean {
     if (!(error instanceof NackError) || error.nack.requeue) return false;
     const fields = { consumer: handler.consumer, message: event?.id };
@@ -95,7 +95,7 @@ class GolevelupMessage implements BrokerMessage {
     if (this.shutdown.signal.aborted) await this.handOver();
   }
 
-  /** Until the consumer is cancelled, a returned message comes back here, and each return counts as a delivery. */
+  /** Waits until the consumer is cancelled. A message requeued earlier would come back and use up deliveries. */
   async handOver(): Promise<void> {
     await this.shutdown.untilModulesAreDestroyed();
     await pause(HOLD_WHILE_STOPPING_MS);

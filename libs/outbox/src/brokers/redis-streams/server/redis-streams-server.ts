@@ -93,8 +93,8 @@ export class RedisStreamsServer extends MessageServer {
   }
 
   /**
-   * Reading only makes entries pending. They are taken from the pending list, oldest first, so that none overtakes an
-   * entry that another process received or whose response was lost.
+   * Creates the reader for `activeConsumer`. XREADGROUP only makes entries pending. They are then claimed oldest first,
+   * so that no entry overtakes an earlier one that another process received or whose response was lost.
    */
   private createActiveReader(stream: string): Activity {
     const election = new ActiveConsumer(stream, this.commands.leaseOf(stream), this.logger);
@@ -234,7 +234,7 @@ class GroupConnection {
     return this.request(send, signal, BLOCK_MS);
   }
 
-  /** Claims one page of abandoned entries. Ids are claimed first, because Redis 6.2 otherwise omits those of deleted entries. */
+  /** Claims a page of abandoned entries. Uses JUSTID first, because Redis 6.2 otherwise omits deleted entries' ids. */
   takeOver(
     stream: string,
     from: string,
@@ -327,7 +327,7 @@ export interface StreamEntry {
   readonly id: string;
   /** Names and values, alternating. */
   readonly fields: readonly Buffer[];
-  /** Whether a consumer has had it before. */
+  /** Whether the entry has been delivered to a consumer before. */
   readonly isRedelivered?: boolean;
 }
 

@@ -7,7 +7,7 @@ const STANDBY_POLL_MS = 500;
 
 /** A lease in the broker that expires unless it is renewed. */
 export interface ConsumerLease {
-  /** Acquires or renews it. False if another process has it. */
+  /** Acquires or renews the lease. Returns false if another process holds the lease. */
   hold(): Promise<boolean>;
   release(): Promise<void>;
 }

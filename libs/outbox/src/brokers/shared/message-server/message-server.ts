@@ -47,7 +47,7 @@ export interface MessageServerHealth {
  * so the broker does not redeliver it.
  */
 export abstract class MessageServer extends Server implements CustomTransportStrategy {
-  /** Nest would report an error of a handler and swallow it. */
+  /** Without this flag, Nest would report a handler's error and swallow it. */
   override readonly propagatesEventHandlerErrors: boolean = true;
   private readonly stopping = new AbortController();
   private readonly stopped = new AbortController();
@@ -131,7 +131,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
   /**
    * Processes and settles a message in its turn. Resolves with whether it was acknowledged; never rejects.
    *
-   * @param predecessor the result for a message that must be acknowledged first. If it is not, this one is released.
+   * @param predecessor the result of `take()` for an earlier message. If false, this message is released unprocessed.
    */
   protected take(
     message: ConsumedMessage,

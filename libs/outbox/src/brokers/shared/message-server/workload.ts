@@ -1,4 +1,4 @@
-/** Bounds the memory and the renewals of idle messages. Those beyond it count toward the concurrency. */
+/** Limits waiting messages, to bound memory and renewals. Further waiting messages count toward the concurrency. */
 const MAX_IDLE = 256;
 
 /** Frees the caller's slot until `wait` resolves, then waits for a slot again. */

@@ -30,7 +30,7 @@ export type NestHandler = ((...args: unknown[]) => Promise<unknown>) & { next?: 
 
 export interface RouteMember {
   readonly call: NestHandler;
-  /** Empty if it does not use the inbox. Subclasses that inherit one method cannot be told apart, so each lists all. */
+  /** Empty for a handler without the inbox. An inherited method lists all its subclasses, which look alike here. */
   readonly guarded: readonly GuardedHandler[];
 }
 
@@ -52,7 +52,7 @@ export class Route {
     for (const { call } of members) call.next = undefined;
   }
 
-  /** A pattern has one request handler. */
+  /** Handles a `@MessagePattern` request. Unlike an event, a request has only one handler. */
   reply(broker: BrokerMessage, call: NestHandler, [data, context, ...others]: Values): Promise<unknown> {
     const handler = this.handlers.at(-1) ?? this.handlers[0];
     const request = new BrokerRequest(broker, handler);
@@ -98,13 +98,13 @@ const NOT_PROCESSED = {
 };
 
 /**
- * A request to a `@MessagePattern` handler. The caller gets a failure and decides about a retry, so the broker message is
- * always accepted and nothing is parked. The caller takes any reply for a delivery, so an unprocessed event gets an error.
+ * A request to a `@MessagePattern` handler. The caller decides whether to retry, so the message is always accepted and
+ * never parked. The caller treats any normal reply as delivered, so an unprocessed event gets an error reply.
  */
 class BrokerRequest implements Sender {
   readonly message: InboundMessage;
   private acknowledgement: Promise<void> | undefined;
-  /** Shows the caller a handler's retry control, which Nest would report as "Internal server error". */
+  /** The reply for a NonRetryableError or RetryLaterError, which Nest would report as "Internal server error". */
   private errorReply: object | undefined;
 
   constructor(
@@ -157,14 +157,17 @@ class BrokerRequest implements Sender {
     throw failure.error;
   }
 
-  /** A filter on the method itself was written for these events, and may report success deliberately. */
+  /** Throws for an unprocessed event, unless the method has its own filter, which may report success on purpose. */
   private requireProcessed(reply: unknown): unknown {
     if (this.message.state === 'settled') return reply;
     if (Reflect.hasMetadata(EXCEPTION_FILTERS_METADATA, this.handler.method)) return reply;
     throw reply || NOT_PROCESSED;
   }
 
-  /** A handler that outlasts the reply, as under a timeout interceptor, accepts the message when it ends. */
+  /**
+   * Accepts a message that never reached the inbox. If an interceptor replied before the handler finished, as on a
+   * timeout, the message is accepted when the handler ends.
+   */
   private acceptIfStopped(): void {
     if (!this.message.hasReachedInbox) void this.accept();
   }

@@ -31,7 +31,7 @@ interface Registration {
 /** Several inboxes can share a server, which is wrapped once for all of them. */
 const SUPERVISED = new WeakSet<object>();
 
-/** Supervises each microservice server of the application. Call it before any lifecycle hook, which servers can precede. */
+/** Supervises each microservice server. Must run before the lifecycle hooks, because a server can start earlier. */
 export async function superviseServers(
   modules: ModulesContainer,
   handlers: InboxHandlers,
@@ -69,7 +69,7 @@ class SupervisedServer {
   wrapHandlers(): void {
     wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, isEventHandler, extras) => {
       const own: Registration = { isEvent: isEventHandler === true, members: [] };
-      // A proxy, because the handler reads the `next` property that Nest sets on its replacement.
+      // Nest sets `next` on the function that it is given, and the handler reads it. A proxy forwards that write.
       const proxy = new Proxy(handler, { apply: (_, __, args) => this.receive(own, handler, args) });
       addHandler(pattern, proxy, isEventHandler, extras);
       const registration = this.registrations.find(({ members }) => members.at(-1)?.call.next === proxy) ?? own;
@@ -90,7 +90,7 @@ class SupervisedServer {
   }
 
   private attachAdapter(first: HandlerMethod): void {
-    // Keeps the async context of the startup from the connection, and so from its messages.
+    // Listen detached, so that the connection and its messages do not inherit the async context of the startup.
     wrapMethod(
       this.server,
       'listen',
@@ -158,7 +158,7 @@ async function microserviceServers<Server>(modules: ModulesContainer): Promise<O
   return registry as Observable<Server>; // As with Nest's registry, the caller declares the members that it uses.
 }
 
-/** Nest 10 and early versions of Nest 11 have no registry. This fills one at the point where later versions do. */
+/** Records servers as they are created, because Nest 10 and early versions of Nest 11 have no server registry. */
 async function recordNewServers(): Promise<void> {
   const prototype = await loadPrototype();
   if (prototype === undefined || WRAPPED.has(prototype)) return;

@@ -10,7 +10,7 @@ set attempts = f.attempts + 1, last_error = excluded.last_error, failed_at = exc
 returning attempts`;
 }
 
-/** Notes a deferral. Parameters as above. One row, `age_ms`. Locks that row. */
+/** Records a deferral and locks its row. Takes the parameters of `countFailureSql`. Returns one row, `age_ms`. */
 export function deferMessageSql(names: InboxNames): string {
   return deferring(names, 'extract(epoch from clock_timestamp() - failed_at) * 1000');
 }
@@ -31,7 +31,7 @@ export function readFailureCountSql({ failed }: InboxNames): string {
   return `select attempts from ${failed} where consumer_name = $1 and message_id = $2`;
 }
 
-/** Removes the count of a message that is not parked. $1 consumer, $2 message id. Locks that row. One row if there was one. */
+/** Deletes the failure count of an unparked message: $1 consumer, $2 message id. Locks and returns that row. */
 export function forgetFailureSql({ failed }: InboxNames): string {
   return `with removed as (
   delete from ${failed} where consumer_name = $1 and message_id = $2 and parked_at is null returning 1 as removed
@@ -47,7 +47,7 @@ const PARKED_COLUMNS =
   'id, consumer_name, message_id, event_type, attempts, last_error, parked_at, source, content_type, headers, body';
 const PARKED = `parked_at is not null and ($1::text is null or consumer_name = $1) and ($2::bigint[] is null or id = any ($2::bigint[]))`;
 
-/** The same on SQLite: ?1 the consumer or null, ?2 the ids as a JSON list, or null. */
+/** `PARKED` for SQLite: ?1 the consumer or null, ?2 the ids as a JSON list, or null. */
 const PARKED_ON_SQLITE =
   'parked_at is not null and (?1 is null or consumer_name = ?1) and (?2 is null or id in (select value from json_each(?2)))';
 
@@ -84,7 +84,7 @@ export function listParkedOnSqliteSql({ failed }: InboxNames): string {
   return `select ${PARKED_COLUMNS} from ${failed} where ${PARKED_ON_SQLITE} order by id limit ?3`;
 }
 
-/** The keys of all parked messages selected as above. Locks nothing. */
+/** The keys of parked messages. $1 consumer or null for all, $2 ids or null for all. Locks nothing. */
 export function listParkedKeysSql({ failed }: InboxNames): string {
   return `select id, consumer_name, message_id from ${failed} where ${PARKED} order by id`;
 }
@@ -98,7 +98,7 @@ export function listParkedErrorsSql({ failed }: InboxNames): string {
   return `select id, consumer_name, last_error, parked_at from ${failed} where parked_at is not null and id > $1 order by id limit 2000`;
 }
 
-/** Removes parked messages, selected as above; a row for each. Locks them. */
+/** Locks and deletes parked messages. $1 consumer or null, $2 ids or null. Returns one row per deleted message. */
 export function removeParkedSql({ failed }: InboxNames): string {
   return `with removed as (delete from ${failed} where ${PARKED} returning 1 as removed) select removed from removed`;
 }
@@ -107,7 +107,7 @@ export function removeParkedOnSqliteSql({ failed }: InboxNames): string {
   return `delete from ${failed} where ${PARKED_ON_SQLITE} returning 1 as removed`;
 }
 
-/** Forgets at most $2 failures that were not parked and are older than $1 ms; a row for each. */
+/** Deletes at most $2 failures that were not parked and are older than $1 ms. Returns one row per deletion. */
 export function pruneFailuresSql({ failed }: InboxNames): string {
   return `with old as (
   select id from ${failed} where parked_at is null and failed_at < now() - $1 * interval '1 millisecond'
@@ -118,7 +118,7 @@ export function pruneFailuresSql({ failed }: InboxNames): string {
 select pruned from pruned`;
 }
 
-/** The same on SQLite: ?1 the age as a time modifier, ?2 the most rows. */
+/** `pruneFailuresSql` for SQLite: ?1 the age as a time modifier, ?2 the maximum number of rows. */
 export function pruneFailuresOnSqliteSql({ failed }: InboxNames): string {
   return `delete from ${failed} where id in (
   select id from ${failed} where parked_at is null and failed_at < strftime('%Y-%m-%dT%H:%M:%fZ', 'now', ?)

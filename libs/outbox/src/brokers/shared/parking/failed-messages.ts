@@ -191,7 +191,7 @@ export interface BrokerServices extends InboxServices {
   readonly crashMarks: FailedMessageStore;
 }
 
-/** @throws ConfigurationError for the inbox of the testing module, which has none. */
+/** @throws ConfigurationError for the inbox of OutboxTestingModule, which has no broker services. */
 export function brokerServicesOf(inbox: InboxServices | BrokerServices): BrokerServices {
   if ('failures' in inbox) return inbox;
   throw new ConfigurationError(

@@ -25,12 +25,12 @@ export class Link<T> {
 
   constructor(private readonly actions: LinkActions<T>) {}
 
-  /** Undefined while it is not open. */
+  /** The open connection, or undefined if there is none. */
   get current(): T | undefined {
     return this.opened;
   }
 
-  /** Rejects when it cannot be opened in time, or when `signal` aborts first. */
+  /** Returns the connection. Rejects if it cannot be opened in time, or if `signal` aborts first. */
   async get(signal?: AbortSignal): Promise<T> {
     if (this.opened !== undefined) return this.opened;
     this.opening ??= this.open().finally(() => {
@@ -87,7 +87,7 @@ export class Link<T> {
 
   private async open(): Promise<T> {
     if (this.isClosed) throw new ConnectionError('the transport was closed.');
-    // The connection outlives the call that needed it first.
+    // Open outside the caller's async context, because the connection outlives the call.
     const attempt = runDetached(() => this.actions.open());
     try {
       this.opened = await withDeadline('The broker', OPEN_TIMEOUT_MS, attempt);

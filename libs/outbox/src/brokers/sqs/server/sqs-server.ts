@@ -106,12 +106,12 @@ export class SqsServer extends MessageServer {
       WaitTimeSeconds: waitSeconds,
       VisibilityTimeout: this.visibilitySeconds,
       MessageAttributeNames: ['All'],
-      // Older SDK versions and emulators know only the first of these parameters.
+      // Older SDK versions and emulators know only AttributeNames, not MessageSystemAttributeNames.
       AttributeNames: ['All'],
       MessageSystemAttributeNames: ['All'],
     });
     const received = await this.request((options) => this.client.send(command, options), waitSeconds, this.closing);
-    // One response can contain several messages of a group. SQS returns no more of it until all of them are settled.
+    // A response can hold several messages of a group. SQS withholds the rest of the group until they are settled.
     const lastOfGroup = new Map<string | undefined, Promise<boolean>>();
     for (const message of received.Messages ?? []) {
       const group = message.Attributes?.MessageGroupId;
@@ -150,7 +150,7 @@ export class SqsServer extends MessageServer {
     await this.request((options) => this.client.send(new ChangeMessageVisibilityCommand(input), options));
   }
 
-  /** The SDK has no timeout by default, and its abort signal does not cover the lookup of credentials. */
+  /** Adds a deadline. The SDK has none by default, and its abort signal does not cover the lookup of credentials. */
   private async request<T>(
     send: (options: { abortSignal: AbortSignal }) => Promise<T>,
     waitSeconds = 0,
