@@ -178,6 +178,12 @@ function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
       new Logger('Inbox').warn(
         `${handler.where} acknowledges event ${event.id} before the commit, because middleware rolls its transaction back after any other response. The event is lost if that commit fails. ${ADVICE}`,
       );
+      void rollbackOf(outer).then((rollback) => {
+        if (rollback === undefined) return;
+        // The status did not cause the earlier rollbacks either.
+        if (!rollback.hasTriedCommit) after503.delete(handler);
+        new Logger('Inbox').error(`event ${event.id} was acknowledged and then rolled back. Send it again. ${ADVICE}`);
+      });
       return applied;
     }
     void rollbackOf(outer).then((rollback) => {
