@@ -41,8 +41,12 @@ export async function validateWithSchema(
     const keys = [...unread].slice(0, MOST_LISTED).join(', ');
     reject(`its schema does not declare ${keys}. Remove those keys from the event, or add them to the schema`);
   }
+  // The keys of a sensitive record can be personal data.
+  const marks = marksOf(definition.eventClass.prototype).map((path) => `${path.join('.')}.`);
+  const shown = (key: string): string =>
+    marks.find((mark) => key.replaceAll('*.', '').startsWith(mark))?.concat('*') ?? key;
   const warned = WARNED.get(definition) ?? [];
-  const dropped = [...new Set(droppedKeys(payload, output))]
+  const dropped = [...new Set(droppedKeys(payload, output).map(shown))]
     .filter((key) => !warned.includes(key))
     .slice(0, MOST_WARNED - warned.length);
   if (dropped.length === 0) return;
