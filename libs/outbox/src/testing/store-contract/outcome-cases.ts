@@ -181,7 +181,7 @@ export function fencingCases(store: () => StoreUnderTest): readonly ContractCase
   for (const order of ORDERS)
     list.describe(`a dispatcher whose lease of an ${order} delivery ended`, () => {
       for (const [name, outcome] of EVERY_OUTCOME)
-        list.it(`may still write its ${name} while nobody has taken over`, async () => {
+        list.it(`may still write its ${name} until another dispatcher takes over`, async () => {
           const [id = ''] = await store().emit(order === 'ordered' ? { aggregate: 'a' } : {});
           const claim = await mustClaim(store(), { leaseMs: 1000 });
           await store().passTime(5000);

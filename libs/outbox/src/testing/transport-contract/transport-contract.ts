@@ -43,7 +43,7 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
     };
   const cases: ContractCase[] = [
     {
-      title: 'what it says is delivered, the destination has: id, type, payload, headers, aggregate and position',
+      title: 'a delivered event reaches the destination with its id, type, payload, headers, aggregate and position',
       run: withTransport(async (transport) => {
         const events = [
           sampleEvent({ payload: { text: 'Grüße, 世界 "€" %20 \\', nested: { list: [1, null, true] } } }),
@@ -62,7 +62,7 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
       }),
     },
     {
-      title: 'it answers an outcome for each event, in their order, also when calls overlap',
+      title: 'publish() returns an outcome for each event, in order, also when calls overlap',
       run: withTransport(async (transport) => {
         const batches = [3, 1, 2].map((size) =>
           Array.from({ length: capabilities.batch ? size : 1 }, () => sampleEvent()),
@@ -77,7 +77,7 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
       }),
     },
     {
-      title: 'where nobody listens, nothing is delivered, no attempt is spent, and it comes back to say so',
+      title: 'publish() reports an unreachable destination, and spends no attempt',
       run: async () => {
         await close;
         const transport = under.openUnreachable();
@@ -96,7 +96,7 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
       },
     },
     {
-      title: 'called off before it began, it sends nothing and says so at once',
+      title: 'publish() with an aborted signal sends nothing and returns at once',
       run: withTransport(async (transport) => {
         const startedAt = performance.now();
         const outcomes = await transport.publish([sampleEvent()], AbortSignal.abort(new DeliveryError('aborted')));
@@ -106,7 +106,7 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
       }),
     },
     {
-      title: 'it can be closed at any time, and twice',
+      title: 'close() can be called at any time, and twice',
       run: async () => {
         await close;
         const transport = under.open();
@@ -152,7 +152,7 @@ function keepsOrder(under: TransportUnderTest, withTransport: WithTransport): Co
 
 function deduplicates(under: TransportUnderTest, withTransport: WithTransport): ContractCase {
   return {
-    title: 'declared: a second copy of an event is delivered, but not there twice',
+    title: 'declared: a second copy of an event counts as delivered, and is not stored again',
     run: withTransport(async (transport) => {
       const event = sampleEvent();
       assert.deepEqual(kindsOf(await publish(transport, [event])), ['delivered']);
@@ -164,7 +164,7 @@ function deduplicates(under: TransportUnderTest, withTransport: WithTransport): 
 
 function repeats(under: TransportUnderTest, withTransport: WithTransport): ContractCase {
   return {
-    title: 'declared: a second copy of an event is there twice, under the same id',
+    title: 'declared: a second copy of an event is stored again, under the same id',
     run: withTransport(async (transport) => {
       const event = sampleEvent();
       for (const attempt of [1, 2])
@@ -179,7 +179,7 @@ function repeats(under: TransportUnderTest, withTransport: WithTransport): Contr
 
 function otherDestinations(under: TransportUnderTest, withTransport: WithTransport): ContractCase {
   return {
-    title: 'an event for two destinations in one place comes for each of them',
+    title: 'an event for two destinations with one address arrives once for each',
     run: withTransport(async (transport) => {
       const event = sampleEvent();
       const copies = [event, { ...event, destination: `${event.destination}-2` }];
@@ -194,7 +194,7 @@ function otherDestinations(under: TransportUnderTest, withTransport: WithTranspo
 
 function redrives(under: TransportUnderTest, withTransport: WithTransport): ContractCase {
   return {
-    title: 'an event that somebody redrives is really sent again, each time, under the same id',
+    title: 'each redrive sends the event again, under the same id',
     run: withTransport(async (transport) => {
       const event = sampleEvent();
       const copies = [0, 1, 2].map((times) => ({ ...event, redrives: times }));
@@ -213,7 +213,7 @@ function refuses(
   spoil: (event: OutgoingEvent) => OutgoingEvent,
 ): ContractCase {
   return {
-    title: 'an event that cannot be taken is dead, and those beside it are delivered',
+    title: 'a rejected event is a dead letter, and the others of its call are delivered',
     run: withTransport(async (transport) => {
       const [first, last] = [sampleEvent(), sampleEvent()];
       const bad = spoil(sampleEvent());
@@ -232,7 +232,7 @@ function holds(
   spoil: (event: OutgoingEvent) => OutgoingEvent,
 ): ContractCase {
   return {
-    title: 'declared: behind an event that cannot be taken, the later ones of its aggregate are held, and no others',
+    title: 'declared: a rejected event holds only the later events of its aggregate',
     run: withTransport(async (transport) => {
       const [first, second, third] = sampleSteps(3) as [OutgoingEvent, OutgoingEvent, OutgoingEvent];
       const other = sampleEvent();
@@ -249,7 +249,7 @@ function noticesMisrouted(
   misroute: (event: OutgoingEvent) => OutgoingEvent,
 ): ContractCase {
   return {
-    title: 'an event that nobody gets is not delivered, and ten beside it are',
+    title: 'an unroutable event is not delivered, and ten others of its call are',
     run: withTransport(async (transport) => {
       const good = Array.from({ length: 10 }, () => sampleEvent());
       const batch = [...good.slice(0, 5), misroute(sampleEvent()), ...good.slice(5)];
