@@ -125,7 +125,7 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
     expect(await pausedBy()).toEqual(['anna']);
   });
 
-  it('refuses to show data to a script of another site, though a link may lead to the page', async () => {
+  it('responds with 403 to a cross-site API request, but serves the page to a cross-site request', async () => {
     const fromElsewhere = { headers: { 'sec-fetch-site': 'cross-site' } };
     expect((await fetch(`${app.url}/api/overview`, fromElsewhere)).status).toBe(403);
     expect((await fetch(app.url, fromElsewhere)).status).toBe(200);

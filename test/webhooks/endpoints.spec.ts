@@ -141,7 +141,7 @@ it('a missing key spends no attempt and does not count against the endpoint, and
   expect(verify(secret, requests[0])).toBeDefined();
 });
 
-it('a process without a dispatcher queues webhooks for another, without listing the listeners of the module', async () => {
+it('a process without a dispatcher queues webhooks even if listeners.classes omits the webhook listeners', async () => {
   const { url, requests } = await startReceiver();
   const listeners = { transport: new InProcessTransport(), classes: [Notices] };
   const api = await start({}, { listeners, dispatcher: { enabled: false } });

@@ -195,6 +195,19 @@ describe('a schema at the emit', () => {
     expect(warn).toHaveBeenCalledWith(expect.stringContaining('value.either.password'));
   });
 
+  it('does not reveal the keys of a sensitive record', async () => {
+    const warn = warnings();
+    const roles = z.record(z.string(), named).transform((byEmail) => Object.values(byEmail));
+    @OutboxEvent('team.changed', { ...AGGREGATE, sensitive: ['roles'] })
+    class Changed extends eventSchema(z.object({ id: z.string(), roles })) {}
+    const change = (role: { name: string }) =>
+      new RecordingOutbox().emit(createEvent(Changed, { id: '7', roles: { 'ann@example.com': role } }));
+    await change({ name: 'owner' });
+    expect(warn.mock.calls.join()).toContain('roles');
+    expect(warn.mock.calls.join()).not.toContain('ann@');
+    await expect(change(user)).rejects.toThrow('does not declare roles.*.');
+  });
+
   it('names the fix for z.date(), which rejects its own JSON', async () => {
     await expect(emit(z.date(), new Date())).rejects.toThrow('z.coerce.date()');
   });

@@ -155,7 +155,7 @@ describe.each([
       },
     );
 
-    it('NESTED behaves as it does inside a transaction of its own library', async () => {
+    it('a NESTED write rolls back with the caller under nestjs-cls, and commits independently under typeorm-transactional', async () => {
       await expect(call(() => transactional('NESTED', () => write('nested')).then(fail))).rejects.toBe(failure);
       expect(await effects()).toEqual(name === 'nestjs-cls' ? [] : ['nested']);
     });

@@ -52,7 +52,7 @@ describe('refused work that is not awaited', () => {
     await expectLogged('has been rolled back');
   });
 
-  it('is logged after an SQL error of the call', async () => {
+  it('is logged if an earlier statement in outbox.transaction() has failed', async () => {
     const call = app.outbox.transaction(() => {
       const failing = app.dataSource.query('select 1 / 0');
       void save();

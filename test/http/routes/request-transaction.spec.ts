@@ -123,6 +123,15 @@ describe('an inbox route behind middleware that commits after the response', () 
     expect([(await deliver()).status, (await deliver()).status]).toEqual([503, 201]);
     expect(await app.database.query('select consumer from shipments')).toEqual([{ consumer: 'north' }]);
   });
+
+  it('waits for the commit again after the middleware has also rolled back an acknowledged event', async () => {
+    const { deliver, afterResponse } = await start(TENANT);
+    for (let count = 0; count < 4; count += 1) {
+      afterResponse.mockRejectedValueOnce(new Error('the access log is unavailable'));
+      await deliver(orderPlaced());
+    }
+    expect((await deliver()).status).toBe(503);
+  });
 });
 
 it('a request from app.inject() inside rollBackAfter() gets 201, and its writes are rolled back afterwards', async () => {

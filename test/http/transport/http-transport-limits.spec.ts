@@ -84,7 +84,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
     },
   );
 
-  it('a TLS handshake that never ends means unreachable at the deadline', async () => {
+  it('publish() returns "unreachable" if the TLS handshake times out', async () => {
     const mute = createTcpServer((socket) => sockets.push(socket.resume())).listen(0, '127.0.0.1');
     await once(mute, 'listening');
     const { port } = mute.address() as AddressInfo; // the address of a TCP server that listens

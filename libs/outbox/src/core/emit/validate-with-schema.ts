@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { EventDefinition } from '../event/definition.js';
 import { applySchema, type StandardSchema } from '../event/event-schema.js';
 import { isObject } from '../event/json.js';
-import { marksOf } from '../event/sensitive.js';
+import { type FieldPath, marksOf } from '../event/sensitive.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 
@@ -27,9 +27,11 @@ export async function validateWithSchema(
   const reject = (problem: string): never => {
     throw new InvalidEventError(`event ${definition.type} is not valid: ${problem}. Nothing was stored.`);
   };
+  const marks = marksOf(definition.eventClass.prototype);
+  const shown = (key: string): string => cutAtSensitive(key, marks);
   const unread = new Set<string>();
   const payload = trackReads(JSON.parse(json), '', unread);
-  const { output, problems } = await applySchema(schema, payload, marksOf(definition.eventClass.prototype));
+  const { output, problems } = await applySchema(schema, payload, marks);
   if (problems !== undefined) {
     const text = problems.slice(0, MOST_LISTED).join('; ');
     const advice =
@@ -38,13 +40,9 @@ export async function validateWithSchema(
   }
   readEverything(output);
   if (unread.size > 0) {
-    const keys = [...unread].slice(0, MOST_LISTED).join(', ');
+    const keys = [...unread].slice(0, MOST_LISTED).map(shown).join(', ');
     reject(`its schema does not declare ${keys}. Remove those keys from the event, or add them to the schema`);
   }
-  // The keys of a sensitive record can be personal data.
-  const marks = marksOf(definition.eventClass.prototype).map((path) => `${path.join('.')}.`);
-  const shown = (key: string): string =>
-    marks.find((mark) => key.replaceAll('*.', '').startsWith(mark))?.concat('*') ?? key;
   const warned = WARNED.get(definition) ?? [];
   const dropped = [...new Set(droppedKeys(payload, output).map(shown))]
     .filter((key) => !warned.includes(key))
@@ -91,4 +89,11 @@ function droppedKeys(input: unknown, output: unknown): string[] {
     const name = Array.isArray(input) ? '*' : key;
     return key in output ? droppedKeys(member, Reflect.get(output, key)).map((below) => `${name}.${below}`) : name;
   });
+}
+
+/** Ends a path at a sensitive property, because the keys of a record can be personal data. */
+function cutAtSensitive(path: string, marks: readonly FieldPath[]): string {
+  const withoutIndexes = path.replaceAll(/\.(\d+|\*)(?=\.)/g, '');
+  const mark = marks.map((names) => names.join('.')).find((prefix) => withoutIndexes.startsWith(`${prefix}.`));
+  return mark === undefined ? path : `${mark}.*`;
 }

@@ -75,7 +75,7 @@ const READ_CHANGED_SQL = `select name, setting from (
 
 const APPLY_SQL = 'select set_config(name, value, $3) from unnest($1::text[], $2::text[]) as given(name, value)';
 
-/** No rows behind a pooler, which reports a process id of its own. */
+/** Reads the settings $1. Returns no rows behind a pooler, where the client's process id ($2) is not the backend's. */
 const READ_IF_DIRECT_SQL = `select name, current_setting(name) as setting from unnest($1::text[]) as name
 where pg_backend_pid() = $2`;
 

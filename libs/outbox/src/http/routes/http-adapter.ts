@@ -181,7 +181,7 @@ function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
       void rollbackOf(outer).then((rollback) => {
         if (rollback === undefined) return;
         // The status did not cause the earlier rollbacks either.
-        if (!rollback.hasTriedCommit) after503.delete(handler);
+        if (!rollback.hasTriedCommit && after503.get(handler) !== 'commits') after503.delete(handler);
         new Logger('Inbox').error(`event ${event.id} was acknowledged and then rolled back. Send it again. ${ADVICE}`);
       });
       return applied;

@@ -15,7 +15,7 @@ export interface DeliveryStore {
   prepare(destination: string): Promise<void>;
   /** Counts the attempt of what it takes. */
   claim(request: ClaimRequest): Promise<ClaimAnswer>;
-  /** Extends the lease of what is still held; returns how many of `ids` were. */
+  /** Extends the lease of the deliveries in `ids` that the claim still holds, and returns their number. */
   renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number>;
   /** Writes all outcomes and releases the lane, if there is one; returns how many were not held any more and did not change. */
   finalize(claim: Claim, outcomes: Finalization): Promise<number>;

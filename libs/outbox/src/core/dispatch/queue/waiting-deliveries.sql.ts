@@ -121,7 +121,8 @@ const MOST_EXAMINED = 5000;
 
 /**
  * Finds the newest due delivery of destination $1 that has never failed. Uses `…_unordered` and `…_ready`; locks nothing.
- * Returns its time in µs since 1970, or null. Zero rows mean that no run of bad events can be holding it up.
+ * Returns its time in µs since 1970, or null. Returns no row unless the destination keeps failing without being
+ * certainly down, and either its probe is due or, with a closed circuit breaker, it has been failing for 5 seconds.
  */
 export function findUntriedSql(names: OutboxNames): string {
   const newest = [IS_UNORDERED, IS_READY].map(

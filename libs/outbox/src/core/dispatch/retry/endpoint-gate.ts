@@ -14,7 +14,7 @@ const MAX_LABEL_LENGTH = 200;
 export interface Admission {
   readonly kind: 'admitted';
   readonly endpoint: Endpoint;
-  /** The host and the endpoint. */
+  /** The receivers that this call goes to: the host and the endpoint. */
   readonly visits: readonly Visit[];
   leave(): void;
 }

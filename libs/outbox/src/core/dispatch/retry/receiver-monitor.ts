@@ -15,7 +15,7 @@ const UNKNOWN_STREAK: FailureStreak = { failingMs: 0, failedCount: 0, isOpen: fa
 
 export interface Call {
   readonly claim: Claim;
-  /** The destination; then the host and the endpoint, if the event has one. */
+  /** The receivers of the call: the destination, then the host and the endpoint if the event has an endpoint. */
   readonly visits: readonly Visit[];
   readonly results: readonly Published[];
 }
