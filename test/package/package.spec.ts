@@ -39,7 +39,7 @@ describe('the published package', { timeout: 120_000 }, () => {
   afterAll(() => rmSync(FOLDER, { recursive: true, force: true }));
 
   it('contains the compiled code, its types, the dashboard page and the manual, and no development files', () => {
-    const page = /^dist\/ops\/dashboard\/page\/[\w-]+\.(html|css|js|svg)$/;
+    const page = /^dist\/dashboard\/page\/[\w-]+\.(html|css|js|svg)$/;
     const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(c?js|js\.map|d\.c?ts)$/;
     const manual = /^(docs\/[\w/.-]+\.(md|png|svg|json|yml)|(README|CHANGELOG|CONTRIBUTING|SECURITY)\.md)$/;
     const others = paths.filter((path) => ![compiled, page, manual].some((kind) => kind.test(path)));

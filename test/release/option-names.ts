@@ -43,7 +43,10 @@ function isOfLibrary({ name, declarations }: ts.Symbol): boolean {
 }
 
 function isField(symbol: ts.Symbol): boolean {
-  return isOfLibrary(symbol) && symbol.declarations?.some(ts.isPropertySignature) === true;
+  // The type of resolved options is inferred from an object literal.
+  const declaresField = (node: ts.Node): boolean =>
+    ts.isPropertySignature(node) || ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node);
+  return isOfLibrary(symbol) && symbol.declarations?.some(declaresField) === true;
 }
 
 function isPublic(declaration: ts.Declaration): boolean {

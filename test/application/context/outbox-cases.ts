@@ -1,10 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { EmitsEvent, type PublishOutcome, ReplayService } from 'nestjs-transactional-outbox';
+import { EmitsEvent, InboxModule, OutboxModule, type PublishOutcome, ReplayService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
+import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { expect, onTestFinished } from 'vitest';
 import { startDashboardApp } from '../../dashboard/dashboard-app.js';
 import { OrderNoted, OrderStep, step } from '../../support/outbox-app.js';
+import { KEY } from '../../webhooks/webhook-app.js';
 import type { CallbackCase } from './context-probe.js';
 import { asEachTenant, emitAsEachTenant, requests, serveTenants, startInRequest } from './tenants.js';
 
@@ -34,6 +36,25 @@ export const OUTBOX_CASES: readonly CallbackCase[] = [
         { outbox: { hooks: Object.fromEntries(hooks), destinations: { memory: { transport: memory, backoff } } } },
         () => expect([...probe.called]).toHaveLength(HOOKS.length + 1),
       );
+    },
+  },
+
+  {
+    title: "a feature's destination and a webhook's function",
+    callbacks: ['OutboxFeatureOptions.destinations', 'Webhook.map'],
+    async run(probe) {
+      const audit = () => {
+        probe.expectContext('OutboxFeatureOptions.destinations', 'first request');
+        return { transport: new MemoryTransport() };
+      };
+      const map = probe.background('Webhook.map', () => undefined);
+      await serveTenants({
+        imports: [
+          InboxModule.forRoot({ migrate: 'auto' }),
+          OutboxModule.forFeature({ destinations: { audit }, routes: [] }),
+          WebhooksModule.forRoot({ keys: [KEY], events: [webhook('order.noted', OrderNoted, map)], migrate: 'auto' }),
+        ],
+      });
     },
   },
 

@@ -38,7 +38,7 @@ export const nested: EventPayload<Sale> = { ...right, prices: [{ cent: 5 }] }; /
 @OutboxEvent('price.set', { aggregate: 'item', version: 2, upcast: { 1: ({ euros }) => ({ cents: euros * 100 }) } })
 export class PriceSet extends Price {}`,
   'a list of option names must be complete at every depth': `
-import type { OptionNames } from '../../../../../libs/outbox/src/core/support/errors/option-names.js';
+import type { OptionNames } from '../../../../../libs/outbox/src/core/support/options.js';
 interface Options { size?: number; retry?: { limit: number; waitMs?: number } }
 export const complete: OptionNames<Options> = { size: true, retry: { limit: true, waitMs: true } };
 export const top: OptionNames<Options> = { retry: { limit: true, waitMs: true } }; // error 2741

@@ -13,7 +13,7 @@ const bundle = await rolldown({
   transform: { decorator: { legacy: true } },
   resolve: {
     alias: {
-      [`${NAME}/http`]: resolve('libs/outbox/dist/transports/http/index.js'),
+      [`${NAME}/http`]: new URL(import.meta.resolve(`${NAME}/http`)).pathname,
       [NAME]: resolve('libs/outbox/dist/index.js'),
     },
   },

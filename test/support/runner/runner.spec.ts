@@ -67,7 +67,8 @@ describe('the cached build', () => {
   };
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), 'cached-build-'));
-    for (const path of [SOURCE, 'apps/demo/main.ts', 'docs/page.md', 'test/processes/child.ts']) write(path, 'first');
+    for (const path of [SOURCE, 'support/a.ts', 'apps/demo/main.ts', 'docs/page.md', 'test/processes/child.ts'])
+      write(path, 'first');
   });
   afterEach(() => rmSync(root, { recursive: true }));
 

@@ -27,6 +27,7 @@ export interface WebhookContent {
 export interface Webhook<Event extends object = object> {
   readonly type: string;
   readonly event: EventClass<Event>;
+  /** Returns the recipient and the data, or undefined to send nothing. */
   map(event: Event): WebhookContent | undefined | Promise<WebhookContent | undefined>;
 }
 

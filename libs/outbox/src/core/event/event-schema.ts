@@ -6,6 +6,7 @@ import { type FieldPath, maskText, sensitiveValues } from './sensitive.js';
 /** The members of the Standard Schema interface that the library uses. zod, valibot and others implement it. */
 export interface StandardSchema<Input = unknown, Output = unknown> {
   readonly '~standard': {
+    /** Returns the output as `value`, or the `issues`. */
     readonly validate: (value: unknown) => SchemaResult | Promise<SchemaResult>;
     readonly types?: { readonly input: Input; readonly output: Output } | undefined;
   };

@@ -30,7 +30,10 @@ import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEv
 
 const MAX_RESULT_BYTES = 1_048_576;
 
-type Limits = Pick<ResolvedInboxOptions, 'waitMs' | 'retryAfterSeconds' | 'isolation' | 'aroundHandler'>;
+interface Limits extends Pick<ResolvedInboxOptions, 'isolation' | 'aroundHandler'> {
+  readonly waitMs: number;
+  readonly retryAfterSeconds: number;
+}
 
 /** Records the event and runs its handler. `waitMs` is the remaining time to wait for a concurrent delivery. */
 type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<T>>;
