@@ -11,7 +11,7 @@ import { ENDPOINTS, isTroubled, startEndpoints } from '../sides/customer-endpoin
 import { startLibrary } from '../sides/library.js';
 import type { Bench, Target } from './target.js';
 
-const SPACING_MS = 5;
+const SPACING_MS = 20;
 /** Coprime with the number of endpoints, so that consecutive events go to different hosts. */
 const STRIDE = 387;
 
@@ -25,7 +25,7 @@ export const endpoints: Target = {
   id: 'endpoints',
   title: 'The p99 delay of healthy endpoints when 5% of 1,000 are dead or slow, and one has half of the events',
   async run(bench) {
-    const sizes = { flow: bench.size(1600, 60), backlog: bench.size(6000, 100) };
+    const sizes = { flow: bench.size(320, 60), backlog: bench.size(1000, 100) };
     const comparisons: Comparison[] = [];
     for (const kind of ['flow', 'backlog'] as const) {
       for (const hosts of [100, 1]) {
@@ -46,6 +46,7 @@ export const endpoints: Target = {
       `The flow has ${sizes.flow} events at ${1000 / SPACING_MS} per second. The backlog has ${sizes.backlog} events in one transaction. Each is timed from the start of its emit to the arrival of its request.`,
       'The troubled endpoints take 0.8 s, never respond, respond 404 or refuse connections, in equal parts. Every second event goes to one that takes 0.8 s.',
       'The undisturbed side has as many events, spread evenly over healthy endpoints. Both use `WebhooksModule` with default settings, so the delay includes the fan-out and the signature.',
+      'The emitter, the module and all receivers share one process. At 200 events per second it falls behind on two cores, and both sides wait for seconds.',
     ];
     return { comparisons, notes };
   },
