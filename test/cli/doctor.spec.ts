@@ -245,6 +245,14 @@ describe('outbox doctor', () => {
     expect(await ask('orphans', given)).toMatchObject({ status: 'ok' });
   });
 
+  it('reports the deliveries of external endpoints as orphans only if the dispatchers lack their destination', async () => {
+    await queued(1, 'customers');
+    await database.query(`insert into outbox_destination (destination, is_external) values ('customers', true)`);
+    expect(await ask('orphans')).toMatchObject({ status: 'ok' });
+    await database.query('update outbox_destination set unconfigured_at = now() where is_external');
+    expect(await ask('orphans')).toMatchObject({ status: 'problem' });
+  });
+
   it('exits with 1 for a problem, and skips the checks of missing tables', async () => {
     const env = { DATABASE_URL: database.url };
     await queued(0, 'mars');

@@ -49,9 +49,13 @@ where destination in (
 )`;
 }
 
-/** Lists the destinations that are marked as unconfigured. Locks nothing. */
+/**
+ * Lists the destinations that are marked as unconfigured or external. A feature module can add the latter, so the CLI's
+ * configuration may lack them. Reads `is_external` through JSON, because older tables lack the column. Locks nothing.
+ */
 export function listMarksSql({ destination }: OutboxNames): string {
-  return `select destination, unconfigured_at <= now() as is_unconfigured from ${destination} where unconfigured_at is not null`;
+  return `select destination, unconfigured_at <= now() as is_unconfigured from ${destination} t
+where unconfigured_at is not null or to_jsonb(t) ->> 'is_external' = 'true'`;
 }
 
 /** Records that, of the destinations $1, those in $2 have external endpoints. Locks only the rows that change. */
