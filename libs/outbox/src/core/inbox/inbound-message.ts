@@ -222,7 +222,7 @@ export class InboundMessage {
     this.state = 'processing';
     try {
       if (rejection !== undefined) return await this.fail(rejection);
-      if (event === undefined) return await this.succeed('ignored', undefined);
+      if (event === undefined) return await this.succeed('ignored');
       const retry = this.sender.waitForTurn && (await this.sender.waitForTurn(event));
       if (retry !== undefined) return this.endAttempt(retry);
       return await this.apply(event, callHandler);
@@ -265,7 +265,8 @@ export class InboundMessage {
       endWatch?.();
     }
     inbox.health.databaseResponded(consumer);
-    return this.succeed(applied.outcome, applied.result);
+    await this.succeed(applied.outcome);
+    return applied.result;
   }
 
   private reportToHealth({ error, isFromHandler }: Failure): void {
@@ -277,11 +278,10 @@ export class InboundMessage {
     }
   }
 
-  private async succeed(outcome: Outcome, result: unknown): Promise<unknown> {
+  private succeed(outcome: Outcome): void | Promise<void> {
     this.state = 'settled';
     this.outcome = outcome;
-    await this.sender.succeed?.(outcome);
-    return result;
+    return this.sender.succeed?.(outcome);
   }
 
   private async fail(failure: Failure): Promise<void> {

@@ -75,7 +75,7 @@ export class InboxService {
       readonly signal?: AbortSignal | undefined;
     } = {},
   ): Promise<InboxResult<T>> {
-    const work = async (): Promise<InboxResult<T>> => {
+    const work = (): Promise<InboxResult<T>> => {
       const entry = toProcessedEntry(message);
       const apply: Apply<T> = (manager, waitMs) => this.apply(manager, entry, waitMs, message, handler);
       const outer = this.outerManager(options.manager);

@@ -54,13 +54,12 @@ export class InProcessHandlers implements EventHandlers {
     return this.prepare().get(consumer)?.listeners[0]?.form.batch !== undefined;
   }
 
-  async handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'> {
+  handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'> {
     const { listeners = [], backgroundRoutes = [] } = this.prepare().get(consumer) ?? {};
     const isStored = backgroundRoutes.length > 0 && isStoredEvent(consumer, event);
     const received = isStored ? fromStoredEvent(event) : event;
     const listener = (isStored ? backgroundRoutes : listeners).find((one) => one.takes(received));
-    if (listener === undefined) throw deferUnknownType(consumer, event);
-    return listener.handle(received, attempt);
+    return listener?.handle(received, attempt) ?? Promise.reject(deferUnknownType(consumer, event));
   }
 
   async handleBatch(

@@ -20,7 +20,7 @@ import {
   RetryLaterError,
 } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
-import { monotonicMs, wallClockMs } from '../support/timing.js';
+import { monotonicMs, wallClockMs, whenSettled } from '../support/timing.js';
 import { statementActivityOf } from '../transaction/outer-transaction.js';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
@@ -55,7 +55,7 @@ export class Listener {
     const message = new InboundMessage(this.handler, this.senderFor(context, apply));
     try {
       await this.callHandler(message, data, context);
-      await message.confirmCommit();
+      if (message.isJoined) await message.confirmCommit();
     } catch (thrown) {
       const error = this.enhancers.explain(thrown, where) ?? thrown;
       const isCommitted = context.outcome !== undefined && !message.isJoined;
@@ -201,7 +201,7 @@ class IdleTransactionWatch {
       seen = activity.sent;
       if (idleChecks === IDLE_CHECKS) this.report(listener);
     }, CHECK_EVERY_MS).unref();
-    return call().finally(() => clearInterval(timer));
+    return whenSettled(call(), () => clearInterval(timer));
   }
 
   private report(listener: string): void {

@@ -35,6 +35,20 @@ export function pause(ms: number): Promise<void> {
   return waitFor(ms, new AbortController().signal);
 }
 
+/** Like `work.finally(callback)`, with one promise instead of three. Each costs time while an AsyncLocalStorage is in use. */
+export function whenSettled<T>(work: Promise<T>, callback: () => void): Promise<T> {
+  return work.then(
+    (value) => {
+      callback();
+      return value;
+    },
+    (error: unknown) => {
+      callback();
+      throw error;
+    },
+  );
+}
+
 /**
  * Settles as `work` does, or rejects with a ConnectionError after `ms` or when `signal` aborts. It does not cancel
  * `work`, and ignores a late result.
@@ -52,7 +66,7 @@ export function within<T>(ms: number, message: string, work: Promise<T>, signal:
     };
     signal.addEventListener('abort', giveUp, { once: true });
     if (signal.aborted) giveUp();
-    work.finally(forget).then(resolve, reject);
+    whenSettled(work, forget).then(resolve, reject);
   });
 }
 

@@ -3,7 +3,7 @@ import { ConnectionError } from '../support/errors.js';
 import { outsideTransaction } from './ambient-context.js';
 import { checkOut, runExclusively } from './connection/check-out.js';
 import { ConnectionState } from './connection/connection-state.js';
-import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
+import { NO_LIMIT, startWatchdog, withWatchdog } from './connection/connection-watchdog.js';
 import { withDefaultTypes } from './connection/default-types.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
 import { ambientScope, runInScope } from './scope/scope.js';
@@ -32,24 +32,21 @@ async function runOnOwnRunner<T>(
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
-  const runner = await checkOut(dataSource, (fresh) => orRollBack(fresh, () => fresh.startTransaction(isolation)));
+  const runner = await checkOut(dataSource, (fresh) => begin(fresh, isolation));
   const root = trackTransaction(dataSource, runner, { isOwned: true });
   const { transaction } = root;
-  const workAndCommit = async (): Promise<T> => {
-    try {
-      const result = await runInScope(root, () => work(runner.manager));
-      await root.close('closing', () => commit(runner));
-      return result;
-    } catch (error) {
-      transaction.abandon(error);
-      await rollBack(runner);
-      leaveToNode(error);
-      throw error;
-    }
-  };
+  const watchdog = startWatchdog(runner, NO_LIMIT);
   try {
-    return await withWatchdog(runner, workAndCommit, NO_LIMIT);
+    const result = await runInScope(root, () => work(runner.manager));
+    await root.close('closing', () => commit(runner));
+    return result;
+  } catch (error) {
+    transaction.abandon(error);
+    await rollBack(runner);
+    leaveToNode(error);
+    throw error;
   } finally {
+    watchdog?.stop();
     transaction.holdsRunner = false;
     if (!runner.isReleased) await runner.release();
   }
@@ -60,9 +57,9 @@ function commit(runner: QueryRunner): Promise<void> {
   return runner.commitTransaction().catch((error: unknown) => Promise.reject(libraryErrorBehind(error)));
 }
 
-async function orRollBack<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
+async function begin(runner: QueryRunner, isolation: IsolationLevel | undefined): Promise<void> {
   try {
-    return await work();
+    await runner.startTransaction(isolation);
   } catch (error) {
     await rollBack(runner);
     throw error;

@@ -4,7 +4,7 @@ import { abandon } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
-import { waitFor, within } from '../../support/timing.js';
+import { waitFor, whenSettled, within } from '../../support/timing.js';
 import { held, outcomeOfThrown, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import type { OutgoingEvent, Transport } from '../../transport/transport.js';
 import type { NextClaim } from '../claim/claim-state.js';
@@ -154,7 +154,7 @@ async function call(
   if (expiries >= EXPIRIES_IN_ISOLATION) await waitFor(random() * publishTimeoutMs, draining);
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
   const { acquireSlot } = transport.capabilities.batch ? {} : transport;
-  const slot = acquireSlot && runIsolated(async () => acquireSlot.call(transport, name, lease));
+  const slot = acquireSlot && Promise.resolve(runIsolated(() => acquireSlot.call(transport, name, lease)));
   const release = await (slot && mode !== 'once'
     ? within(LONGEST_SLOT_WAIT_MS, 'no slot', slot, draining).catch(() => 'late' as const)
     : slot);
@@ -166,7 +166,7 @@ async function call(
       callTransport(transport, events, publishTimeoutMs, { lease, cutOff }),
     );
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
-    return { callOutcomes: await running.finally(() => calls.delete(id)) };
+    return { callOutcomes: await whenSettled(running, () => calls.delete(id)) };
   } finally {
     release?.();
   }

@@ -55,7 +55,9 @@ export class ReceiverMonitor {
       const wasFailing = visit.isProbe || visit.isFailing || (isDestination && this.isDestinationFailing);
       const recovers = hasDelivered && wasFailing;
       const streak = recovers ? await this.noteDelivery(visit) : undefined;
-      const pauseMs = await this.noteFailures(call, visit);
+      const failed = failuresAt(visit, call);
+      const worst = failed.find(({ failure }) => failure.didNothing) ?? failed[0];
+      const pauseMs = worst && (await this.noteFailures(call, visit, failed, worst));
       if (pauseMs !== undefined) {
         if (isDestination) next = { kind: 'pause', ms: pauseMs };
         continue;
@@ -83,11 +85,8 @@ export class ReceiverMonitor {
   }
 
   /** Returns the length of the pause in ms, if the failures open the circuit breaker or keep it open. */
-  private async noteFailures(call: Call, visit: Visit): Promise<number | undefined> {
+  private async noteFailures(call: Call, visit: Visit, failed: Failed[], worst: Failed): Promise<number | undefined> {
     const { destination, random } = this.parts;
-    const failed = failuresAt(visit, call);
-    const worst = failed.find(({ failure }) => failure.didNothing) ?? failed[0];
-    if (worst === undefined) return undefined;
     const streak = await this.recordFailures(call, visit, failed, worst);
     const eventFailingMs = ({ delivery }: Published): number =>
       delivery.failedAtMs === undefined ? 0 : (call.claim.atMs ?? 0) - delivery.failedAtMs;

@@ -74,8 +74,10 @@ export class InProcessTransport implements Transport {
   }
 
   /** Waits until fewer listeners are running than `listenerConcurrency` of InboxModule allows. */
-  async acquireSlot(destination: string, signal: AbortSignal): Promise<(() => void) | undefined> {
-    return this.#handlers.get(destination)?.slots?.(destination)?.acquire(destination, signal);
+  acquireSlot(destination: string, signal: AbortSignal): Promise<(() => void) | undefined> {
+    return (
+      this.#handlers.get(destination)?.slots?.(destination)?.acquire(destination, signal) ?? Promise.resolve(undefined)
+    );
   }
 
   async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
@@ -83,7 +85,7 @@ export class InProcessTransport implements Transport {
     const destination = batch[0]?.destination ?? '';
     const handlers = this.#handlers.get(destination);
     if (handlers?.handleBatch === undefined || !handlers.takesBatches?.(destination)) {
-      return Promise.all(batch.map((event) => this.#handleToCompletion(event, signal)));
+      return Promise.all(batch.map((event) => this.#handle(event, signal)));
     }
     const deliveries = batch.map(({ envelope, attempt }) => ({
       event: { ...envelope, source: this.#source },
@@ -92,26 +94,19 @@ export class InProcessTransport implements Transport {
     return (await handlers.handleBatch(destination, deliveries, signal)).map(toPublishOutcome);
   }
 
-  /** Awaits the listener even after the signal aborts, because its late result still counts. */
-  async #handleToCompletion(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
-    const handled = this.#handle(event, signal);
-    signal.addEventListener('abort', () => this.#waitAtShutdown?.(handled), { once: true });
-    const outcome = await handled;
-    if (!signal.aborted || outcome.kind === 'delivered' || outcome.kind === 'dead') return outcome;
-    // Spend an attempt: the listener may have done its work, even if it reports the abort as an outage.
-    const cause = 'cause' in outcome ? outcome.cause : undefined;
-    return withCause({ kind: 'retry', error: `the listener did not finish in time: ${describeError(cause)}` }, cause);
-  }
-
-  /** Never rejects. */
+  /** Awaits the listener even after the signal aborts, because its late result still counts. Never rejects. */
   async #handle({ destination, envelope, attempt }: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     try {
       const handlers = this.#handlers.get(destination);
       if (handlers === undefined) throw new ConfigurationError('the application has not started yet.');
-      const event = { ...envelope, source: this.#source };
-      return toPublishOutcome(await handlers.handle(destination, event, { number: attempt, signal }));
+      const handled = handlers.handle(destination, { ...envelope, source: this.#source }, { number: attempt, signal });
+      signal.addEventListener('abort', () => this.#waitAtShutdown?.(handled));
+      return toPublishOutcome(await handled);
     } catch (error) {
-      return toPublishOutcome({ error });
+      const outcome = toPublishOutcome({ error });
+      if (!signal.aborted || outcome.kind === 'dead') return outcome;
+      // Spend an attempt: the listener may have done its work, even if it reports the abort as an outage.
+      return withCause({ kind: 'retry', error: `the listener did not finish in time: ${describeError(error)}` }, error);
     }
   }
 }

@@ -3,7 +3,7 @@ import type { DataSource, QueryRunner } from 'typeorm';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
 import { resolvesWithin } from '../../support/timing.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
-import { withWatchdog } from './connection-watchdog.js';
+import { startWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
 
@@ -33,16 +33,17 @@ export async function checkOut(
   for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
     const runner = dataSource.createQueryRunner();
     if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource));
+    const watchdog = startWatchdog(runner);
     try {
-      await withWatchdog(runner, async () => {
-        if (!isKnownToBeIdle(runner)) await requireIdle(runner);
-        await begin?.(runner);
-      });
+      if (!isKnownToBeIdle(runner)) await requireIdle(runner);
+      await begin?.(runner);
       return runner;
     } catch (error) {
       await runner.release();
       const cause = libraryErrorBehind(error);
       if (!hasLostConnection(runner) || cause instanceof DatabaseUnreachableError || retries === 0) throw cause;
+    } finally {
+      watchdog?.stop();
     }
   }
 }

@@ -14,24 +14,28 @@ const UNKNOWN_STATE_FACTOR = 4;
 export const NO_LIMIT = Number.POSITIVE_INFINITY;
 
 /**
- * Runs `work` and fails its statements if the runner's connection goes silent. A fixed timeout would also fail slow
+ * Fails the runner's statements if its connection goes silent, until `stop()`. A fixed timeout would also fail slow
  * statements, so the watchdog asks the server what the backend is doing. Until then it costs one timer.
  *
  * @param lockLimitMs how long a statement may wait for a lock; never less than the database timeout.
  */
-export async function withWatchdog<T>(runner: QueryRunner, work: () => Promise<T>, lockLimitMs = 0): Promise<T> {
+export function startWatchdog(runner: QueryRunner, lockLimitMs = 0): Watchdog | undefined {
   const dataSource: DataSource = runner.manager.dataSource ?? runner.manager.connection;
   const client = clientOf(runner);
   const socket = client?.connection?.stream;
   const pool = poolOf(dataSource);
-  if (client === undefined || socket === undefined || pool === undefined) return work();
+  if (client === undefined || socket === undefined || pool === undefined) return undefined;
   discardIfReadOnly(runner, client);
   const timeoutMs = databaseTimeoutMs(dataSource);
-  const watchdog = new Watchdog({ runner, client, socket, pool }, timeoutMs, Math.max(lockLimitMs, timeoutMs));
+  return new Watchdog({ runner, client, socket, pool }, timeoutMs, Math.max(lockLimitMs, timeoutMs));
+}
+
+export async function withWatchdog<T>(runner: QueryRunner, work: () => Promise<T>, lockLimitMs = 0): Promise<T> {
+  const watchdog = startWatchdog(runner, lockLimitMs);
   try {
     return await work();
   } finally {
-    watchdog.stop();
+    watchdog?.stop();
   }
 }
 

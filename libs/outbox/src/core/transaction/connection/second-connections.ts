@@ -17,7 +17,11 @@ const QUERY_CANCELED = '57014';
 export function hookSecondConnections(dataSource: DataSource): void {
   const { driver } = dataSource;
   const { obtainMasterConnection, createQueryRunner } = driver;
-  driver.obtainMasterConnection = () => limitPoolWait(dataSource, obtainMasterConnection.call(driver));
+  driver.obtainMasterConnection = () => {
+    const request = obtainMasterConnection.call(driver);
+    const holders = holdersBeside(dataSource, undefined);
+    return holders.length === 0 ? request : limitPoolWait(dataSource, holders, request);
+  };
   driver.createQueryRunner = (mode) => {
     const runner = createQueryRunner.call(driver, mode);
     const { query } = runner;
@@ -28,10 +32,13 @@ export function hookSecondConnections(dataSource: DataSource): void {
   };
 }
 
-async function limitPoolWait(dataSource: DataSource, request: Promise<[unknown, () => void]>): Promise<unknown> {
-  const holders = holdersBeside(dataSource, undefined);
+async function limitPoolWait(
+  dataSource: DataSource,
+  holders: TrackedTransaction[],
+  request: Promise<[unknown, () => void]>,
+): Promise<unknown> {
   const pool = poolOf(dataSource);
-  if (holders.length === 0 || pool === undefined) return request;
+  if (pool === undefined) return request;
   const timeoutMs = databaseTimeoutMs(dataSource);
   const progress = watchCheckOuts(pool);
   const countWaiting = (): number =>

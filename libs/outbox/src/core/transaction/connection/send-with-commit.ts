@@ -1,7 +1,8 @@
 import type { DataSource, QueryRunner } from 'typeorm';
+import { whenSettled } from '../../support/timing.js';
 import { asNotStored, swallowedError } from '../transaction-errors.js';
 import { commandsIn } from '../typeorm/transaction-commands.js';
-import { withWatchdog } from './connection-watchdog.js';
+import { startWatchdog, withWatchdog } from './connection-watchdog.js';
 import { withDefaultParsers } from './default-types.js';
 import {
   clientOf,
@@ -96,26 +97,23 @@ function runAndCommit(
   config: PgQueryConfig,
   send: (query: PgQuery) => void,
 ): Promise<[statement: PgResult, commit: PgResult]> {
-  return new Promise((resolve, reject) => {
-    let isCommitting = false;
-    // The lock limit applies to the statement. COMMIT may wait for the application's deferred constraints.
-    const run = (onStatementEnd: () => void): void => {
-      const query = new Query(config, undefined, (error, results) => {
-        onStatementEnd();
-        if (!error)
-          resolve(results as unknown as [PgResult, PgResult]); // node-postgres returns one per command
-        // Only an error from the server proves that COMMIT did not run.
-        else reject(!isCommitting && 'severity' in error ? asNotStored(error, runner) : error);
-      });
-      function handleCommandComplete(this: PgQuery, message: unknown, connection: unknown): void {
-        isCommitting = true;
-        onStatementEnd();
-        Query.prototype.handleCommandComplete.call(this, message, connection);
-      }
-      send(withMethods(query, { _getRows: executeAndCommit, handleCommandComplete }));
-    };
-    withWatchdog(runner, () => new Promise<void>(run)).catch(reject);
+  // The lock limit applies to the statement. COMMIT may wait for the application's deferred constraints.
+  const watchdog = startWatchdog(runner);
+  let isCommitting = false;
+  function handleCommandComplete(this: PgQuery, message: unknown, connection: unknown): void {
+    isCommitting = true;
+    watchdog?.stop();
+    Query.prototype.handleCommandComplete.call(this, message, connection);
+  }
+  const responded = new Promise<[PgResult, PgResult]>((resolve, reject) => {
+    const query = new Query(config, undefined, (error, results) => {
+      if (!error) return resolve(results as unknown as [PgResult, PgResult]); // node-postgres returns one per command
+      // Only an error from the server proves that COMMIT did not run.
+      reject(!isCommitting && 'severity' in error ? asNotStored(error, runner) : error);
+    });
+    send(withMethods(query, { _getRows: executeAndCommit, handleCommandComplete }));
   });
+  return whenSettled(responded, () => watchdog?.stop());
 }
 
 /** Replaces the query's Execute and Sync. After an error PostgreSQL skips every message up to Sync, including COMMIT. */

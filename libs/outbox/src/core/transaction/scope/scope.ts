@@ -1,10 +1,10 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
+import { whenSettled } from '../../support/timing.js';
 import { currentContext, runWith } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
 import type { Savepoint } from './savepoint-stack.js';
-import { whenSettled } from './statement-order.js';
 import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 
 /** See Scope. */

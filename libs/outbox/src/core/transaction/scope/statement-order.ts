@@ -1,3 +1,4 @@
+import { whenSettled } from '../../support/timing.js';
 import { currentContext, runWith } from '../ambient-context.js';
 
 /**
@@ -41,21 +42,4 @@ export class StatementOrder {
     this.lastStep = result;
     return result;
   }
-}
-
-/**
- * Like `work.finally(callback)`, with one promise instead of three. Every statement passes through here, and each promise
- * costs time while an AsyncLocalStorage is in use.
- */
-export function whenSettled<T>(work: Promise<T>, callback: () => void): Promise<T> {
-  return work.then(
-    (value) => {
-      callback();
-      return value;
-    },
-    (error: unknown) => {
-      callback();
-      throw error;
-    },
-  );
 }
