@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
-import { type Apply, connect, INSERT_ORDER, INSERT_SHIPMENT, NOTE, type StartShop } from './job.js';
+import { type Apply, CREATE_PROCESSED, connect, INSERT_ORDER, NOTE, type StartShop, shipOnce } from './job.js';
 
 const WORKERS = 5;
 const POLL_MS = 20;
@@ -14,7 +14,7 @@ interface Row {
 export const startHandWritten: StartShop = async (url, _, apply) => {
   const dataSource = await connect(url);
   await dataSource.query('create table outbox (id bigserial primary key, payload jsonb)');
-  await dataSource.query('create table processed (id bigint primary key)');
+  await dataSource.query(CREATE_PROCESSED);
   void poll(dataSource, apply);
   return {
     place: (order) =>
@@ -34,17 +34,10 @@ async function poll(dataSource: DataSource, apply: Apply): Promise<never> {
     const rows: Row[] = await dataSource.query('select * from outbox order by id limit 100');
     const left = rows.values();
     const work = async (): Promise<void> => {
-      for (const row of left) await applyOnce(dataSource, row, apply);
+      for (const { id, payload } of left) await shipOnce(dataSource, apply, payload.order, id);
     };
     await Promise.all(Array.from({ length: WORKERS }, work));
     if (rows.length === 0) await sleep(POLL_MS);
     else await dataSource.query('delete from outbox where id = any($1)', [rows.map(({ id }) => id)]);
   }
-}
-
-function applyOnce(dataSource: DataSource, { id, payload: { order } }: Row, apply: Apply): Promise<void> {
-  return dataSource.transaction(async (manager) => {
-    const recorded = await manager.query('insert into processed values ($1) on conflict do nothing returning id', [id]);
-    if (recorded.length > 0) await apply([order], () => manager.query(INSERT_SHIPMENT, [order]));
-  });
 }

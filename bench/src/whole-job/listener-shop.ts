@@ -19,6 +19,7 @@ import {
   callMailService,
   INSERT_ORDER,
   INSERT_SHIPMENT,
+  INSERT_SHIPMENT_IF_NEW,
   INSERT_SHIPMENTS,
   NOTE,
   type Shop,
@@ -68,6 +69,13 @@ class Shipping extends Listener {
   }
 }
 
+class IdempotentShipping extends Listener {
+  @OnOutboxEvent('shipping', OrderPlaced, { transaction: false })
+  onPlaced({ order }: OrderPlaced): Promise<void> {
+    return this.apply([order], () => this.dataSource.query(INSERT_SHIPMENT_IF_NEW, [order]));
+  }
+}
+
 class Mail extends Listener {
   @OnOutboxEvent('mail', OrderPlaced, { transaction: false })
   onPlaced({ order }: OrderPlaced): Promise<void> {
@@ -75,22 +83,27 @@ class Mail extends Listener {
   }
 }
 
+/** Two batches at once, as with pg-boss. */
+const BATCHES = { batch: { size: 100 }, batchesInFlight: 2 };
+
 class BatchShipping extends Listener {
-  @OnOutboxEvent('shipping', OrderPlaced, { batch: { size: 100 } })
+  @OnOutboxEvent('shipping', OrderPlaced, BATCHES)
   async onPlaced(events: OrderPlaced[]): Promise<void> {
     for (const { order } of events) await this.ship(order);
   }
 }
 
 class BulkShipping extends Listener {
-  @OnOutboxEvent('shipping', OrderPlaced, { batch: { size: 100 } })
+  @OnOutboxEvent('shipping', OrderPlaced, BATCHES)
   onPlaced(events: OrderPlaced[]): Promise<void> {
     const orders = events.map(({ order }) => order);
     return this.apply(orders, () => this.dataSource.query(INSERT_SHIPMENTS, [orders]));
   }
 }
 
-export const startListener: StartShop = (url, effect, apply) => start(url, effect === 'mail' ? Mail : Shipping, apply);
+export const startListener: StartShop = (url, _, apply) => start(url, Shipping, apply);
+export const startListenerWithoutTransaction: StartShop = (url, effect, apply) =>
+  start(url, effect === 'mail' ? Mail : IdempotentShipping, apply);
 export const startBatchListener: StartShop = (url, _, apply) => start(url, BatchShipping, apply);
 export const startBulkListener: StartShop = (url, _, apply) => start(url, BulkShipping, apply);
 
