@@ -110,11 +110,17 @@ describe('the wake-up notifications of a process', () => {
 
 describe('the pacing of wake-ups', () => {
   let looks: string[];
+  let claimMs: number;
   let pacer: WakeUpPacer;
   beforeEach(() => {
     vi.useFakeTimers();
     looks = [];
-    pacer = new WakeUpPacer(new Set(['a', 'b']), (destination) => looks.push(destination));
+    claimMs = 0;
+    pacer = new WakeUpPacer(
+      new Set(['a', 'b']),
+      (destination) => looks.push(destination),
+      () => claimMs,
+    );
   });
   afterEach(() => {
     pacer.stop();
@@ -153,6 +159,23 @@ describe('the pacing of wake-ups', () => {
     expect(looks.length).toBeGreaterThanOrEqual(40);
     expect(looks.length).toBeLessThanOrEqual(43);
   });
+
+  it.each([
+    { tookMs: 1, gapMs: 5 },
+    { tookMs: 4, gapMs: 12 },
+    { tookMs: 30_000, gapMs: 25 },
+  ])(
+    'after a claim of $tookMs ms, the first wake-up polls at once and the next after $gapMs ms',
+    ({ tookMs, gapMs }) => {
+      claimMs = tookMs;
+      pacer.wake('a');
+      pacer.wake('a');
+      vi.advanceTimersByTime(gapMs - 1);
+      expect(looks).toHaveLength(1);
+      vi.advanceTimersByTime(1);
+      expect(looks).toHaveLength(2);
+    },
+  );
 
   it('a wake-up is not delayed by those of another destination', () => {
     pacer.wake('a');

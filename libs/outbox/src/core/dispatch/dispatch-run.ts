@@ -82,6 +82,10 @@ export class DispatchRun {
     this.wake();
   }
 
+  get claimMs(): number {
+    return this.parts.planner.claimMs;
+  }
+
   private get isQuiet(): boolean {
     return this.tasks === 0 && this.writer.isEmpty;
   }

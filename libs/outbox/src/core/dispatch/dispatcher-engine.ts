@@ -109,6 +109,10 @@ export class DispatcherEngine {
     else if (!this.isPolling) this.track(this.poll());
   }
 
+  claimMs(destination: string): number {
+    return this.loops.get(destination)?.claimMs ?? 0;
+  }
+
   async dispatchOnce(): Promise<DispatchSummary> {
     return this.sum(
       this.dispatches.map(

@@ -101,6 +101,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
           ? {
               wake: (destination) =>
                 destination === SCHEDULED_WAKE_UP ? this.scheduled?.wake() : engine.wake(destination),
+              claimMs: (destination) => engine.claimMs(destination),
               relyOnWakeUps: (areArriving) => this.schedule.relyOnWakeUps(areArriving),
             }
           : undefined,

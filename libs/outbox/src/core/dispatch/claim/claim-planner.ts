@@ -36,6 +36,8 @@ export interface PlannedClaim {
  * are wrongly marked as waiting. A sweep runs on each poll, and regularly while deliveries are postponed.
  */
 export class ClaimPlanner {
+  /** How long the last claim took. */
+  claimMs = 0;
   private readonly lowWater = new LowWater();
   /** Monotonic time of the next retry: Infinity if nothing waits, undefined if the database must be asked. */
   private nextDueAt: number | undefined;
@@ -145,6 +147,7 @@ export class ClaimPlanner {
 
   private remember(planned: PlannedClaim, result: ClaimAnswer): void {
     const { request, scanStart } = planned;
+    this.claimMs = monotonicMs() - planned.requestedAt;
     this.parts.log.notePausedByOperator(result.kind === 'paused-by-hand');
     const isStuck = result.kind === 'contended' && !result.madeProgress;
     this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;

@@ -19,6 +19,8 @@ export interface WakeUpParts {
 
 export interface WokenLoop {
   wake(destination: string): void;
+  /** How long the destination's last claim took. */
+  readonly claimMs: (destination: string) => number;
   /** Called when notifications from other processes start or stop arriving. Initially they do not arrive. */
   relyOnWakeUps(areArriving: boolean): void;
 }
@@ -47,7 +49,7 @@ export class WakeUp {
         logger.error(logLine('wake-up failed, continuing', { error: describeError(error) })),
       );
       wakeUps.subscribe((destination) => loop.wake(destination));
-      this.pacer = new WakeUpPacer(destinations, (destination) => wakeUps.announce(destination));
+      this.pacer = new WakeUpPacer(destinations, (destination) => wakeUps.announce(destination), loop.claimMs);
       if (betweenProcesses) this.listen(loop, this.pacer);
     }
     this.unsubscribe = emitted.subscribe((destination) => {
@@ -119,6 +121,7 @@ export class WakeUpPacer {
   constructor(
     private readonly destinations: ReadonlySet<string>,
     private readonly wakeLoop: (destination: string) => void,
+    private readonly claimMs: WokenLoop['claimMs'],
   ) {}
 
   /** @param destination undefined wakes all destinations. An unknown name is ignored. */
@@ -140,7 +143,7 @@ export class WakeUpPacer {
   }
 
   private wakeAndWait(destination: string, wakeUps: number): void {
-    const timer = setTimeout(() => this.endWait(destination), gapMs(wakeUps));
+    const timer = setTimeout(() => this.endWait(destination), gapMs(wakeUps, this.claimMs(destination)));
     this.waiting.set(destination, { timer, wakeUps: 0 });
     this.wakeLoop(destination);
   }
@@ -217,8 +220,10 @@ export class WakeUpNotifier {
 const SHORTEST_GAP_MS = 5;
 /** Under a high commit rate, fewer and larger claims leave more database capacity to the writers. */
 const LONGEST_GAP_MS = 25;
+/** Claims are slow on an overloaded machine. They then become rarer and larger, instead of adding to the load. */
+const GAP_PER_CLAIM_TIME = 3;
 
-/** The delay until the next claim or notification: one millisecond per wake-up coalesced into the previous one. */
-export function gapMs(wakeUps: number): number {
-  return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps), LONGEST_GAP_MS);
+/** The delay until the next claim or notification: at least one millisecond per wake-up coalesced into the previous one. */
+export function gapMs(wakeUps: number, claimMs = 0): number {
+  return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps, Math.floor(claimMs * GAP_PER_CLAIM_TIME)), LONGEST_GAP_MS);
 }
