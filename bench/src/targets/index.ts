@@ -3,6 +3,7 @@ import { endToEnd } from './end-to-end.js';
 import { endpoints } from './endpoints.js';
 import { eventSearch } from './event-search.js';
 import { heldBack } from './held-back.js';
+import { largeBody } from './large-body.js';
 import { rawLoop } from './p1-raw-loop.js';
 import { peers } from './p2-peers.js';
 import { flat } from './p3-flat.js';
@@ -49,6 +50,7 @@ export const targets: readonly Target[] = [
   staleStatistics,
   hotUpdates,
   inbox,
+  largeBody,
   http,
   memory,
   scaleOut,
