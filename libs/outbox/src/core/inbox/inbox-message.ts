@@ -1,5 +1,4 @@
-import { hash } from 'node:crypto';
-import canonicalizeExport from 'canonicalize';
+import { createHash, type Hash } from 'node:crypto';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { InboxRefusedError } from '../support/errors.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
@@ -28,12 +27,10 @@ export type InboxResult<T> =
   /** `result` is the JSON form of the first one's result, or undefined when none was kept. `isStale`: skipped by `onStale`. */
   | { readonly outcome: 'duplicate'; readonly result: unknown; readonly isStale?: true };
 
-/** The package is CommonJS and exports the function itself, but its declaration describes an ESM default export. */
-const canonicalize = canonicalizeExport as unknown as (value: unknown) => string | undefined;
-
 export const MAX_CONSUMER_CHARACTERS = 100;
 const MAX_ID_CHARACTERS = 255;
 const MAX_TYPE_CHARACTERS = 255;
+const MAX_PENDING_CHARACTERS = 16_384;
 /** Invisible characters only, or what a sender gets by converting a missing id to text. */
 const EMPTY_ID = /^(?:[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*|null|undefined|NaN|None|""|\[object Object\])$/u;
 
@@ -62,7 +59,8 @@ export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEn
  */
 function contentDigest({ type, payload, stableContent = payload }: InboxMessage['event']): Buffer {
   try {
-    return hash('sha256', canonicalize({ type, payload: stableContent }) ?? '', 'buffer');
+    const hash = createHash('sha256');
+    return hash.update(appendCanonical(hash, '', { type, payload: stableContent })).digest();
   } catch (error) {
     // The causes are a number out of range, a value without a JSON form, or nesting that exhausts the stack.
     throw new InboxRefusedError(
@@ -72,6 +70,30 @@ function contentDigest({ type, payload, stableContent = payload }: InboxMessage[
     );
   }
 }
+
+/** Returns the text that is not hashed yet. It is kept short, because a string of many parts takes much memory. */
+function appendCanonical(hash: Hash, pending: string, value: unknown): string {
+  if (pending.length > MAX_PENDING_CHARACTERS) return appendCanonical(hash.update(pending), '', value);
+  if (typeof value === 'number' && !Number.isFinite(value)) throw new RangeError(`${value} has no JSON form`);
+  if (typeof value === 'number' || typeof value === 'boolean') return pending + value;
+  if (typeof value !== 'object' || value === null) return pending + JSON.stringify(value);
+  if ('toJSON' in value && value.toJSON instanceof Function) return appendCanonical(hash, pending, value.toJSON());
+  if (Array.isArray(value)) {
+    const appendItem = (text: string, item: unknown, index: number): string =>
+      appendCanonical(hash, index === 0 ? text : `${text},`, isOmitted(item) ? null : item);
+    return `${value.reduce(appendItem, `${pending}[`)}]`;
+  }
+  let [text, comma] = [`${pending}{`, ''];
+  for (const name of Object.keys(value).sort()) {
+    const member: unknown = Reflect.get(value, name);
+    if (isOmitted(member)) continue;
+    text = appendCanonical(hash, `${text}${comma}${JSON.stringify(name)}:`, member);
+    comma = ',';
+  }
+  return `${text}}`;
+}
+
+const isOmitted = (value: unknown): boolean => value === undefined || typeof value === 'symbol';
 
 function requireText(field: string, text: unknown, maxCharacters: number): void {
   if (typeof text !== 'string' || text === '') {
