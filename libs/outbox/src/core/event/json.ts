@@ -3,7 +3,7 @@ import { UnexpectedStateError } from '../support/errors.js';
 /** Twice the depth that emit accepts, and well below what exhausts the stack. */
 const MAX_DEPTH = 1000;
 /** A double holds every number that has at most 15 digits and a two-digit exponent. */
-const MAY_BE_ROUNDED = /[\d.]{16}|[eE][+-]?\d{3}/;
+const MAY_BE_ROUNDED = /^[\d.]{16}|[eE][+-]?\d{3}/;
 const NUMBER = /[\d.eE+-]+/y;
 
 /** Valid JSON that `JSON.parse` would change. The message names the cause and never contains a value. */
@@ -58,9 +58,9 @@ export function parseLosslessJson(text: string): unknown {
 
 /** Prepares a text for another JSON parser, so that it rounds no number. A text that is not valid is left unchanged. */
 export function quoteRoundedNumbers(text: string): string {
-  if (!MAY_BE_ROUNDED.test(text) || peekJson(text) === undefined) return text;
   try {
-    return withQuotedNumbers(text);
+    const quoted = withQuotedNumbers(text);
+    return quoted === text || peekJson(text) === undefined ? text : quoted;
   } catch {
     return text; // It is nested too deeply, which the inbox reports when it reads the message.
   }
@@ -106,53 +106,36 @@ function withQuotedNumbers(text: string): string {
   return quoted + text.slice(copied);
 }
 
-/** The text is known to be valid JSON. */
-function scan(text: string, visitor: Visitor): void {
+/** Ends for any text, but its findings hold only for valid JSON. */
+function scan(text: string, { onMember, onRoundedNumber }: Visitor): void {
   const outer: Level[] = [];
   let level: Level = { valueStart: 0 };
   let stringStart = 0;
-  let stringEnd = 0;
-  const finishMember = (end: number): void => {
-    if (level.name !== undefined)
-      visitor.onMember?.(level.name, text.slice(level.valueStart, end), level, outer.length);
-  };
   for (let at = 0; at < text.length; at += 1) {
     const character = text.charAt(at);
-    switch (character) {
-      case '"':
-        stringStart = at;
-        stringEnd = closingQuote(text, at);
-        at = stringEnd;
-        break;
-      case ':':
-        level.name = unescapeName(text.slice(stringStart + 1, stringEnd));
-        level.valueStart = at + 1;
-        break;
-      case '{':
-      case '[':
-        if (outer.push(level) > MAX_DEPTH) throw new InexactJsonError(`it is nested deeper than ${MAX_DEPTH} levels`);
-        level = { valueStart: 0 };
-        break;
-      case ',':
-        finishMember(at);
-        break;
-      case '}':
-      case ']':
-        finishMember(at);
-        level = outer.pop() ?? level;
-        break;
-      default:
-        if (character >= '0' && character <= '9') at = visitNumber(text, at, level, visitor) - 1;
-    }
+    if (character === '"') {
+      stringStart = at;
+      at = closingQuote(text, at);
+    } else if (character === ':' && onMember) {
+      level.name = unescapeName(text.slice(stringStart + 1, closingQuote(text, stringStart)));
+      level.valueStart = at + 1;
+    } else if (character === '{' || character === '[') {
+      if (outer.push(level) > MAX_DEPTH) throw new InexactJsonError(`it is nested deeper than ${MAX_DEPTH} levels`);
+      level = { valueStart: 0 };
+    } else if (character === ',' || character === '}' || character === ']') {
+      if (level.name !== undefined) onMember?.(level.name, text.slice(level.valueStart, at), level, outer.length);
+      if (character !== ',') level = outer.pop() ?? level;
+    } else if (character >= '0' && character <= '9') at = visitNumber(text, at, level, onRoundedNumber) - 1;
   }
 }
 
 function closingQuote(text: string, opening: number): number {
-  for (let at = text.indexOf('"', opening + 1); ; at = text.indexOf('"', at + 1)) {
+  for (let at = text.indexOf('"', opening + 1); at !== -1; at = text.indexOf('"', at + 1)) {
     let backslashes = 0;
     while (text[at - backslashes - 1] === '\\') backslashes += 1;
     if (backslashes % 2 === 0) return at;
   }
+  return text.length;
 }
 
 function unescapeName(name: string): string {
@@ -174,20 +157,19 @@ function rejectNumber(start: number, _end: number, { name }: Level): never {
 }
 
 /** Returns the position after the number. */
-function visitNumber(text: string, firstDigit: number, level: Level, visitor: Visitor): number {
-  NUMBER.lastIndex = firstDigit;
-  const [literal = '0'] = NUMBER.exec(text) ?? [];
-  const end = firstDigit + literal.length;
-  if (MAY_BE_ROUNDED.test(literal) && !isExact(literal)) {
-    visitor.onRoundedNumber?.(text[firstDigit - 1] === '-' ? firstDigit - 1 : firstDigit, end, level);
-  }
+function visitNumber(text: string, start: number, level: Level, onRounded: Visitor['onRoundedNumber']): number {
+  NUMBER.lastIndex = start;
+  const end = NUMBER.test(text) ? NUMBER.lastIndex : text.length;
+  if (!isExact(text.slice(start, end))) onRounded?.(text[start - 1] === '-' ? start - 1 : start, end, level);
   return end;
 }
 
 /** Whether a double holds the number. Allows the extra digits that other languages print: 0.10000000000000001. */
 function isExact(literal: string): boolean {
+  if (!MAY_BE_ROUNDED.test(literal)) return true;
   const value = Number(literal);
   if (!Number.isFinite(value)) return false;
+  if (String(value) === literal) return true;
   const digits = significantDigits(literal);
   if (digits === significantDigits(String(value))) return true;
   const isFloat = /e/i.test(literal) || !Number.isInteger(value);

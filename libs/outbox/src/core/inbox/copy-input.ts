@@ -10,7 +10,10 @@ export function copyInput<T>(value: T, copies: Map<unknown, unknown> = new Map()
   if (!copies.has(value)) {
     const result = Array.isArray(value) ? [...value] : { ...value };
     copies.set(value, result);
-    for (const [key, member] of Object.entries(value)) Reflect.set(result, key, copyInput(member, copies, depth + 1));
+    for (const key of Object.keys(value)) {
+      const member: unknown = Reflect.get(value, key);
+      if (isPlain(member)) Reflect.set(result, key, copyInput(member, copies, depth + 1));
+    }
   }
   return copies.get(value) as T; // the copy of this value
 }

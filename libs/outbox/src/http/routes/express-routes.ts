@@ -52,7 +52,6 @@ const watchResponse: Middleware = (request, response, next) => {
 interface Request extends Pick<IncomingMessage, 'headers' | 'method' | 'url'> {
   body?: unknown;
   rawBody?: Buffer;
-  hasMalformedJson?: boolean;
 }
 
 type Middleware = (request: Request, response: ServerResponse, next: (error?: unknown) => void) => void;
@@ -76,12 +75,8 @@ export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middlew
     const mediaType = mediaTypeOf(contentType);
     request.rawBody = bytes;
     request.body = bytes;
-    if (isJson(mediaType)) {
-      const text = decodeText(bytes, contentType) ?? bytes.toString();
-      const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
-      request.hasMalformedJson = json === undefined;
-      if (json !== undefined) request.body = json;
-    } else if (mediaType === FORM) request.body = await parseForm(formParser, bytes, contentType, response);
+    if (isJson(mediaType)) parseOnFirstRead(request, bytes, contentType);
+    else if (mediaType === FORM) request.body = await parseForm(formParser, bytes, contentType, response);
     else if (TEXT_TYPE.test(mediaType)) request.body = decodeText(bytes, contentType) ?? bytes;
   }
 
@@ -92,6 +87,17 @@ export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middlew
     };
     keepBody(request, response).then(() => next(), fail);
   };
+}
+
+/** Most routes never read `body`, because the inbox parses its own copy after it has verified the bytes. */
+function parseOnFirstRead(request: Request, bytes: Buffer, contentType: string): void {
+  const set = (value: unknown): unknown => Object.defineProperty(request, 'body', { value, writable: true }).body;
+  const get = (): unknown => {
+    const text = decodeText(bytes, contentType) ?? bytes.toString();
+    const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
+    return set(json === undefined ? bytes : json);
+  };
+  Object.defineProperties(request, { body: { get, set }, hasExactNumbers: { value: true } });
 }
 
 /** Obtains a parser of the application's own Express version without installing it globally. */

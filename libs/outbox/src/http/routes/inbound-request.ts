@@ -28,8 +28,8 @@ export interface InboundRequest {
   body?: unknown;
   /** The bytes of the body, kept by `enableInboxRoutes` or by Nest's option `rawBody`. */
   readonly rawBody?: unknown;
-  /** Set by the parser of `enableInboxRoutes` if the content type is JSON and the body is not. */
-  readonly hasMalformedJson?: boolean;
+  /** Set by the parser of `enableInboxRoutes`. The application's own parser rounds large numbers. */
+  readonly hasExactNumbers?: boolean;
   /** Names and values, alternating. Fastify has them under `raw`. */
   readonly rawHeaders?: readonly string[];
   readonly raw?: InboundRequest;
@@ -83,7 +83,6 @@ function requireRawBody(
   if (rawBody.length > limits.maxBodyBytes) {
     throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);
   }
-  if (formats === 'json' && request.hasMalformedJson) throw new InboxRefusedError('the body is not valid JSON.', 400);
   return rawBody;
 }
 
@@ -165,7 +164,7 @@ export function readRequest(
   const headers = headerTexts(request.headers);
   if (!source.verify) verifier.verify(headers, bytes);
   requireUnambiguousIds(request);
-  request.body = withExactNumbers(request.body, bytes);
+  if (!request.hasExactNumbers) request.body = withExactNumbers(request.body, bytes);
   return readWithSource(source, { source: 'HTTP', contentType: headers['content-type'] ?? '', headers, body: bytes });
 }
 

@@ -1,0 +1,33 @@
+import { enableInboxRoutes, standardWebhooksSource } from 'nestjs-transactional-outbox';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { quoteRoundedNumbers } from '../../../libs/outbox/src/core/event/json.js';
+import { SECRET, signature, startInboxApp } from '../../core/inbox/inbox-app.js';
+import { route } from '../../http/routes/background/background-app.js';
+
+it.each([
+  ['express', 1],
+  ['fastify', 2],
+] as const)('the number of times that a body is parsed on %s is %i', async (platform, times) => {
+  const controllers = [route('hooks', { source: standardWebhooksSource({ secret: SECRET }) })];
+  const app = await startInboxApp({
+    platform,
+    controllers,
+    rawBody: false,
+    bodyParser: false,
+    prepare: enableInboxRoutes,
+  });
+  onTestFinished(() => app.close());
+  const parse = vi.spyOn(JSON, 'parse');
+  onTestFinished(() => parse.mockRestore());
+  const body = '{"type":"paid","data":{"looksLikeALargeNumber":"5e123"}}';
+  const headers = { 'content-type': 'application/json', 'webhook-id': 'e1', ...signature('e1', body) };
+  expect((await app.post('/hooks', body, headers)).status).toBe(201);
+  expect(parse.mock.calls.filter(([text]) => text === body)).toHaveLength(times);
+});
+
+it.each(['[1e999,"open', '"\\', '{1e999:1}', '[01e999]', ']]1e999'])(
+  'no number is quoted in the malformed %s',
+  (text) => {
+    expect(quoteRoundedNumbers(text)).toBe(text);
+  },
+);
