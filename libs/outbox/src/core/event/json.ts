@@ -81,6 +81,15 @@ export function memberText(text: string, wanted: string): string | undefined {
   return found;
 }
 
+export function isNestedWithin(text: string, maxDepth: number): boolean {
+  try {
+    scan(text, {}, maxDepth);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** For recognizing a message's format only, because numbers may be rounded. Undefined for invalid JSON. */
 export function peekJson(text: string): unknown {
   try {
@@ -107,7 +116,7 @@ function withQuotedNumbers(text: string): string {
 }
 
 /** Ends for any text, but its findings hold only for valid JSON. */
-function scan(text: string, { onMember, onRoundedNumber }: Visitor): void {
+function scan(text: string, { onMember, onRoundedNumber }: Visitor, maxDepth = MAX_DEPTH): void {
   const outer: Level[] = [];
   let level: Level = { valueStart: 0 };
   let stringStart = 0;
@@ -120,7 +129,7 @@ function scan(text: string, { onMember, onRoundedNumber }: Visitor): void {
       level.name = unescapeName(text.slice(stringStart + 1, closingQuote(text, stringStart)));
       level.valueStart = at + 1;
     } else if (character === '{' || character === '[') {
-      if (outer.push(level) > MAX_DEPTH) throw new InexactJsonError(`it is nested deeper than ${MAX_DEPTH} levels`);
+      if (outer.push(level) > maxDepth) throw new InexactJsonError(`it is nested deeper than ${maxDepth} levels`);
       level = { valueStart: 0 };
     } else if (character === ',' || character === '}' || character === ']') {
       if (level.name !== undefined) onMember?.(level.name, text.slice(level.valueStart, at), level, outer.length);

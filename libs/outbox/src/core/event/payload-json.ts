@@ -1,7 +1,7 @@
 import { LimitExceededError, UnserializablePayloadError } from '../support/errors.js';
 
 /** Deeper values would exhaust the stack of this process, at about 1,300 levels, or that of a consumer. */
-const MAX_DEPTH = 500;
+export const MAX_DEPTH = 500;
 
 /** JSON text of a payload and its size as UTF-8. */
 interface PayloadJson {

@@ -5,15 +5,15 @@ import type { ReceivedEvent } from '../event/envelope.js';
 import { applySchema } from '../event/event-schema.js';
 import type { EventQueue, QueuedEvent } from '../event/handlers.js';
 import { blankFactoryOf, instantiate } from '../event/instantiate.js';
-import { copyJson, isObject } from '../event/json.js';
-import { toPayloadJson } from '../event/payload-json.js';
+import { copyJson, isNestedWithin, isObject, isPlainObject, memberAt } from '../event/json.js';
+import { MAX_DEPTH } from '../event/payload-json.js';
 import { type FieldPath, marksOf } from '../event/sensitive.js';
 import { findViolations } from '../event/violations.js';
 import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../support/errors.js';
 import { receivedPaths, toUnavailableError } from './failure.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';
-import { type InboxResult, toProcessedEntry } from './inbox-message.js';
+import { type InboxResult, placeholderOf, toProcessedEntry } from './inbox-message.js';
 import { positionOf } from './stale-events.js';
 
 /** What the parameter decorators give a handler. A batch listener gets arrays. */
@@ -132,6 +132,7 @@ const MAX_CHARACTERS = 255;
 const MAX_DOCUMENT_BYTES = 1_048_576;
 /** `jsonb` writes out all digits of such a number, up to sixty times its length. */
 const NUMBER_WITH_EXPONENT = /[:,[]-?\d(?:\.\d+)?e[+-]\d+[,\]}]/;
+const NUL_OR_SURROGATE = /(?<!\\)(?:\\\\)*\\u(?:0000|d[89a-f])/;
 
 /** A received event as the payload of an outbox event. If it does not suit `jsonb`, it is stored as text under `json`. */
 type StoredPayload = Omit<ReceivedEvent, 'sequence' | 'createdAt'> & { sequence?: string; createdAt?: string | null };
@@ -142,10 +143,8 @@ type StoredPayload = Omit<ReceivedEvent, 'sequence' | 'createdAt'> & { sequence?
  */
 export function storeForLater(queue: EventQueue): ApplyEvent {
   return async (handler, event) => {
-    const {
-      consumer,
-      inbox: { options },
-    } = handler;
+    const { consumer } = handler;
+    const { options } = handler.inbox;
     const sensitivePaths = storedPaths(receivedPaths(handler, event));
     const queued = { ...toQueuedEvent(consumer, event, options.dedupeWindowMs), sensitivePaths };
     try {
@@ -167,9 +166,11 @@ export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent
 
 export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
   const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
-  const stored: StoredPayload = 'json' in outer ? JSON.parse(outer.json) : outer;
+  const { stablePath, ...stored }: StoredPayload & { stablePath?: string[] } =
+    'json' in outer ? JSON.parse(outer.json) : outer;
   return {
     ...stored,
+    ...(stablePath && { stableContent: memberAt(stored.payload, ...stablePath) }),
     // JSON has no undefined, so these can be missing.
     payload: stored.payload,
     aggregateType: stored.aggregateType,
@@ -188,15 +189,28 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
     .update(JSON.stringify([consumer, event.id]))
     .update(contentDigest)
     .digest();
+  const stablePath = pathTo(event.stableContent, event.payload);
+  const reference = stablePath && { stablePath, stableContent: placeholderOf(contentDigest) };
   return {
     destination: consumer,
     type: fit(`${aggregateTypeOf(consumer)}.${event.type}`),
     aggregateType: aggregateTypeOf(consumer),
     aggregateId: fit(position?.aggregate ?? event.id),
     isOrdered: position !== undefined,
-    payload: toPayloadText({ ...event, sequence: event.sequence?.toString() }),
+    payload: toPayloadText({ ...event, ...reference, sequence: event.sequence?.toString() }),
     dedupe: { digest, windowMs },
   };
+}
+
+/** Finds an object or a long string in the payload, so that it is stored only there. */
+function pathTo(part: unknown, value: unknown): string[] | undefined {
+  if (typeof part === 'string' ? part.length <= MAX_CHARACTERS : Object(part) !== part) return undefined;
+  if (value === part) return [];
+  for (const [name, member] of isPlainObject(value) && !value.toJSON ? Object.entries(value) : []) {
+    const path = pathTo(part, member);
+    if (path !== undefined) return [name, ...path];
+  }
+  return undefined;
 }
 
 /** Also masks all of `stableContent` and `json`, because both contain the payload's sensitive values. */
@@ -207,18 +221,8 @@ function storedPaths(paths: readonly FieldPath[]): FieldPath[] {
 /** Stores a JSON object where possible, which the dashboard and SQL can read, and otherwise a string under `json`. */
 function toPayloadText(stored: object): string {
   const json = JSON.stringify(stored);
-  const isDocument = json.length <= MAX_DOCUMENT_BYTES && !NUMBER_WITH_EXPONENT.test(json) && couldBeEmitted(json);
-  return isDocument ? json : JSON.stringify({ json });
-}
-
-/** Applies the checks of `emit()` that storage relies on: no NUL, no lone surrogate and a limited depth. */
-function couldBeEmitted(json: string): boolean {
-  try {
-    toPayloadJson(JSON.parse(json), MAX_DOCUMENT_BYTES);
-    return true;
-  } catch {
-    return false;
-  }
+  const isSmall = Buffer.byteLength(json) <= MAX_DOCUMENT_BYTES && !NUMBER_WITH_EXPONENT.test(json);
+  return isSmall && !NUL_OR_SURROGATE.test(json) && isNestedWithin(json, MAX_DEPTH) ? json : JSON.stringify({ json });
 }
 
 function aggregateTypeOf(consumer: string): string {

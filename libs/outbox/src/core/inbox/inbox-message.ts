@@ -53,11 +53,19 @@ export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEn
   return { consumer, eventId: event.id, eventType: event.type, contentDigest: contentDigest(event) };
 }
 
+/** Stands in a stored event for a `stableContent` that is part of its payload. */
+export const placeholderOf = (digest: Buffer): object => ({ contentDigest: digest.toString('hex') });
+
+/** During a rolling upgrade, a worker that cannot resolve the placeholder records it as the content. */
+export function isSameContent(recorded: Buffer, { eventType: type, contentDigest: digest }: ProcessedEntry): boolean {
+  return recorded.equals(digest) || recorded.equals(contentDigest({ type, payload: placeholderOf(digest) }));
+}
+
 /**
  * SHA-256 over type and payload as canonical JSON (RFC 8785), so that another order of keys or another spacing is the
  * same content. Source, time and headers are not content: a redelivery may carry others.
  */
-function contentDigest({ type, payload, stableContent = payload }: InboxMessage['event']): Buffer {
+function contentDigest({ type, payload, stableContent = payload }: Omit<InboxMessage['event'], 'id'>): Buffer {
   try {
     const hash = createHash('sha256');
     return hash.update(appendCanonical(hash, '', { type, payload: stableContent })).digest();

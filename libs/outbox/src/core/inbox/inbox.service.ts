@@ -23,7 +23,7 @@ import { interruptStatement } from '../transaction/connection/connection-watchdo
 import type { TransactionContext } from '../transaction/transaction-context.js';
 import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
-import { type InboxMessage, type InboxResult, toProcessedEntry } from './inbox-message.js';
+import { type InboxMessage, type InboxResult, isSameContent, toProcessedEntry } from './inbox-message.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
 import { StaleEvents } from './stale-events.js';
 import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from './store/inbox-store.js';
@@ -242,9 +242,7 @@ export class InboxService {
         this.limits.retryAfterSeconds,
       );
     }
-    if (!earlier.contentDigest.equals(entry.contentDigest)) {
-      throw new InboxConflictError(entry.consumer, entry.eventId);
-    }
+    if (!isSameContent(earlier.contentDigest, entry)) throw new InboxConflictError(entry.consumer, entry.eventId);
     return { outcome: 'duplicate', result: earlier.result };
   }
 
