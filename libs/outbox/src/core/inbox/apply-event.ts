@@ -1,20 +1,15 @@
-import { createHash } from 'node:crypto';
 import type { EntityManager } from 'typeorm';
 import { chooseVersion, type EventDefinition, upcastPayload } from '../event/definition.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { applySchema } from '../event/event-schema.js';
-import type { EventQueue, QueuedEvent } from '../event/handlers.js';
 import { blankFactoryOf, instantiate } from '../event/instantiate.js';
-import { copyJson, isNestedWithin, isObject, isPlainObject, memberAt } from '../event/json.js';
-import { MAX_DEPTH } from '../event/payload-json.js';
-import { type FieldPath, marksOf } from '../event/sensitive.js';
+import { copyJson, isObject } from '../event/json.js';
+import { marksOf } from '../event/sensitive.js';
 import { findViolations } from '../event/violations.js';
 import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../support/errors.js';
-import { receivedPaths, toUnavailableError } from './failure.js';
 import type { GuardedHandler } from './guarded-handler.js';
 import { runInEventContext } from './handler-context.js';
-import { type InboxResult, placeholderOf, toProcessedEntry } from './inbox-message.js';
-import { positionOf } from './stale-events.js';
+import { type InboxResult } from './inbox-message.js';
 
 /** What the parameter decorators give a handler. A batch listener gets arrays. */
 export interface HandlerInput {
@@ -124,112 +119,4 @@ async function convertPayload<T>(
       cause: error,
     });
   }
-}
-
-/** The length of the outbox's columns for a type and an aggregate. */
-const MAX_CHARACTERS = 255;
-/** Above this size, `jsonb` takes too much time and memory for the many values of a document. */
-const MAX_DOCUMENT_BYTES = 1_048_576;
-/** `jsonb` writes out all digits of such a number, up to sixty times its length. */
-const NUMBER_WITH_EXPONENT = /[:,[]-?\d(?:\.\d+)?e[+-]\d+[,\]}]/;
-const NUL_OR_SURROGATE = /(?<!\\)(?:\\\\)*\\u(?:0000|d[89a-f])/;
-
-/** A received event as the payload of an outbox event. If it does not suit `jsonb`, it is stored as text under `json`. */
-type StoredPayload = Omit<ReceivedEvent, 'sequence' | 'createdAt'> & { sequence?: string; createdAt?: string | null };
-
-/**
- * Stores the event of a background route in an outbox, instead of calling its handler. The dispatcher later delivers it to
- * the same handler, which then records it under its own id.
- */
-export function storeForLater(queue: EventQueue): ApplyEvent {
-  return async (handler, event) => {
-    const { consumer } = handler;
-    const { options } = handler.inbox;
-    const sensitivePaths = storedPaths(receivedPaths(handler, event));
-    const queued = { ...toQueuedEvent(consumer, event, options.dedupeWindowMs), sensitivePaths };
-    try {
-      return { outcome: (await queue.add(queued)) ? 'processed' : 'duplicate', result: undefined };
-    } catch (error) {
-      throw toUnavailableError(
-        `consumer "${consumer}" could not store event ${event.id}. Deliver it again later.`,
-        options.retryAfterSeconds,
-        error,
-      );
-    }
-  };
-}
-
-/** Whether an outbox event is one that `storeForLater` has stored for the consumer. */
-export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent): boolean {
-  return aggregateType === aggregateTypeOf(consumer);
-}
-
-export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
-  const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
-  const { stablePath, ...stored }: StoredPayload & { stablePath?: string[] } =
-    'json' in outer ? JSON.parse(outer.json) : outer;
-  return {
-    ...stored,
-    ...(stablePath && { stableContent: memberAt(stored.payload, ...stablePath) }),
-    // JSON has no undefined, so these can be missing.
-    payload: stored.payload,
-    aggregateType: stored.aggregateType,
-    aggregateId: stored.aggregateId,
-    sequence: stored.sequence === undefined ? undefined : BigInt(stored.sequence),
-    createdAt: stored.createdAt == null ? undefined : new Date(stored.createdAt),
-  };
-}
-
-/** @throws InboxRefusedError (400) for an event that could never be recorded. */
-function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number): QueuedEvent {
-  const { contentDigest } = toProcessedEntry({ consumer, event });
-  const position = positionOf(event);
-  // With the content in the digest, a reused id is stored, and becomes a dead letter instead of vanishing as a duplicate.
-  const digest = createHash('sha256')
-    .update(JSON.stringify([consumer, event.id]))
-    .update(contentDigest)
-    .digest();
-  const stablePath = pathTo(event.stableContent, event.payload);
-  const reference = stablePath && { stablePath, stableContent: placeholderOf(contentDigest) };
-  return {
-    destination: consumer,
-    type: fit(`${aggregateTypeOf(consumer)}.${event.type}`),
-    aggregateType: aggregateTypeOf(consumer),
-    aggregateId: fit(position?.aggregate ?? event.id),
-    isOrdered: position !== undefined,
-    payload: toPayloadText({ ...event, ...reference, sequence: event.sequence?.toString() }),
-    dedupe: { digest, windowMs },
-  };
-}
-
-/** Finds an object or a long string in the payload, so that it is stored only there. */
-function pathTo(part: unknown, value: unknown): string[] | undefined {
-  if (typeof part === 'string' ? part.length <= MAX_CHARACTERS : Object(part) !== part) return undefined;
-  if (value === part) return [];
-  for (const [name, member] of isPlainObject(value) && !value.toJSON ? Object.entries(value) : []) {
-    const path = pathTo(part, member);
-    if (path !== undefined) return [name, ...path];
-  }
-  return undefined;
-}
-
-/** Also masks all of `stableContent` and `json`, because both contain the payload's sensitive values. */
-function storedPaths(paths: readonly FieldPath[]): FieldPath[] {
-  return paths.length === 0 ? [] : [...paths.map((path) => ['payload', ...path]), ['stableContent'], ['json']];
-}
-
-/** Stores a JSON object where possible, which the dashboard and SQL can read, and otherwise a string under `json`. */
-function toPayloadText(stored: object): string {
-  const json = JSON.stringify(stored);
-  const isSmall = Buffer.byteLength(json) <= MAX_DOCUMENT_BYTES && !NUMBER_WITH_EXPONENT.test(json);
-  return isSmall && !NUL_OR_SURROGATE.test(json) && isNestedWithin(json, MAX_DEPTH) ? json : JSON.stringify({ json });
-}
-
-function aggregateTypeOf(consumer: string): string {
-  return `inbox.${consumer}`;
-}
-
-/** A text that is too long for its column is replaced by its digest, so that different ones stay apart. */
-function fit(text: string): string {
-  return text.length <= MAX_CHARACTERS ? text : `sha256:${createHash('sha256').update(text).digest('hex')}`;
 }

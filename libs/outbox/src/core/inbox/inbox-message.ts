@@ -54,7 +54,9 @@ export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEn
 }
 
 /** Stands in a stored event for a `stableContent` that is part of its payload. */
-export const placeholderOf = (digest: Buffer): object => ({ contentDigest: digest.toString('hex') });
+export function placeholderOf(digest: Buffer): object {
+  return { contentDigest: digest.toString('hex') };
+}
 
 /** During a rolling upgrade, a worker that cannot resolve the placeholder records it as the content. */
 export function isSameContent(recorded: Buffer, { eventType: type, contentDigest: digest }: ProcessedEntry): boolean {
@@ -79,7 +81,10 @@ function contentDigest({ type, payload, stableContent = payload }: Omit<InboxMes
   }
 }
 
-/** Returns the text that is not hashed yet. It is kept short, because a string of many parts takes much memory. */
+/**
+ * Appends the canonical JSON of `value` to `pending`, and returns the text that is not hashed yet. That text is kept
+ * short, because a string of many parts takes much memory.
+ */
 function appendCanonical(hash: Hash, pending: string, value: unknown): string {
   if (pending.length > MAX_PENDING_CHARACTERS) return appendCanonical(hash.update(pending), '', value);
   if (typeof value === 'number' && !Number.isFinite(value)) throw new RangeError(`${value} has no JSON form`);
@@ -91,7 +96,8 @@ function appendCanonical(hash: Hash, pending: string, value: unknown): string {
       appendCanonical(hash, index === 0 ? text : `${text},`, isOmitted(item) ? null : item);
     return `${value.reduce(appendItem, `${pending}[`)}]`;
   }
-  let [text, comma] = [`${pending}{`, ''];
+  let text = `${pending}{`;
+  let comma = '';
   for (const name of Object.keys(value).sort()) {
     const member: unknown = Reflect.get(value, name);
     if (isOmitted(member)) continue;
@@ -101,7 +107,9 @@ function appendCanonical(hash: Hash, pending: string, value: unknown): string {
   return `${text}}`;
 }
 
-const isOmitted = (value: unknown): boolean => value === undefined || typeof value === 'symbol';
+function isOmitted(value: unknown): boolean {
+  return value === undefined || typeof value === 'symbol';
+}
 
 function requireText(field: string, text: unknown, maxCharacters: number): void {
   if (typeof text !== 'string' || text === '') {

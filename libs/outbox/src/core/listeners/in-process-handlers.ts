@@ -1,8 +1,8 @@
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { BatchDelivery, BatchOutcome, EventHandlers, HandlerAttempt, HandlerSlots } from '../event/handlers.js';
-import { fromStoredEvent, isStoredEvent } from '../inbox/apply-event.js';
 import type { InboxHandlers } from '../inbox/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../inbox/nest/handler-caller.js';
+import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';
 import { BatchRun } from './batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';

@@ -59,9 +59,11 @@ function bodyParser(parseJson: JsonParser, limit: number): Parser {
     Object.assign(request, { rawBody });
     if (rawBody.length === 0 || !isJson(mediaTypeOfRequest(request))) return rawBody;
     const text = decodeText(rawBody, headerOf(request, 'content-type') ?? '') ?? rawBody.toString();
-    Object.assign(request, { hasExactNumbers: true });
     return new Promise((resolve) => {
-      parseJson(request, quoteRoundedNumbers(text), (error, json) => resolve(error ? rawBody : json));
+      parseJson(request, quoteRoundedNumbers(text), (error, json) => {
+        Object.assign(request, { hasExactNumbers: true, hasMalformedJson: Boolean(error) });
+        resolve(error ? rawBody : json);
+      });
     });
   };
 }

@@ -5,7 +5,7 @@ import type { AbstractHttpAdapter, ApplicationConfig, HttpAdapterHost } from '@n
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
-import { type ApplyEvent, applyInTransaction, storeForLater } from '../../core/inbox/apply-event.js';
+import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import { concernsEveryEvent, DatabaseOutageError, type Failure } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
@@ -14,6 +14,7 @@ import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { MAX_ROUTE_BYTES } from '../../core/inbox/nest/consumer.decorator.js';
 import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
+import { storeForLater } from '../../core/inbox/stored-event.js';
 import {
   ConfigurationError,
   InboxConflictError,

@@ -30,6 +30,8 @@ export interface InboundRequest {
   readonly rawBody?: unknown;
   /** Set by the parser of `enableInboxRoutes`. The application's own parser rounds large numbers. */
   readonly hasExactNumbers?: boolean;
+  /** Set if Fastify's JSON parser has rejected the body, which it also does for a key such as `__proto__`. */
+  readonly hasMalformedJson?: boolean;
   /** Names and values, alternating. Fastify has them under `raw`. */
   readonly rawHeaders?: readonly string[];
   readonly raw?: InboundRequest;
@@ -83,6 +85,7 @@ function requireRawBody(
   if (rawBody.length > limits.maxBodyBytes) {
     throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);
   }
+  if (formats === 'json' && request.hasMalformedJson) throw new InboxRefusedError('the body is not valid JSON.', 400);
   return rawBody;
 }
 
