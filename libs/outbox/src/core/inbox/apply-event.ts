@@ -55,37 +55,34 @@ export function failUnlessDuplicate(error: Error): ApplyEvent {
     inbox.service.process({ consumer, event, onStale }, () => Promise.reject(error));
 }
 
-export function instanceFor(handler: GuardedHandler, event: ReceivedEvent): Promise<object> | undefined {
-  const classes = handler.classesOf(event.type);
-  return classes && toEventInstance(classes, event);
-}
-
 const UNKNOWN_VERSION_RETRY_MS = 5000;
 
 /**
- * Builds and validates an instance of the class for the event's version.
+ * Builds and validates an instance of the class for the event's version. Undefined if the handler has no class for it.
  *
- * @param classes of the event's type, in ascending order of version.
  * @throws InboxRefusedError (422) with one line for each field that is wrong; it never contains a value.
  * @throws RetryLaterError instead if the event is newer than every class, so that it waits for a deployment.
  */
-async function toEventInstance(classes: readonly EventDefinition[], event: ReceivedEvent): Promise<object> {
+export function instanceFor(handler: GuardedHandler, event: ReceivedEvent): Promise<object> | undefined {
   const { type, version } = event;
-  try {
-    const definition = chooseVersion(classes, version);
-    if (definition !== undefined) return await validInstance(definition, event);
-    throw new InboxRefusedError(`the handler has no class or upcast for version ${version} of "${type}".`, 422);
-  } catch (error) {
+  const classes = handler.classesOf(type);
+  if (classes === undefined) return undefined;
+  return validInstance(classes, event).catch((error: unknown) => {
     if (!(error instanceof InboxRefusedError) || classes.some((known) => known.version >= version)) throw error;
     throw new RetryLaterError(
       `version ${version} of "${type}" is newer than the handler's classes. Deploy a handler for it.`,
       UNKNOWN_VERSION_RETRY_MS,
     );
-  }
+  });
 }
 
-async function validInstance(definition: EventDefinition, event: ReceivedEvent): Promise<object> {
-  const { eventClass, schema, type } = definition;
+async function validInstance(classes: readonly EventDefinition[], event: ReceivedEvent): Promise<object> {
+  const { type, version } = event;
+  const definition = chooseVersion(classes, version);
+  if (definition === undefined) {
+    throw new InboxRefusedError(`the handler has no class or upcast for version ${version} of "${type}".`, 422);
+  }
+  const { eventClass, schema } = definition;
   const invalid = (problems: readonly string[]): Error =>
     new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, { problems });
   if (!isObject(event.payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
