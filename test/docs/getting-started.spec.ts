@@ -8,17 +8,18 @@ import { outboxHere } from '../cli/outbox-cli.js';
 import { type ChildProgram, startChild } from '../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
+import { pageFiles } from './page-files.js';
 import { codeBlocks, ROOT } from './pages.js';
 
 const PAGE = 'docs/guides/getting-started.md';
+const CONSUMING = 'docs/guides/consuming.md';
 const FOLDER = join(LAYOUTS, 'getting-started');
-const SECRET = `whsec_${Buffer.alloc(32, 7).toString('base64')}`;
+const SECRET = Buffer.alloc(32, 7).toString('base64');
 
-/** The code of the page, by file, with the `.js` suffixes that the page requires in ES modules. */
+/** The files that other pages add to an application, with the `.js` suffixes that ES modules require. */
 function filesOf(application: string): Files {
-  const blocks = codeBlocks('ts').filter(({ place }) => place.startsWith(PAGE));
   return Object.fromEntries(
-    blocks.flatMap(({ note, text }) => {
+    codeBlocks('ts').flatMap(({ note, text }) => {
       const [, name, path] = /^tutorial=(\w+)\/(\S+)$/.exec(note) ?? [];
       return name === application && path !== undefined
         ? [[path, text.replace(/(from '\.[^']+)'/g, "$1.js'")] as const]
@@ -27,36 +28,18 @@ function filesOf(application: string): Files {
   );
 }
 
-/** What the reader's application has before. */
-const ORDER = `import { Column, Entity, PrimaryGeneratedColumn } from 'typeorm';
+const TUTORIAL: Files = Object.fromEntries(
+  pageFiles().flatMap(({ page, name, text }) => (page === PAGE ? [[`src/${name}`, text]] : [])),
+);
 
-@Entity('orders')
-export class Order {
-  @PrimaryGeneratedColumn('uuid')
-  id: string;
+/** The tutorial's module with the options of the consuming guide. It keeps the example that `outbox init` wrote. */
+const SENDER_MODULE = `import { outboxOptions } from './outbox.options.js';
+import { OutboxExampleModule } from './outbox-example/outbox-example.module.js';
+${TUTORIAL['src/app.module.ts']?.replace(/OutboxModule\.forRoot.*/, 'OutboxModule.forRoot(outboxOptions), OutboxExampleModule,')}`;
 
-  @Column()
-  sku: string;
-}
-`;
-const CONTROLLER = `import { Controller, Param, Post } from '@nestjs/common';
-import type { Order } from './order.entity.js';
-import { OrdersService } from './orders.service.js';
-
-@Controller('orders')
-export class OrdersController {
-  constructor(private readonly orders: OrdersService) {}
-
-  @Post(':sku')
-  place(@Param('sku') sku: string): Promise<Order> {
-    return this.orders.place(sku);
-  }
-}
-`;
-
-describe('the getting-started guide', { timeout: 60_000 }, () => {
+describe('the applications of the README and the guides', { timeout: 60_000 }, () => {
   const databases: TestDatabase[] = [];
-  let [orders, shipping]: (ChildProgram | undefined)[] = [];
+  let [orders, shipping, readme]: (ChildProgram | undefined)[] = [];
   let ordersUrl = '';
   let shippingUrl = '';
 
@@ -65,7 +48,12 @@ describe('the getting-started guide', { timeout: 60_000 }, () => {
     databases.push(made);
     return made;
   };
-  const place = (sku: string): Promise<Response> => fetch(`${ordersUrl}/orders/${sku}`, { method: 'POST' });
+  const place = (amountCents: number): Promise<Response> =>
+    fetch(`${ordersUrl}/orders`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ amountCents }),
+    });
   const shipments = (): Promise<unknown[]> =>
     databases[1]?.query('select "orderId" from shipments') ?? Promise.reject();
 
@@ -74,40 +62,44 @@ describe('the getting-started guide', { timeout: 60_000 }, () => {
     const layout = new Layout('getting-started/orders', NEST_12, { type: 'module' });
     const moved = await outboxHere(['init', '--example', '--yes'], { cwd: layout.directory });
     expect(moved).toMatchObject({ code: 0, err: '' });
+    const added = filesOf('orders');
     layout.write({
-      'src/orders/order.entity.ts': ORDER,
-      'src/orders/orders.controller.ts': CONTROLLER,
-      ...filesOf('orders'),
+      ...TUTORIAL,
+      ...added,
+      'src/app.module.ts': SENDER_MODULE,
+      'src/orders.spec.ts': `import { it } from 'node:test';\n${added['src/orders.spec.ts']}`,
     });
-    new Layout('getting-started/shipping', filesOf('shipping'), { type: 'module' });
+    const event = { 'src/order-placed.event.ts': TUTORIAL['src/order-placed.event.ts'] ?? '' };
+    new Layout('getting-started/shipping', { ...event, ...filesOf('shipping') }, { type: 'module' });
+    new Layout('getting-started/readme', { ...NEST_12, ...filesOf('readme') }, { type: 'module' });
     new Layout('getting-started', { 'tsconfig.json': TSCONFIG }, { type: 'module' });
     compile();
 
     [ordersUrl, shippingUrl] = [`http://127.0.0.1:${await findFreePort()}`, `http://127.0.0.1:${await findFreePort()}`];
     [orders, shipping] = [
-      start('orders', ordersUrl, await database(), { SHIPPING_URL: `${shippingUrl}/events` }),
+      start('orders', ordersUrl, await database(), { SHIPPING_URL: `${shippingUrl}/events/shipping` }),
       start('shipping', shippingUrl, await database()),
     ];
     for (const application of [orders, shipping]) await application.waitForLine(/successfully started/, 60_000);
     for (const url of [ordersUrl, shippingUrl]) await eventually(() => fetch(url)); // it says so before it listens
   }, 120_000);
   afterAll(async () => {
-    await Promise.all([orders?.kill('SIGTERM'), shipping?.kill('SIGTERM')]);
+    await Promise.all([orders?.kill('SIGTERM'), shipping?.kill('SIGTERM'), readme?.kill('SIGTERM')]);
     for (const made of databases) await made.drop();
     rmSync(FOLDER, { recursive: true, force: true });
   });
 
-  it('delivers a first event to the code that outbox init --example wrote', async () => {
+  it('a first event reaches the code that outbox init --example wrote', async () => {
     expect((await fetch(`${ordersUrl}/greetings/ada`, { method: 'POST' })).status).toBe(201);
     await orders?.waitForLine(/\[GreetingListener\].*received a greeting for ada/);
   });
 
-  it('adds a second service, which applies a duplicated event once', async () => {
-    expect((await place('lamp')).status).toBe(201);
-    await orders?.waitForLine(/take one lamp from the shelf/);
+  it('the second service applies a duplicated event once', async () => {
+    expect((await place(1200)).status).toBe(201);
+    await eventually(async () => expect(await databases[0]?.query('select 1 from reservations')).toHaveLength(1));
     await eventually(async () => expect(await shipments()).toHaveLength(1));
 
-    const shell = codeBlocks('sh').filter(({ place: at }) => at.startsWith(PAGE));
+    const shell = codeBlocks('sh').filter(({ place: at }) => at.startsWith(CONSUMING));
     const [command = ''] = shell.flatMap(({ text }) => /^npx outbox replay .*/m.exec(text) ?? []);
     const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '').slice(2);
     const [source, receiver] = databases;
@@ -124,11 +116,27 @@ describe('the getting-started guide', { timeout: 60_000 }, () => {
 
   it('an order that is placed while the second service is down reaches it after its restart', async () => {
     await shipping?.kill('SIGTERM');
-    expect((await place('chair')).status).toBe(201);
+    expect((await place(3400)).status).toBe(201);
     const [, receiver] = databases;
     if (receiver === undefined) throw new Error('no database of shipping');
     shipping = start('shipping', shippingUrl, receiver);
     await eventually(async () => expect(await shipments()).toHaveLength(2), { timeoutMs: 45_000 });
+  });
+
+  it("the testing guide's unit test passes in the tutorial's application", () => {
+    const spec = join(FOLDER, 'dist/orders/src/orders.spec.js');
+    expect(execFileSync(process.execPath, ['--test-reporter=tap', spec], { encoding: 'utf8' })).toContain('# pass 1');
+  });
+
+  it("the README's example ships an order when it is pasted into a new application", async () => {
+    const url = `http://127.0.0.1:${await findFreePort()}`;
+    const shop = await database();
+    readme = start('readme', url, shop);
+    await readme.waitForLine(/successfully started/, 45_000);
+    await eventually(() => fetch(url));
+
+    expect((await fetch(`${url}/orders`, { method: 'POST' })).status).toBe(201);
+    await eventually(async () => expect(await shop.query('select shipped from orders')).toEqual([{ shipped: true }]));
   });
 });
 
@@ -145,7 +153,7 @@ const TSCONFIG = JSON.stringify({
     rootDir: '.',
     outDir: 'dist',
   },
-  include: ['orders/src', 'shipping/src'],
+  include: ['orders/src', 'shipping/src', 'readme/src'],
 });
 
 /** @throws with what the compiler has to say. */

@@ -18,7 +18,7 @@ export function pageFiles(): PageFile[] {
       page: place.replace(/:\d+$/, ''),
       name: note.slice('file='.length),
       place,
-      // They are compiled as ES modules here. test/package/compat builds the setup guide's files as printed.
+      // They are compiled as ES modules here. test/package/compat builds the tutorial's files as printed.
       text: text.replace(/(from '\.\/[^']+)(?<!\.js)'/g, "$1.js'"),
     }));
 }
@@ -28,9 +28,26 @@ export function folderOf(page: string, folder: string): string {
   return join(folder, page.replace(/\.md$/, ''));
 }
 
+const EVENT_FILES = {
+  'order-placed.event': 'OrderPlaced',
+  'order-paid.event': 'OrderPaid',
+  'order-cancelled.event': 'OrderCancelled',
+};
+
+/** Writes the event classes that any example may import from the reader's application. */
+export function writeEventFiles(folder: string, extension: 'ts' | 'js'): void {
+  mkdirSync(folder, { recursive: true });
+  for (const [file, name] of Object.entries(EVENT_FILES)) {
+    writeFileSync(join(folder, `${file}.${extension}`), `export { ${name} } from 'order-events';\n`);
+  }
+}
+
 /** Writes the files of all pages as they are, or, with `toJavascript`, as programs to run. */
 export function writePageFiles(folder: string, toJavascript?: (file: PageFile) => string): void {
-  for (const file of pageFiles()) {
+  const files = pageFiles();
+  // A page's own event file replaces the one written here.
+  for (const { page } of files) writeEventFiles(folderOf(page, folder), toJavascript === undefined ? 'ts' : 'js');
+  for (const file of files) {
     const name = toJavascript === undefined ? file.name : file.name.replace(/\.ts$/, '.js');
     const path = join(folderOf(file.page, folder), name);
     mkdirSync(dirname(path), { recursive: true });

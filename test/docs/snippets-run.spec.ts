@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -14,8 +14,9 @@ import { folderOf, type PageFile, pageFiles, writePageFiles } from './page-files
 import { ROOT } from './pages.js';
 
 const PROGRAMS = join(ROOT, 'test/docs/.snippets-run');
+const TUTORIAL = 'docs/guides/getting-started.md';
 
-// All pages' programs in one process, which costs a start less for each. The setup guide's `autoLoadEntities` would take the
+// All pages' programs in one process, which costs a start less for each. The tutorial's `autoLoadEntities` would take the
 // entities of the others: it is the only one that has any.
 describe('an application assembled from the snippets of a page', { timeout: 60_000 }, () => {
   let database: TestDatabase;
@@ -34,18 +35,15 @@ describe('an application assembled from the snippets of a page', { timeout: 60_0
 
     writePageFiles(PROGRAMS, javascriptOf);
     const mains = pageFiles().filter(({ name }) => name === 'main.ts');
-    expect(mains.map(({ page }) => page)).toEqual(
-      expect.arrayContaining(['docs/guides/manual-setup.md', 'docs/guides/side-effects.md']),
-    );
+    expect(mains.map(({ page }) => page)).toContain(TUTORIAL);
+    addPaymentsToTutorial();
     const all = join(PROGRAMS, 'all.js');
     const imports = mains.map(({ page }) => `await import('${join(folderOf(page, PROGRAMS), 'main.js')}');`);
     writeFileSync(all, [...imports, "console.log('all programs have started');"].join('\n'));
     const child = startChild(all, {
       env: {
         DATABASE_URL: database.url,
-        WEBHOOK_SECRET: `whsec_${Buffer.alloc(32, 7).toString('base64')}`,
         PORT: String(port),
-        SHIPPING_URL: `http://127.0.0.1:${port}/events/shipping`,
         PAYMENTS_URL: `http://127.0.0.1:${paymentsPort}/charges`,
       },
     });
@@ -58,7 +56,7 @@ describe('an application assembled from the snippets of a page', { timeout: 60_0
     await database.drop();
   });
 
-  it('the setup guide stores an order with its event and applies the event once', async () => {
+  it('the tutorial stores an order with its event and applies the event once', async () => {
     const response = await fetch(`http://127.0.0.1:${port}/orders`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -67,20 +65,20 @@ describe('an application assembled from the snippets of a page', { timeout: 60_0
     const { id } = (await response.json()) as { id: string };
 
     await eventually(async () => {
-      expect(await database.query('select "orderId" from shipments')).toEqual([{ orderId: id }]);
+      expect(await database.query('select "orderId" from reservations')).toEqual([{ orderId: id }]);
     });
     expect(await database.query('select id, "amountCents" from orders')).toEqual([{ id, amountCents: 1200 }]);
     expect(await database.query(`select payload from outbox_event where type = 'order.placed'`)).toEqual([
       { payload: { orderId: id, amountCents: 1200 } },
     ]);
-    expect(await database.query('select consumer_name from processed_events')).toEqual([{ consumer_name: 'shipping' }]);
+    expect(await database.query('select consumer_name from processed_events')).toEqual([{ consumer_name: 'stock' }]);
   });
 
-  it('the side-effects guide retries a payment with one idempotency key until it succeeds', async () => {
+  it('the failures guide retries a payment with one idempotency key until it succeeds', async () => {
     await eventually(() => expect(chargeKeys).toHaveLength(2));
-    const [order] = await database.query<{ id: string }>('select id from placed_orders');
+    const [order] = await database.query<{ id: string }>('select id from orders');
     const charges = await database.query<{ id: string; aggregateid: string }>(
-      `select id, aggregateid from outbox_event where type = 'charge.requested'`,
+      `select id, aggregateid from outbox_event where type = 'order.placed'`,
     );
     expect(charges.map(({ aggregateid }) => aggregateid)).toEqual([order?.id]);
     const key = createHash('sha256')
@@ -89,6 +87,15 @@ describe('an application assembled from the snippets of a page', { timeout: 60_0
     expect(chargeKeys).toEqual([key, key]);
   });
 });
+
+/** Adds the listener of the failures guide to the tutorial's application, as a reader would. */
+function addPaymentsToTutorial(): void {
+  const folder = folderOf(TUTORIAL, PROGRAMS);
+  copyFileSync(join(folderOf('docs/guides/failures.md', PROGRAMS), 'payments.js'), join(folder, 'payments.js'));
+  const module = join(folder, 'app.module.js');
+  const text = readFileSync(module, 'utf8').replace('providers: [', 'providers: [Payments, ');
+  writeFileSync(module, `import { Payments } from './payments.js';\n${text}`);
+}
 
 /** Whether the types are right is another test's question. */
 function javascriptOf({ text }: PageFile): string {

@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createTestDatabase } from '../support/database.js';
-import { writePageFiles } from './page-files.js';
+import { writeEventFiles, writePageFiles } from './page-files.js';
 import { codeBlocks, pages, ROOT } from './pages.js';
 
 const SNIPPETS = join(ROOT, 'test/docs/.snippets');
@@ -16,7 +16,7 @@ describe('the snippets and links of the documentation', () => {
   it('every TypeScript snippet compiles', { timeout: 120_000 }, () => {
     const snippets = codeBlocks('ts').filter(({ note }) => note === '');
     expect(snippets.length).toBeGreaterThan(8);
-    mkdirSync(SNIPPETS, { recursive: true });
+    writeEventFiles(SNIPPETS, 'ts');
     for (const [index, { place, text }] of snippets.entries()) {
       writeFileSync(join(SNIPPETS, `snippet-${index}.ts`), `// ${place}\n${text}`);
     }
@@ -24,6 +24,11 @@ describe('the snippets and links of the documentation', () => {
     const config = { extends: '../../../tsconfig.check.json', include: ['**/*.ts'], compilerOptions: { noEmit: true } };
     writeFileSync(join(SNIPPETS, 'tsconfig.json'), JSON.stringify(config));
     expect(compile(), snippets.map(({ place }, index) => `snippet-${index}: ${place}`).join('\n')).toBe('');
+  });
+
+  it('no snippet imports the private order-events package', () => {
+    const importers = codeBlocks('ts').filter(({ text }) => text.includes("from 'order-events'"));
+    expect(importers.map(({ place }) => place)).toEqual([]);
   });
 
   it('every quoted snippet occurs in the file that it names', () => {

@@ -2,7 +2,11 @@ import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { QUIET, run } from './workshop.mjs';
 
-const GUIDE = new URL('../../../docs/guides/manual-setup.md', import.meta.url);
+/** A file of the second guide replaces one of the first with the same name. */
+const GUIDES = ['getting-started', 'consuming'].map(
+  (name) => new URL(`../../../docs/guides/${name}.md`, import.meta.url),
+);
+const FILE_BLOCK = /^```ts (?:file=|tutorial=\w+\/src\/)(\S+)\n(.*?)^```/gms;
 const TEMPLATE = new URL('template/', import.meta.url);
 /** Development tools that no step runs. Leaving them out shortens the installation. */
 const UNUSED = /lint|prettier|^globals$|^@nestjs\/mau$/;
@@ -52,12 +56,15 @@ export class Application {
     await this.run('npm', ['run', 'test:e2e', ...limits], env);
   }
 
-  /** Replaces the sources with the setup guide's files and builds them. @returns the output folder. */
+  /** Replaces the sources with the guides' files and builds them. @returns the output folder. */
   async buildReadme(builder, env) {
     await rm(join(this.folder, 'src'), { recursive: true });
     await mkdir(join(this.folder, 'src'));
-    const guide = await readFile(GUIDE, 'utf8');
-    for (const [, name, text] of guide.matchAll(/^```ts file=(\S+)\n(.*?)^```/gms)) await this.writeSource(name, text);
+    for (const guide of GUIDES) {
+      for (const [, name, text] of (await readFile(guide, 'utf8')).matchAll(FILE_BLOCK))
+        await this.writeSource(name, text);
+    }
+    await this.copySource('app.module.ts');
     if ('@nestjs/platform-fastify' in this.definition.dependencies) await this.copySource('main-fastify.ts');
     await this.run('npm', ['run', 'build', '--', '--builder', builder], env);
     const output = join(this.folder, `.dist-${builder}`);
@@ -73,7 +80,7 @@ export class Application {
     await this.writeSource(name, await readFile(new URL(`src/${name}`, TEMPLATE), 'utf8'));
   }
 
-  /** An ES module gets the `.js` suffixes that the setup guide asks for. */
+  /** An ES module gets the `.js` suffixes that the tutorial asks for. */
   writeSource(name, text) {
     const source = this.definition.type === 'esm' ? text.replace(/(from '\.\/[^']+)'/g, "$1.js'") : text;
     return writeFile(join(this.folder, 'src', name), source);

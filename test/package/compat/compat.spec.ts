@@ -11,7 +11,7 @@ describe.concurrent('a new Nest 11 application', () => {
     ['the tarball', 'nest-11'],
     ['a git URL', 'git-url'],
   ])(
-    "passes its Jest tests and runs the setup guide's files with the library installed from %s",
+    "passes its Jest tests and runs the guides' files with the library installed from %s",
     { timeout: 1_800_000 },
     async (_source, row) => {
       const args = [PROGRAM, '--only', row, '--local', inject('adminDatabaseUrl')];

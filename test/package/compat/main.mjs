@@ -9,7 +9,7 @@ import { placeOrder } from './round.mjs';
 import { Servers } from './servers.mjs';
 import { run, Workshop } from './workshop.mjs';
 
-// `npm run compat`: installs the library into new applications, and runs their tests and the setup guide's application.
+// `npm run compat`: installs the library into new applications, and runs their tests and the guides' application.
 
 const USAGE = `npm run compat                     every row, as a table
 npm run compat -- --only ROW       one row; may be given again

@@ -11,7 +11,7 @@ const COUNTS = `select split_part(current_setting('server_version'), ' ', 1) as 
   (select count(*)::int from processed_events) as processed,
   (select count(*)::int from shipments) as shipped`;
 
-/** Starts the setup guide's application, places an order and waits for its shipment. @returns the row counts. */
+/** Starts the guides' application, places an order and waits for its shipment. @returns the row counts. */
 export async function placeOrder(node, program, databaseUrl) {
   const port = await findFreePort();
   const url = `http://127.0.0.1:${port}`;

@@ -114,7 +114,7 @@ export function receiversOf({ host, label }: Endpoint): readonly [host: Receiver
   ];
 }
 
-// The retry rule (docs/guides/dispatching.md):
+// The retry rule (docs/guides/failures.md):
 //
 // 1. A call that may have reached the receiver spends an attempt, and the next one waits for the backoff.
 // 2. A call that certainly did nothing spends none, for up to `maxOutageMs`.
