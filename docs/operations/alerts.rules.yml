@@ -1,5 +1,5 @@
 # Prometheus alert rules for the outbox and the inbox. The names are those of OpenTelemetry's Prometheus exporter for
-# Node.js; see telemetry.md if you use an OpenTelemetry Collector. Adjust the durations and thresholds to your workload.
+# Node.js; see monitoring.md if you use an OpenTelemetry Collector. Adjust the durations and thresholds to your workload.
 #
 # Every process of an application reports the whole backlog, so the rules aggregate it with `max`, not `sum`.
 # Other instrumentations also report `messaging_*` metrics, so the rules select `messaging_system="outbox"`.

@@ -139,12 +139,12 @@ describe('the alert rules, dashboard and metrics page, checked against the runni
   });
 
   it('the documentation lists exactly the exported metrics, with kind, unit and attributes', () => {
-    const documented = [...read('telemetry.md').matchAll(/^\| `([\w.]+)` +\| (\w+) +\| `([^`]+)` +\| (.*?) +\|/gm)].map(
-      ([, name = '', kind, unit, attributes = '']) => ({
-        ...{ name: prometheusName(name, kind), kind, unit },
-        labels: [...attributes.matchAll(/`([\w.]+)`/g)].map(([, label = '']) => label.replaceAll('.', '_')).sort(),
-      }),
-    );
+    const documented = [
+      ...read('monitoring.md').matchAll(/^\| `([\w.]+)` +\| (\w+) +\| `([^`]+)` +\| (.*?) +\|/gm),
+    ].map(([, name = '', kind, unit, attributes = '']) => ({
+      ...{ name: prometheusName(name, kind), kind, unit },
+      labels: [...attributes.matchAll(/`([\w.]+)`/g)].map(([, label = '']) => label.replaceAll('.', '_')).sort(),
+    }));
     const ignored = new Set(['le', 'otel_scope_name', 'messaging_system', ...OPERATION]);
     const found = [...texts.matchAll(/^# UNIT (\w+) (\S+)\n# TYPE \w+ (\w+)$/gm)].map(([, name = '', unit, kind]) => ({
       ...{ name, kind, unit },

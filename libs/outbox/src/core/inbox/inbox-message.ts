@@ -9,7 +9,7 @@ export interface InboxMessage {
   readonly consumer: string;
   /**
    * The id has at most 255 characters and is the same for every delivery of the event. Headers and time place the
-   * processing in the trace of the event; see docs/operations/telemetry.md. `onStale` reads source, aggregate,
+   * processing in the trace of the event; see docs/operations/monitoring.md. `onStale` reads source, aggregate,
    * sequence and time. Pass the producer's time, not the time of receipt.
    */
   readonly event: Pick<ReceivedEvent, 'id' | 'type' | 'payload'> &

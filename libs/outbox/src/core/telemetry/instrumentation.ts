@@ -16,7 +16,7 @@ import { type EventHeaders, TRACE_HEADERS } from '../event/envelope.js';
 
 /**
  * Names of attributes: those of OpenTelemetry's semantic conventions for messaging and CloudEvents, and our own where
- * they have none. They are public and listed in docs/operations/telemetry.md.
+ * they have none. They are public and listed in docs/operations/monitoring.md.
  */
 export const ATTRIBUTES = {
   system: 'messaging.system',
