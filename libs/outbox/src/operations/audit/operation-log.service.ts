@@ -8,6 +8,13 @@ export interface Operation {
   readonly id: number;
   readonly at: Date;
   readonly by: string;
+  /**
+   * What was done.
+   *
+   * The WAL relay also records `relay-wal`, `relay-wal-only`, `relay-poll`, `relay-slot-replaced`, `relay-events-lost`
+   * and `relay-event-passed-over`. The type omits them so that existing exhaustive switches still compile. Assign the
+   * action to a `string` to compare it with one of them.
+   */
   readonly action:
     | 'redrive'
     | 'discard'
