@@ -14,7 +14,7 @@ export const leaseCheck: Check = {
     const tight = destinations.filter(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs < LEAST_MARGIN_MS);
     if (tight.length > 0) {
       return warning(
-        `"leaseMs" exceeds "publishTimeoutMs" by less than ${LEAST_MARGIN_MS} ms at ${namesInWords(tight.map(({ name }) => name))}: a slow publish is repeated`,
+        `"leaseMs" exceeds "publishTimeoutMs" by less than ${LEAST_MARGIN_MS} ms at ${namesInWords(tight.map(({ name }) => name))}: if lease renewals fail, a slow publish can be repeated`,
         'Raise "leaseMs", or lower "publishTimeoutMs".',
       );
     }
