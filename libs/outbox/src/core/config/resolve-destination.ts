@@ -108,7 +108,13 @@ export function resolveDestination(
     pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
     externalEndpoints: options.externalEndpoints === true,
   };
-  requireLess(whereOf, resolved, 'publishTimeoutMs', 'leaseMs', 'a publish would outlive its lease and be sent twice');
+  requireLess(
+    whereOf,
+    resolved,
+    'publishTimeoutMs',
+    'leaseMs',
+    'the lease could expire before the timeout when renewals fail, and the event would be sent twice',
+  );
   requireAtMost(whereOf, resolved, 'retryBaseMs', 'retryCapMs');
   requireAtMost(whereOf, resolved, 'pauseBaseMs', 'pauseCapMs');
   return resolved;
