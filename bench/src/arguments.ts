@@ -29,7 +29,7 @@ export function usage(known: readonly { readonly id: string; readonly title: str
   return `npm run bench [-- options]
 
   --only NAME,NAME  run only these benchmarks; can be repeated
-  --published       run the benchmarks of docs/performance.md
+  --published       run the benchmarks whose figures are in docs/
   --quick           use small sizes and one round, to check that the benchmarks run
   --repeats N       measured rounds per side, ${LEAST_REPEATS} to ${MOST_REPEATS} (default ${LEAST_REPEATS}); fewer only with --quick
   --out FILE        save the samples for npm run bench:report, keeping the file's other results

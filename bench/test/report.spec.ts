@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compare, figure } from '../src/measure/comparison.js';
-import { toReport } from '../src/report/markdown.js';
+import { contributorReport, userReport } from '../src/report/markdown.js';
 import { mergeResults, ResultsFile, readResults, type StoredResult } from '../src/report/results-file.js';
 
 const RUN = {
@@ -34,7 +34,7 @@ describe('the benchmark report', () => {
   const plot = { title: 'A curve', kind: 'lines', xLabel: 'x', yLabel: 'y', series: [] } as const;
 
   it('shows each comparison with its medians, spreads, ratio, bound and outcome', () => {
-    const { page } = toReport({ http: result() });
+    const { page } = contributorReport({ http: result() });
     expect(page).toContain('### http\n\nthe dispatcher costs little: `npm run bench -- --only http`');
     expect(page).toContain(
       '| batch 100 | dispatcher: 40,000 events/s (39,000–41,000) | raw loop: 50,000 events/s (50,000–50,000) | 0.80 | at least 0.8 | met |',
@@ -42,16 +42,31 @@ describe('the benchmark report', () => {
     expect(page).toContain('| [http](#http) | 0 of 1 |');
   });
 
+  it("the user's page keeps the figures of a missed target, and leaves the verdict to the contributors' page", () => {
+    const missed = compare('slow', figure('a', 'ms', [3]), figure('b', 'ms', [1]), { atMost: 2 });
+    const results = { 'emit-cost': result({ comparisons: [missed] }), inbox: result() };
+    const { page } = userReport(results);
+    expect(page).toContain('| slow | a: 3 ms | b: 1 ms | 3.00 |\n');
+    expect(page).not.toMatch(/target|missed|### inbox/i);
+    expect(contributorReport(results).page).toContain('| 3.00 | at most 2 | **missed** |');
+  });
+
+  it('adds the quotient of the medians if the ratio is far from it', () => {
+    const noisy = compare('p99', figure('a', 'ms', [2, 4, 1]), figure('b', 'ms', [1, 2, 4]), undefined);
+    const { page } = userReport({ 'whole-job': result({ comparisons: [noisy] }) });
+    expect(page).toContain('| 2.00 by round; 1.00 by medians |');
+  });
+
   it('names the missed targets', () => {
     const missed = compare('slow', figure('a', 'ms', [3]), figure('b', 'ms', [1]), { atMost: 2 });
-    const { page } = toReport({ P4: result({ comparisons: [missed] }) });
+    const { page } = contributorReport({ P4: result({ comparisons: [missed] }) });
     expect(page).toContain('| 3.00 | at most 2 | **missed** |');
     expect(page).toContain('| **1** of 1 | slow: 3.00 (at most 2) |');
   });
 
   it('does not round a missed ratio to its bound', () => {
     const close = compare('close', figure('a', 'events/s', [599.6]), figure('b', 'events/s', [1000]), { atLeast: 0.6 });
-    const { page } = toReport({ inbox: result({ comparisons: [close] }) });
+    const { page } = contributorReport({ inbox: result({ comparisons: [close] }) });
     expect(page).toContain('| 0.5996 | at least 0.6 | **missed** |');
     expect(page).toContain('close: 0.5996 (at least 0.6)');
   });
@@ -65,33 +80,33 @@ describe('the benchmark report', () => {
       row('quick', 'ms', 1),
       row('ordered', 'events/s', 9),
     ];
-    expect(toReport({ http: result({ comparisons }) }).page).toContain(
+    expect(contributorReport({ http: result({ comparisons }) }).page).toContain(
       '| 0 of 2 | tight: 0.90 (at least 0.8) | ordered: 0.09 |',
     );
   });
 
   it('names each environment once', () => {
     const later = { ...RUN, at: '2026-03-02T10:00:00.000Z', command: 'npm run bench -- --soak 30', repeats: 1 };
-    const { page } = toReport({ http: result(), inbox: result(), soak: result({ run: later }) });
+    const { page } = contributorReport({ http: result(), inbox: result(), soak: result({ run: later }) });
     expect(page.match(/Some CPU/g)).toHaveLength(2);
     expect(page).toMatch(/Measured on 2026-03-01 on 2 cores .*PostgreSQL 18.1 with `fsync` on: http, inbox\./);
     expect(page).toContain('`npm run bench -- --soak 30`');
   });
 
   it('writes the plots next to the page and embeds them', () => {
-    const { page, plots } = toReport({ P1: result({ plots: [plot, plot] }) });
+    const { page, plots } = contributorReport({ P1: result({ plots: [plot, plot] }) });
     expect([...plots.keys()]).toEqual(['p1-1.svg', 'p1-2.svg']);
     expect(page).toContain('![A curve](performance/p1-2.svg)');
   });
 
   it('warns of figures from a quick run', () => {
-    expect(toReport({ P1: result({ run: { ...RUN, isQuick: true } }) }).page).toContain('From a quick run');
-    expect(toReport({ P1: result() }).page).not.toContain('From a quick run');
+    expect(contributorReport({ P1: result({ run: { ...RUN, isQuick: true } }) }).page).toContain('From a quick run');
+    expect(contributorReport({ P1: result() }).page).not.toContain('From a quick run');
   });
 
   it('lists a target that has no chapter under "Further measurements", with its tables and notes', () => {
     const table = { title: 'Costs', columns: ['size', 'bytes'], rows: [['300 B', 1234.5]] };
-    const { page } = toReport({ P99: result({ tables: [table], notes: ['Nothing else ran.'] }) });
+    const { page } = contributorReport({ P99: result({ tables: [table], notes: ['Nothing else ran.'] }) });
     expect(page).toContain('## Further measurements\n\n### P99');
     expect(page).toContain('| size | bytes |\n| --- | --: |\n| 300 B | 1,235 |');
     expect(page).toContain('- Nothing else ran.');

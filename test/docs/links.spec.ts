@@ -11,14 +11,14 @@ interface Link {
   readonly anchor: string;
 }
 
+const INDEXES = ['docs/README.md', 'docs/contributing/README.md', 'docs/contributing/decisions/README.md'];
+
 describe('the documentation pages', () => {
   const all = pages();
   const links = [...all].flatMap(([page, text]) => linksOf(page, text));
 
   it('are all listed in an index', () => {
-    const listed = new Set(
-      links.filter(({ page }) => ['docs/README.md', 'docs/decisions/README.md'].includes(page)).map(({ path }) => path),
-    );
+    const listed = new Set(links.filter(({ page }) => INDEXES.includes(page)).map(({ path }) => path));
     const unlisted = [...all.keys()].filter(
       (page) => page.startsWith('docs/') && page !== 'docs/README.md' && !listed.has(page),
     );

@@ -5,7 +5,8 @@ export interface Chapter {
   readonly ids: readonly string[];
 }
 
-export const CHAPTERS: readonly Chapter[] = [
+/** The chapters of docs/performance.md. */
+export const USER_CHAPTERS: readonly Chapter[] = [
   {
     title: 'How fast is a listener, compared with a job queue?',
     text: 'Each side does the whole job: it saves an order, stores the event or job in the same transaction, and inserts a row for it.',
@@ -23,13 +24,22 @@ With several writers, a duration is the elapsed time divided by the number of tr
     ids: ['emit-cost'],
   },
   {
+    title: 'What does an event cost the database?',
+    text: '[Sizing](operations/scaling.md#sizing) applies these figures.',
+    ids: ['sizing'],
+  },
+];
+
+/** The chapters of docs/contributing/benchmarks.md. */
+export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
+  {
     title: 'What does the inbox add to my handler?',
     text: 'The effect is one insert. A duplicate does not reach it.',
     ids: ['inbox'],
   },
   {
     title: 'Does a broken receiver delay the others?',
-    text: 'One destination [sends webhooks](guides/sending-webhooks.md) to many endpoints.',
+    text: 'One destination [sends webhooks](../guides/sending-webhooks.md) to many endpoints.',
     ids: ['endpoints'],
   },
   {
@@ -41,40 +51,36 @@ aggregate, and "half in one" means that half of the events belong to one aggrega
   {
     title: 'Do more dispatchers help?',
     text: `The destination does no work and the cores are already busy, so this shows what coordination costs.
-[Scaling](operations/scaling.md) says when another dispatcher helps.`,
+[Scaling](../operations/scaling.md) says when another dispatcher helps. The idle load is measured once.`,
     ids: ['scale-out'],
-  },
-  {
-    title: 'What does an event cost the database?',
-    text: '[Sizing](operations/sizing.md) applies these figures.',
-    ids: ['sizing'],
   },
 ];
 
-/** The benchmarks of docs/performance.md. The others are tools for contributors. */
-export const PUBLISHED: readonly string[] = CHAPTERS.flatMap(({ ids }) => ids);
+/** The benchmarks of both pages. The others are tools for contributors. */
+export const PUBLISHED: readonly string[] = [...USER_CHAPTERS, ...CONTRIBUTOR_CHAPTERS].flatMap(({ ids }) => ids);
 
 export const FURTHER_TITLE = 'Further measurements';
 
-export const PREAMBLE = `Each result is the ratio of a measured side to a baseline in the same run, and a target is a bound that the project sets for that
-ratio. Higher is better for rates, and lower is better for durations and sizes. Each benchmark's table names its baseline.
+export const PREAMBLE = `The figures come from [one virtual machine](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
+by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
+other results, such as the cost of the inbox, of ordering and of more dispatchers.`;
 
-Absolute figures apply only to the [test machine](#method). It is a virtual machine whose speed varies: between runs, a rate can differ by
-a factor of two and a ratio by about 30%, so a row near its target can fall on either side. To measure your own hardware, run
-\`npm run bench -- --published\` in a checkout.`;
+export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. A target is a bound for the ratio of a
+measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;
 
-export const METHOD = `The two sides alternate for five rounds after one warm-up, in reverse order every second round. The state is restored before each
-round. A cell shows the median and the range. The ratio is the median of the rounds' ratios, so it can differ from the quotient of
-the two cells. The idle load is measured once.
-Payloads are about 300 bytes unless stated. Benchmarks differ in table size, warm-up and concurrency, so compare figures only within
-one table. The samples are in \`bench/results.json\`.`;
+export const LEGEND = `A cell shows the median of the rounds and their range. **The ratio is not the quotient of the two cells:** each round is divided by the
+baseline's round beside it, and the table shows the median of those ratios. Higher is better for rates, and lower for durations.`;
+
+export const METHOD = `The sides alternate for five rounds after one warm-up, in reverse order every second round. Unless a benchmark's notes say otherwise, the
+state is restored before each round, and payloads are about 300 bytes. Benchmarks differ in table size, warm-up and concurrency, so compare
+figures only within one table. The samples are in \`bench/results.json\`.`;
 
 export const NOT_MEASURED = `- Separate machines and network latency.
 - Other disks, and other versions of Node or PostgreSQL.
 - PgBouncer, replication, and a database with other load.
-- \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.
+- \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.`;
 
-\`npm run bench -- --help\` lists further benchmarks of single steps, such as the WAL relays, large backlogs, memory and retention. They are
+export const UNPUBLISHED = `\`npm run bench -- --help\` lists further benchmarks of single steps, such as the WAL relays, large backlogs, memory and retention. They are
 tools for contributors, and their figures are not published.`;
 
 export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs four round trips for each event, and

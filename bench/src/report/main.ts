@@ -1,15 +1,15 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { PLOT_FOLDER, type Report, toReport } from './markdown.js';
+import { contributorReport, PLOT_FOLDER, type Report, userReport } from './markdown.js';
 import { mergeResults, ResultsFileError, readResults } from './results-file.js';
 
-// Writes docs/performance.md and its charts from result files.
+// Writes docs/performance.md, docs/contributing/benchmarks.md and their charts from result files.
 
 const USAGE = `npm run bench:report -- FILE [FILE …]
 
-Writes docs/performance.md and its charts from the files of npm run bench -- --out FILE. If several files contain a
-benchmark, the last one is used.
+Writes docs/performance.md, docs/contributing/benchmarks.md and their charts from the files of npm run bench -- --out FILE.
+If several files contain a benchmark, the last one is used.
 `;
 
 process.exit(await main(process.argv.slice(2)));
@@ -25,7 +25,8 @@ async function main(files: readonly string[]): Promise<number> {
     for (const file of files) runs.push(await readResults(resolve(process.env.INIT_CWD ?? '', file)));
     const results = mergeResults(runs);
     const docs = fileURLToPath(new URL('../../../docs', import.meta.url));
-    await write(toReport(results), docs);
+    await write(userReport(results), join(docs, 'performance.md'));
+    await write(contributorReport(results), join(docs, 'contributing/benchmarks.md'));
     return 0;
   } catch (error) {
     if (!(error instanceof ResultsFileError)) throw error;
@@ -34,10 +35,10 @@ async function main(files: readonly string[]): Promise<number> {
   }
 }
 
-async function write({ page, plots }: Report, docs: string): Promise<void> {
-  const folder = join(docs, PLOT_FOLDER);
+async function write({ page, plots }: Report, path: string): Promise<void> {
+  const folder = join(dirname(path), PLOT_FOLDER);
   await mkdir(folder, { recursive: true });
   for (const old of await readdir(folder)) if (!plots.has(old)) await rm(join(folder, old));
   for (const [file, picture] of plots) await writeFile(join(folder, file), picture);
-  await writeFile(join(docs, 'performance.md'), page);
+  await writeFile(path, page);
 }

@@ -10,7 +10,7 @@ import type { Bench, Target, TargetResult } from './target.js';
 
 const MIB = 1_048_576;
 
-/** The bound of docs/operations/sizing.md, with the defaults of a destination. */
+/** The bound of docs/operations/scaling.md#memory, with the defaults of a destination. */
 const DISPATCHER_MIB = 128;
 const FACTOR = 6;
 const BATCHES_IN_FLIGHT = 2;

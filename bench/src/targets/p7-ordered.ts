@@ -42,10 +42,11 @@ export const ordered: Target = {
       const { unordered } = figures;
       if (unordered === undefined) throw new Error('the unordered side is missing');
       for (const [name, ours] of Object.entries(figures)) {
-        if (ours !== unordered) comparisons.push(compare(`${name}, ${workers} workers`, ours, unordered, { atLeast }));
+        if (ours !== unordered)
+          comparisons.push(compare(`${name}, ${workersText(workers)}`, ours, unordered, { atLeast }));
       }
       series.push({
-        name: workers === 1 ? '1 worker' : `${workers} workers`,
+        name: workersText(workers),
         points: Object.entries(figures).map(([name, { median }]) => [name, median]),
       });
     }
@@ -108,4 +109,8 @@ async function countHeldBack(database: BenchDatabase, aggregateId: string): Prom
   );
   if (row?.others !== 0) throw new Error(`${row?.others} events of other aggregates were not delivered`);
   return row.left;
+}
+
+function workersText(workers: number): string {
+  return workers === 1 ? '1 worker' : `${workers} workers`;
 }

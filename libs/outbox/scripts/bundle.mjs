@@ -1,4 +1,4 @@
-// Bundles the compiled modules in both formats. See docs/decisions/0010-module-formats.md.
+// Bundles the compiled modules in both formats. See docs/contributing/decisions/0010-module-formats.md.
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join, posix } from 'node:path';
 import { build } from 'rolldown';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { MANUAL, SITE_SOURCES } from './manual.mjs';
+import { MANUAL, NOT_SHIPPED } from './manual.mjs';
 
 const ROOT = new URL('../../../', import.meta.url);
 const LIBRARY = 'libs/outbox/';
@@ -57,7 +57,13 @@ function pathFields(prefix) {
   const dist = `./${prefix}dist`;
   return {
     bin: { outbox: `./${prefix}bin/outbox.js` },
-    files: [`${prefix}bin`, `${prefix}dist`, `!${prefix}dist/.tsbuildinfo`, ...MANUAL, `!${SITE_SOURCES}`],
+    files: [
+      `${prefix}bin`,
+      `${prefix}dist`,
+      `!${prefix}dist/.tsbuildinfo`,
+      ...MANUAL,
+      ...NOT_SHIPPED.map((folder) => `!${folder}`),
+    ],
     main: `${dist}/index.js`,
     types: `${dist}/index.d.ts`,
     exports: {

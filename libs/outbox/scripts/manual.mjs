@@ -4,18 +4,16 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 const ROOT = new URL('../../../', import.meta.url);
 
 /** Paths from the repository's root, which are also the paths in the package. */
-export const MANUAL = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs'];
-/** The configuration of the documentation site, which is no page. */
-export const SITE_SOURCES = 'docs/site';
+export const MANUAL = ['README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs'];
+/** The folders of `docs` that stay in the repository: the contributors' pages and the site's configuration. */
+export const NOT_SHIPPED = ['docs/contributing', 'docs/site'];
 
 const CODE_BLOCK_OR_LINK = /^```[\s\S]*?^```$|\[([^[\]]+)\]\(([^)\s]+)\)/gm;
 
 /** @returns {Map<string, string | Buffer>} the content of each file by its path in the package. */
 export function readManual() {
   const docs = readdirSync(new URL('docs', ROOT), { recursive: true }).map((name) => `docs/${name}`);
-  const paths = [...MANUAL, ...docs].filter(
-    (path) => !path.startsWith(SITE_SOURCES) && statSync(new URL(path, ROOT)).isFile(),
-  );
+  const paths = [...MANUAL, ...docs].filter((path) => isShipped(path) && statSync(new URL(path, ROOT)).isFile());
   return new Map(
     paths.map((path) => {
       const file = new URL(path, ROOT);
@@ -24,8 +22,13 @@ export function readManual() {
   );
 }
 
+/** @param {string} path */
+function isShipped(path) {
+  return MANUAL.some((part) => path.startsWith(part)) && !NOT_SHIPPED.some((folder) => path.startsWith(folder));
+}
+
 /**
- * The package has no tests and no sources, so a link to one becomes its text and its path in the repository.
+ * The package has no tests, sources or contributors' pages, so a link to one becomes its text and its repository path.
  *
  * @param {URL} page
  * @returns {string}
@@ -35,7 +38,7 @@ function withoutSourceLinks(page) {
     const url = target === undefined ? undefined : new URL(target, page);
     if (url?.protocol !== 'file:') return match;
     const path = url.href.slice(ROOT.href.length);
-    if (MANUAL.some((shipped) => path.startsWith(shipped))) return match;
+    if (isShipped(path)) return match;
     return text.includes(path) ? text : `${text} (\`${path}\`)`;
   });
 }

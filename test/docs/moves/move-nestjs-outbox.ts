@@ -1,5 +1,5 @@
 import { createEvent, type OutboxService } from 'nestjs-transactional-outbox';
-import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
+import { OrderCancelled, OrderPaid, OrderPlaced } from './events.js';
 
 const EVENT_CLASSES: Readonly<Record<string, new () => object>> = {
   'order.placed': OrderPlaced,

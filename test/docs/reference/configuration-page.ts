@@ -6,25 +6,34 @@ import type { PublicApi } from './public-api.js';
 /** Every option: the type and meaning from its doc comment, default and bounds from the library, which was asked. */
 export function configurationPage(api: PublicApi): string {
   const introduction = [
-    'This page lists the options of the modules, emits, transports and servers. A number that has bounds must be an integer within them, or startup fails.',
+    'This page lists the options of the modules, emits, transports and servers. An option with a range must be an integer within it, or startup fails.',
     'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. See [Configuration](../guides/configuration.md) for how to choose values.',
   ].join(' ');
-  return `${[generated('Options', introduction), ...OPTION_TYPES.map((type) => sectionOf(api, type))].join('\n\n')}\n`;
+  const firstSections = new Map<string, string>();
+  const sections = OPTION_TYPES.map((type) => sectionOf(api, type, firstSections));
+  return `${[generated('Options', introduction), ...sections].join('\n\n')}\n`;
 }
 
-function sectionOf(api: PublicApi, optionType: OptionType): string {
+/** @param firstSections the section that first had each row. An identical row of a later section becomes a link to it. */
+function sectionOf(api: PublicApi, optionType: OptionType, firstSections: Map<string, string>): string {
   const { name, where } = optionType;
-  const rows = documentedOptions(api, optionType).map((option) => [
-    `\`${option.name}\``,
-    `\`${option.type}\``,
-    defaultOf(option),
-    boundsOf(option),
-    descriptionOf(option),
-  ]);
+  const rows: string[][] = [];
+  const links: string[] = [];
+  for (const option of documentedOptions(api, optionType)) {
+    const row = [`\`${option.name}\``, valuesOf(option), defaultOf(option), descriptionOf(option)];
+    const first = firstSections.get(row.join());
+    if (first === undefined || option.isRequired) {
+      firstSections.set(row.join(), name);
+      rows.push(row);
+    } else {
+      links.push(`[\`${option.name}\`](#${first.toLowerCase()})`);
+    }
+  }
   return [
     `## ${name}`,
     `\`${where}\`. ${api.commentOf(api.interfaceNamed(name))}`,
-    table(['option', 'type', 'default', 'bounds', 'description'], rows),
+    ...(rows.length === 0 ? [] : [table(['option', 'type or range', 'default', 'description'], rows)]),
+    ...(links.length === 0 ? [] : [`Shared options: ${links.join(', ')}.`]),
   ].join('\n\n');
 }
 
@@ -48,9 +57,9 @@ function descriptionOf({ comment }: DocumentedOption): string {
     .replace(/; \d[\d,]* to (?:\d[\d,]*(?: days)?|ten years|(?:a|one) (?:day|week))(?=\.)/, '');
 }
 
-function boundsOf({ bounds }: DocumentedOption): string {
-  if (bounds === undefined) return '';
-  return `${thousands(bounds.min)}${bounds.max === undefined ? ' or more' : ` to ${thousands(bounds.max)}`}`;
+function valuesOf({ type, bounds }: DocumentedOption): string {
+  if (bounds === undefined) return `\`${type}\``;
+  return `${thousands(bounds.min)}${bounds.max === undefined ? ' or more' : `–${thousands(bounds.max)}`}`;
 }
 
 /** 0 stands for "not limited" where an option begins at 1. */

@@ -1,5 +1,5 @@
 import ts from 'typescript';
-import { generated, table } from './markdown.js';
+import { generated } from './markdown.js';
 import type { PublicApi } from './public-api.js';
 
 export interface DocumentedError {
@@ -13,6 +13,7 @@ export interface DocumentedError {
 }
 
 const WHAT_TO_DO = 'What to do:';
+const RETRYABLE = { yes: ' (retryable)', sometimes: ' (see `error.retryable`)', no: '' };
 
 export function documentedErrors(api: PublicApi): DocumentedError[] {
   return api
@@ -24,7 +25,7 @@ export function documentedErrors(api: PublicApi): DocumentedError[] {
 /** Every error class: how it is told apart, what happened, and what to do about it. */
 export function errorsPage(errors: readonly DocumentedError[]): string {
   const introduction = [
-    'The errors below are exported and have a stable `code` and a `retryable` flag. They extend `OutboxError`, except `OutOfRangeError` and the two of `/webhooks`, which are Nest `HttpException`s. Identify them by class or code, because messages can change. Retryable means that the same call may succeed later without a change of code, configuration or data. `cause` holds the underlying error, if any. `TargetRefusedError` and `MemoryWaitTimedOutError` are exported by the entry points of their transports.',
+    'The errors below are exported and have a stable `code` and a `retryable` flag, which is false unless stated. They extend `OutboxError`, except `OutOfRangeError` and the two of `/webhooks`, which are Nest `HttpException`s. Identify them by class or code, because messages can change. Retryable means that the same call may succeed later without a change of code, configuration or data. `cause` holds the underlying error, if any. `TargetRefusedError` and `MemoryWaitTimedOutError` are exported by the entry points of their transports.',
     '',
     'You can also receive errors of other classes:',
     '',
@@ -35,19 +36,11 @@ export function errorsPage(errors: readonly DocumentedError[]): string {
     '- On a publish timeout, the signal passed to a transport aborts with a `DOMException` named `TimeoutError`.',
     '- Assertions of the testing kit throw the `AssertionError` of `node:assert`.',
   ].join('\n');
-  const overview = table(
-    ['code', 'class', 'retryable'],
-    errors.map(({ code, name, retryable }) => [
-      `[\`${code}\`](#${code.toLowerCase()})`,
-      `\`${name}\``,
-      retryable === 'sometimes' ? 'see `error.retryable`' : retryable,
-    ]),
-  );
   const sections = errors.map(
-    ({ code, name, whatHappened, whatToDo }) =>
-      `## ${code}\n\n\`${name}\`: ${whatHappened}\n\n**${WHAT_TO_DO}** ${whatToDo}`,
+    ({ code, name, retryable, whatHappened, whatToDo }) =>
+      `## ${code}\n\n\`${name}\`${RETRYABLE[retryable]}: ${whatHappened}\n\n**${WHAT_TO_DO}** ${whatToDo}`,
   );
-  return `${[generated('Errors', introduction), overview, ...sections].join('\n\n')}\n`;
+  return `${[generated('Errors', introduction), ...sections].join('\n\n')}\n`;
 }
 
 function readError(api: PublicApi, declaration: ts.ClassDeclaration): DocumentedError {

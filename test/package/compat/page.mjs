@@ -31,7 +31,7 @@ ${rowsTable(results)}
 - \`webpack\` and \`swc\` use that builder of \`nest build\`. \`pnpm\` installs the tarball with pnpm 10, \`git-url\` installs the repository with npm.
 - The end-to-end test that Nest 10 generates never closes the application. Add \`afterEach(() => app.close())\`, as these rows do;
   otherwise the dispatcher keeps Jest from exiting.
-- [Module formats](decisions/0010-module-formats.md) explains which files Node, bundlers and Jest load.
+- [Module formats](contributing/decisions/0010-module-formats.md) explains which files Node, bundlers and Jest load.
 
 [Dependencies](dependencies.md#size-and-import-time) gives the size of the package and the time to import it.
 `;

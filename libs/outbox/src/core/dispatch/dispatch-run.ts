@@ -19,7 +19,7 @@ const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };
 const SPARE_CLAIM_EVERY_MS = 200;
 
 /**
- * Takes the deliveries of one destination through their three steps (docs/decisions/0007):
+ * Takes the deliveries of one destination through their three steps (docs/contributing/decisions/0007):
  *
  * 1. `claim` leases due deliveries, when ClaimState wants that and the window has room.
  * 2. `publish` calls the transport for each job that gets a slot of the window, and applies the retry rule.

@@ -31,7 +31,7 @@ const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (pr
  *
  * An ordered delivery is taken only if it is the head of its aggregate, or together with all deliveries before it. An
  * old snapshot is safe: it can show a predecessor that has gone, and the lock rechecks the head itself
- * (docs/decisions/0001).
+ * (docs/contributing/decisions/0001).
  *
  * A lane is one of 32 groups of aggregates. A dispatcher of version 0.1.0 leases whole lanes, so current ones take ordered
  * deliveries only from the lanes that they hold together (`shareLanesSql`).

@@ -25,7 +25,7 @@ export const p = PARAMETERS.placeholders;
 
 export const LEASE_END = `now() + ${milliseconds(p.leaseMs)}`;
 
-/** @param commit.isAlone the transaction has no outcomes, so it need not wait for the disk (docs/decisions/0008). */
+/** @param commit.isAlone the transaction has no outcomes, so it need not wait for the disk (docs/contributing/decisions/0008). */
 export function claimValues(request: WindowRequest, commit: { readonly isAlone: boolean }): unknown[] {
   return PARAMETERS.values({
     ...request,

@@ -8,7 +8,7 @@ const MOST_CLAIMS_BETWEEN_TRIES = 63;
 /**
  * Decides when the claims of one destination take long chains of few aggregates instead of the oldest deliveries.
  * Otherwise, enough batches in flight hold every aggregate of a backlog, and each further delivery must be set aside and
- * resumed (docs/decisions/0001).
+ * resumed (docs/contributing/decisions/0001).
  */
 export class NarrowClaims {
   private isNarrow = false;

@@ -37,7 +37,7 @@ export interface Unlocated {
 type States = ReadonlyMap<string, ReceiverState>;
 
 /**
- * Keeps the endpoints of one destination from delaying each other (docs/decisions/0004). An event is admitted if its
+ * Keeps the endpoints of one destination from delaying each other (docs/contributing/decisions/0004). An event is admitted if its
  * endpoint has a slot and no circuit breaker is in the way; otherwise it is postponed. When a slot becomes free, the next
  * claim resumes as many postponed deliveries as can start. The planner's sweep resumes probes, and whatever this missed.
  */

@@ -2,7 +2,7 @@ import { literal, type OutboxNames } from '../../database/sql.js';
 import type { SchemaStep } from '../component.js';
 
 /**
- * Leases per aggregate and isolation after expired leases (docs/decisions/0001).
+ * Leases per aggregate and isolation after expired leases (docs/contributing/decisions/0001).
  *
  * A delivery that `is_waiting` behind an earlier one of its aggregate is not in the index that claims scan. When a
  * delivery that `has_waiters` stops holding its aggregate, a trigger returns the next one to that index. The trigger

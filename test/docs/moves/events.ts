@@ -1,0 +1,2 @@
+// Stands for the event classes of the reader's application.
+export { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
