@@ -10,6 +10,7 @@ import {
   type Transport,
 } from 'nestjs-transactional-outbox';
 import { documentedTransport } from './documented-setup.js';
+import { QUICK_RECOVERY } from './quick-recovery.js';
 
 // Dispatches what the queue of DATABASE holds for the destination `memory` as PAGE says. When DIES_AFTER events were
 // acknowledged, it kills itself, before it has written down the outcomes of the last batch. RELAY says how the queue is filled.
@@ -42,18 +43,7 @@ class MortalTransport implements Transport {
   imports: [
     TypeOrmModule.forRoot({ type: 'postgres', url: DATABASE, retryAttempts: 0, applicationName: 'dispatcher' }),
     OutboxModule.forRoot({
-      destinations: {
-        memory: {
-          transport: new MortalTransport(),
-          leaseMs: 2000,
-          publishTimeoutMs: 1500,
-          maxAttempts: 1000,
-          retryBaseMs: 100,
-          retryCapMs: 500,
-          pauseBaseMs: 100,
-          pauseCapMs: 500,
-        },
-      },
+      destinations: { memory: { transport: new MortalTransport(), ...QUICK_RECOVERY } },
       routes: [{ events: ['order.step'], to: ['memory'] }],
       relay: RELAY as Relay, // written by the test
       dispatcher: { pollIntervalMs: 200 },
