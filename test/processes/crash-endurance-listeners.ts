@@ -17,7 +17,7 @@ import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { QUICK_RECOVERY } from './quick-recovery.js';
+import { QUICK_HANDLER_RECOVERY } from './quick-recovery.js';
 
 // Runs a listener of each form on DATABASE, and sends the events of the destination `http` to PORT on loopback.
 // The listener without a transaction records each call in SERVICE_DATABASE, which stands for another service.
@@ -77,9 +77,9 @@ const http = new HttpTransport({ url: `http://127.0.0.1:${PORT}/events`, source:
     TypeOrmModule.forRoot({ type: 'postgres', url: DATABASE, retryAttempts: 0 }),
     InboxModule.forRoot({ migrate: 'auto', retryAfterSeconds: 1 }),
     OutboxModule.forRoot({
-      destinations: { http: { transport: http, ...QUICK_RECOVERY } },
+      destinations: { http: { transport: http, ...QUICK_HANDLER_RECOVERY } },
       routes: [{ events: [OrderStep], to: ['http'] }],
-      listeners: { transport: new InProcessTransport(), ...QUICK_RECOVERY },
+      listeners: { transport: new InProcessTransport(), ...QUICK_HANDLER_RECOVERY },
       dispatcher: { pollIntervalMs: 200 },
     }),
   ],

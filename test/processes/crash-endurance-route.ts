@@ -14,7 +14,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { EntityManager } from 'typeorm';
-import { QUICK_RECOVERY } from './quick-recovery.js';
+import { QUICK_HANDLER_RECOVERY } from './quick-recovery.js';
 
 // A background route on PORT, which writes a row of `route_effects` in DATABASE for each event signed with SECRET.
 
@@ -45,7 +45,7 @@ class Billing {
       migrate: 'auto',
       destinations: {},
       routes: [],
-      listeners: { transport: new InProcessTransport(), ...QUICK_RECOVERY },
+      listeners: { transport: new InProcessTransport(), ...QUICK_HANDLER_RECOVERY },
       dispatcher: { pollIntervalMs: 200 },
     }),
   ],

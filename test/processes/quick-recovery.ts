@@ -8,3 +8,6 @@ export const QUICK_RECOVERY = {
   pauseBaseMs: 100,
   pauseCapMs: 500,
 };
+
+/** For calls that wait for a handler. On a busy machine they exceed the limits above, and the repeats add to the load. */
+export const QUICK_HANDLER_RECOVERY = { ...QUICK_RECOVERY, leaseMs: 5000, publishTimeoutMs: 4000 };

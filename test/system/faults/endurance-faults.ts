@@ -4,7 +4,6 @@ import { vi } from 'vitest';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { closeGate } from './endurance-gate.js';
 import { PATIENT } from './endurance-paths.js';
-import type { Role } from './endurance-processes.js';
 import type { EnduranceSystem } from './endurance-system.js';
 
 export interface Fault {
@@ -13,25 +12,22 @@ export interface Fault {
   recover?(system: EnduranceSystem): Promise<unknown>;
 }
 
-const killOf = (name: string, role: Role): Fault => ({
-  name: `SIGKILL of the ${name}`,
-  strike: ({ processes }) => processes.kill(role),
-  recover: ({ processes }) => processes.start(role),
-});
-
 export const FAULTS: readonly Fault[] = [
   {
-    ...killOf('Redis dispatchers', 'dispatcher'),
+    name: 'SIGKILL of the dispatchers and listeners',
+    strike: ({ processes }) => Promise.all([processes.kill('dispatcher'), processes.kill('listeners')]),
     async recover({ processes, emitter }) {
       await emitter.emitWave();
       // The first replacement dies between its publish and its finalize.
       await processes.launch('dispatcher', { DIES_AFTER: '1' }).exited;
-      await processes.start('dispatcher');
+      await Promise.all([processes.start('dispatcher'), processes.start('listeners')]);
     },
   },
-  killOf('listeners and HTTP senders', 'listeners'),
-  killOf('background routes', 'route'),
-  killOf('Redis consumers', 'consumer'),
+  {
+    name: 'SIGKILL of the consumers and background routes',
+    strike: ({ processes }) => Promise.all([processes.kill('consumer'), processes.kill('route')]),
+    recover: ({ processes }) => Promise.all([processes.start('consumer'), processes.start('route')]),
+  },
   { name: 'SIGKILL of Redis', strike: ({ broker }) => broker.restart() },
   {
     name: 'crash of PostgreSQL',

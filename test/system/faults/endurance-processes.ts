@@ -3,7 +3,7 @@ import { findFreePort } from 'embedded-postgres-server';
 import { type ChildProgram, startChild } from '../../support/child-process.js';
 import { type Databases, PATIENT } from './endurance-paths.js';
 
-export type Role = 'dispatcher' | 'consumer' | 'listeners' | 'route';
+type Role = 'dispatcher' | 'consumer' | 'listeners' | 'route';
 
 /** Two child processes for each role. Each `listeners` process also sends to one of the `route` processes. */
 export async function startProcesses({ orders, billing, shipping }: Databases, redisUrl: string) {
