@@ -1,6 +1,6 @@
 import { createHash, type Hash } from 'node:crypto';
 import type { ReceivedEvent } from '../event/envelope.js';
-import { InboxRefusedError } from '../support/errors.js';
+import { InboxRefusedError, UnexpectedStateError } from '../support/errors.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
 
 /** An event for one consumer. */
@@ -87,7 +87,7 @@ function contentDigest({ type, payload, stableContent = payload }: Omit<InboxMes
  */
 function appendCanonical(hash: Hash, pending: string, value: unknown): string {
   if (pending.length > MAX_PENDING_CHARACTERS) return appendCanonical(hash.update(pending), '', value);
-  if (typeof value === 'number' && !Number.isFinite(value)) throw new RangeError(`${value} has no JSON form`);
+  if (typeof value === 'number' && !Number.isFinite(value)) throw new UnexpectedStateError(`${value} has no JSON form`);
   if (typeof value === 'number' || typeof value === 'boolean') return pending + value;
   if (typeof value !== 'object' || value === null) return pending + JSON.stringify(value);
   if ('toJSON' in value && value.toJSON instanceof Function) return appendCanonical(hash, pending, value.toJSON());
