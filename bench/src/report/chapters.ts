@@ -38,6 +38,11 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     ids: ['inbox'],
   },
   {
+    title: 'What does a large webhook cost?',
+    text: 'The baseline is a plain Nest route that parses the body and does not verify, digest or store it.',
+    ids: ['large-body'],
+  },
+  {
     title: 'Does a broken receiver delay the others?',
     text: 'One destination [sends webhooks](../guides/sending-webhooks.md) to many endpoints.',
     ids: ['endpoints'],
