@@ -24,18 +24,14 @@ function cellsOf(line: string): string[] {
     .map((cell) => cell.trim());
 }
 
-/** Returns the figure in the first row with that label and column. With `side`, the cell must start with that name. */
-function figure(rows: readonly Row[], label: string, column: string, side?: string): string | undefined {
+/** Returns the figure in the first row with that label and column. */
+function figure(rows: readonly Row[], label: string, column: string): string | undefined {
   const cell = rows.find((row) => row.label === label && row.cells.has(column))?.cells.get(column);
-  return cell?.match(new RegExp(`^${side === undefined ? '' : `${side}: `}([\\d.,]+)`))?.[1];
+  return cell?.match(/^[\d.,]+/)?.[0];
 }
 
-/** For each link text of the README, the figures that belong in the column of `side`, in order. */
-const SOURCES: Readonly<Record<string, (rows: readonly Row[], side: string) => (string | undefined)[]>> = {
-  'Sustained orders per second': (rows, side) => [figure(rows, side, 'Sustained')],
-  'Draining a backlog': (rows, side) => [figure(rows, side, 'Backlog')],
-  'Median latency': (rows, side) =>
-    ['Measured', 'Baseline'].flatMap((column) => figure(rows, 'latency, p50', column, side) ?? []),
+/** For each link text of the README, the figures of its row, in order. */
+const SOURCES: Readonly<Record<string, (rows: readonly Row[]) => (string | undefined)[]>> = {
   'Orders per second that reach another service': (rows) =>
     ['HTTP', 'Kafka'].map((transport) => figure(rows, transport, 'Measured')),
   'Commit to effect there': (rows) =>
@@ -43,6 +39,21 @@ const SOURCES: Readonly<Record<string, (rows: readonly Row[], side: string) => (
   'Duration of a one-row transaction': (rows) =>
     ['8 writers', '1 writer'].map((writers) => figure(rows, `@EmitsEvent, ${writers}`, 'Ratio')),
 };
+
+it('each handler in the README has its figures from the whole-job benchmark', () => {
+  const handlers = rowsOf(pages().get('README.md')).filter(({ cells }) => cells.has('Handler'));
+  const measured = rowsOf(pages().get('docs/performance.md'));
+  const latencies = measured
+    .filter(({ label }) => label.startsWith('median latency'))
+    .flatMap(({ cells }) => [...cells.values()].map((cell) => cell.split(' (')[0]));
+  expect(handlers).toHaveLength(6);
+  for (const { cells } of handlers) {
+    const side = String(cells.get('Handler')).toLowerCase();
+    expect(cells.get('Sustained, orders/s'), side).toBe(figure(measured, side, 'Sustained'));
+    expect(cells.get('Backlog, events/s'), side).toBe(figure(measured, side, 'Backlog'));
+    expect(latencies).toContain(`${side}: ${cells.get('Median latency, ms')} ms`);
+  }
+});
 
 it('each headline figure of the README equals its cell in the benchmark that it links to', () => {
   const headlines = rowsOf(pages().get('README.md')).filter(({ label }) => label.includes('performance.md#'));
@@ -52,10 +63,8 @@ it('each headline figure of the README equals its cell in the benchmark that it 
     const [, text = '', benchmark] = label.match(/\[(.+?)\]\(.*?#([\w-]+)\)/) ?? [];
     const measured = rowsOf(sections.find((section) => section.startsWith(`${benchmark}\n`)));
     for (const [column, cell] of [...cells].slice(1)) {
-      // The README adds a version to the names of other libraries.
-      const side = column.toLowerCase().replace(/ [\d.]+$/, '');
       const shown = [...cell.matchAll(/\*\*(.+?)\*\*/g)].map(([, bold]) => bold);
-      expect(shown, `${text}, ${column}`).toEqual(SOURCES[text]?.(measured, side));
+      expect(shown, `${text}, ${column}`).toEqual(SOURCES[text]?.(measured));
     }
   }
 });

@@ -88,14 +88,13 @@ export const NOT_MEASURED = `- Separate machines and network latency.
 export const UNPUBLISHED = `\`npm run bench -- --help\` lists further benchmarks of single steps, such as the WAL relays, large backlogs, memory and retention. They are
 tools for contributors, and their figures are not published.`;
 
-export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs four round trips for each event, and
-  graphile-worker's task one. Socket writes, node-postgres and TypeORM take about 40% of the CPU time, promises and garbage collection about
-  20%, and no file of the library more than 4%. A batch also builds, validates and digests each event, which pg-boss does not. The p99 of a
-  round rests on six orders, and varies widely.
+export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs four round trips for each event, like
+  a task with an inbox, but creates nearly twice the promises and runs five calls at once instead of ten. Socket writes take about a third
+  of the time and the library's own code a quarter. Every listener also builds and validates each event, which the job queues do not.
+- **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
 - **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row. Sending the
   event with COMMIT saves a round trip, which matters only over a network.
 - **ordering, with a retrying aggregate.** Each waiting delivery is updated once to remove it from the index that claims read.
 - **ordering, with few aggregates and four workers.** Their batches run one at a time, whereas the unordered baseline uses both cores.
-  That does not explain why one large aggregate drains more slowly with four workers than with one.
 
 The other misses have not been profiled.`;
