@@ -62,7 +62,8 @@ describe('the benchmark command', () => {
       ours,
       against,
     ]);
-    expect(figures.filter((value) => value > 0)).toHaveLength(20);
+    // Four pairs, with four measurements of each side.
+    expect(figures.filter((value) => value > 0)).toHaveLength(32);
     expect(await leftBehind()).toEqual([]);
   }, 300_000);
 
