@@ -89,8 +89,7 @@ describe.each(PLATFORMS)('inbox routes on %s', (platform) => {
     const headers = { 'ce-id': id, 'webhook-id': id, 'ce-type': type, 'ce-source': '/o', 'ce-specversion': '1.0' };
     expect((await app.post('/events', body, { ...JSON_TYPE, ...headers, ...signature(id, body) })).status).toBe(201);
     expect((await app.post('/events', '{', { ...JSON_TYPE, ...headers, ...signature(id, '{') })).status).toBe(400);
-    // Only Fastify parses a body before its signature is verified.
-    expect((await app.post('/events', '{', JSON_TYPE)).status).toBe(platform === 'fastify' ? 400 : 401);
+    expect((await app.post('/events', '{', JSON_TYPE)).status).toBe(401);
     expect((await app.post('/events', 'x', { 'content-type': 'text/plain' })).status).toBe(415);
     expect(() => enableInboxRoutes(app.app)).toThrow('before app.listen()');
   });

@@ -1,7 +1,8 @@
-import { enableInboxRoutes, standardWebhooksSource } from 'nestjs-transactional-outbox';
+import { Body, Controller, Post } from '@nestjs/common';
+import { enableInboxRoutes, Inbox, standardWebhooksSource } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { quoteRoundedNumbers } from '../../../libs/outbox/src/core/event/json.js';
-import { SECRET, signature, startInboxApp } from '../../core/inbox/inbox-app.js';
+import { PLATFORMS, SECRET, signature, startInboxApp } from '../../core/inbox/inbox-app.js';
 import { route } from '../../http/routes/background/background-app.js';
 
 it.each([
@@ -23,6 +24,38 @@ it.each([
   const headers = { 'content-type': 'application/json', 'webhook-id': 'e1', ...signature('e1', body) };
   expect((await app.post('/hooks', body, headers)).status).toBe(201);
   expect(parse.mock.calls.filter(([text]) => text === body)).toHaveLength(times);
+});
+
+it.each(PLATFORMS)('@Body() has exact numbers on %s after the application has parsed it again', async (platform) => {
+  const bodies: unknown[] = [];
+  @Controller()
+  class Hooks {
+    @Inbox('hooks', { source: standardWebhooksSource({ secret: SECRET }) })
+    @Post('hooks')
+    receive(@Body() body: unknown) {
+      bodies.push(body);
+    }
+  }
+  const app = await startInboxApp({
+    platform,
+    controllers: [Hooks],
+    rawBody: false,
+    bodyParser: false,
+    prepare(nest) {
+      enableInboxRoutes(nest);
+      nest.useGlobalGuards({
+        canActivate(context) {
+          const request = context.switchToHttp().getRequest();
+          request.body = JSON.parse(request.rawBody);
+          return true;
+        },
+      });
+    },
+  });
+  onTestFinished(() => app.close());
+  const body = '{"type":"paid","data":9007199254740993}';
+  await app.post('/hooks', body, { 'content-type': 'application/json', 'webhook-id': 'e1', ...signature('e1', body) });
+  expect(bodies).toEqual([{ type: 'paid', data: '9007199254740993' }]);
 });
 
 it.each(['[1e999,"open', '"\\', '{1e999:1}', '[01e999]', ']]1e999'])(

@@ -97,7 +97,9 @@ function parseOnFirstRead(request: Request, bytes: Buffer, contentType: string):
     const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
     return set(json === undefined ? bytes : json);
   };
-  Object.defineProperties(request, { body: { get, set }, hasExactNumbers: { value: true } });
+  const isUntouched = (): boolean => Object.getOwnPropertyDescriptor(request, 'body')?.get === get;
+  Object.defineProperty(request, 'body', { get, set });
+  Object.assign(request, { hasExactNumbers: isUntouched });
 }
 
 /** Obtains a parser of the application's own Express version without installing it globally. */

@@ -61,7 +61,7 @@ function bodyParser(parseJson: JsonParser, limit: number): Parser {
     const text = decodeText(rawBody, headerOf(request, 'content-type') ?? '') ?? rawBody.toString();
     return new Promise((resolve) => {
       parseJson(request, quoteRoundedNumbers(text), (error, json) => {
-        Object.assign(request, { hasExactNumbers: true, hasMalformedJson: Boolean(error) });
+        Object.assign(request, { hasExactNumbers: () => request.body === json });
         resolve(error ? rawBody : json);
       });
     });

@@ -28,10 +28,8 @@ export interface InboundRequest {
   body?: unknown;
   /** The bytes of the body, kept by `enableInboxRoutes` or by Nest's option `rawBody`. */
   readonly rawBody?: unknown;
-  /** Set by the parser of `enableInboxRoutes`. The application's own parser rounds large numbers. */
-  readonly hasExactNumbers?: boolean;
-  /** Set if Fastify's JSON parser has rejected the body, which it also does for a key such as `__proto__`. */
-  readonly hasMalformedJson?: boolean;
+  /** True if `body` is known to come from the parser of `enableInboxRoutes`. Other parsers round large numbers. */
+  readonly hasExactNumbers?: () => boolean;
   /** Names and values, alternating. Fastify has them under `raw`. */
   readonly rawHeaders?: readonly string[];
   readonly raw?: InboundRequest;
@@ -85,7 +83,6 @@ function requireRawBody(
   if (rawBody.length > limits.maxBodyBytes) {
     throw new InboxRefusedError(`the body has ${rawBody.length} bytes, but the limit is ${limits.maxBodyBytes}.`, 413);
   }
-  if (formats === 'json' && request.hasMalformedJson) throw new InboxRefusedError('the body is not valid JSON.', 400);
   return rawBody;
 }
 
@@ -167,7 +164,7 @@ export function readRequest(
   const headers = headerTexts(request.headers);
   if (!source.verify) verifier.verify(headers, bytes);
   requireUnambiguousIds(request);
-  if (!request.hasExactNumbers) request.body = withExactNumbers(request.body, bytes);
+  if (!request.hasExactNumbers?.()) request.body = withExactNumbers(request.body, bytes);
   return readWithSource(source, { source: 'HTTP', contentType: headers['content-type'] ?? '', headers, body: bytes });
 }
 
