@@ -21,6 +21,7 @@ describe('the digest of an event equals the one that a release has stored', () =
   it.each<[string, unknown]>([
     ['no payload', undefined],
     ['names that JavaScript treats specially', JSON.parse('{"10":1,"9":2,"":3,"__proto__":4,"toJSON":5}')],
+    ['a proxy that supplies toJSON', new Proxy({}, { get: (_, name) => (name === 'toJSON' ? () => 1 : undefined) })],
     ['many small objects', Array.from({ length: 5000 }, (_, id) => ({ name: '🚀', id }))],
     ['long strings', ['🚀'.repeat(50_000), '\ud83d"\n'.repeat(50_000)]],
     ['the deepest nesting', JSON.parse(`${'['.repeat(1000)}${']'.repeat(1000)}`)],

@@ -59,6 +59,19 @@ describe('the stable content of a background event', () => {
     expect(events).toMatchObject([{ stableContent }]);
   });
 
+  it('is stored in the format of the releases if it is small', async () => {
+    const data = { text: 'x'.repeat(16_000) };
+    await send('/standard', data);
+    expect(JSON.parse(await storedText()).stableContent).toEqual(data);
+  });
+
+  it('is not changed by a change to the payload', async () => {
+    await send('/whole', DATA);
+    await app.drain();
+    Object(events[0]?.payload).object.text = '';
+    expect(events[0]?.stableContent).toEqual(DATA);
+  });
+
   it('is read from a row in the format of the releases, and matches a redelivery', async () => {
     await send('/standard', DATA);
     const event = {

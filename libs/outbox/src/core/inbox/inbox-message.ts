@@ -90,7 +90,8 @@ function appendCanonical(hash: Hash, pending: string, value: unknown): string {
   if (typeof value === 'number' && !Number.isFinite(value)) throw new UnexpectedStateError(`${value} has no JSON form`);
   if (typeof value === 'number' || typeof value === 'boolean') return pending + value;
   if (typeof value !== 'object' || value === null) return pending + JSON.stringify(value);
-  if ('toJSON' in value && value.toJSON instanceof Function) return appendCanonical(hash, pending, value.toJSON());
+  const toJson: unknown = Reflect.get(value, 'toJSON');
+  if (toJson instanceof Function) return appendCanonical(hash, pending, toJson.call(value));
   if (Array.isArray(value)) {
     const appendItem = (text: string, item: unknown, index: number): string =>
       appendCanonical(hash, index === 0 ? text : `${text},`, isOmitted(item) ? null : item);

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../event/handlers.js';
-import { isNestedWithin, isPlainObject, memberAt } from '../event/json.js';
+import { copyJson, isNestedWithin, isPlainObject, memberAt } from '../event/json.js';
 import { MAX_DEPTH } from '../event/payload-json.js';
 import { type FieldPath } from '../event/sensitive.js';
 import type { ApplyEvent } from './apply-event.js';
@@ -11,6 +11,8 @@ import { positionOf } from './stale-events.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;
+/** Stable content up to this length is stored beside the payload, which is the only form that version 0.2.0 resolves. */
+const MAX_REPEATED_CHARACTERS = 16_384;
 /** Above this size, `jsonb` takes too much time and memory for the many values of a document. */
 const MAX_DOCUMENT_BYTES = 1_048_576;
 /** `jsonb` writes out all digits of such a number, up to sixty times its length. */
@@ -58,7 +60,7 @@ export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
   const { stablePath, ...stored }: StoredPayload = 'json' in outer ? JSON.parse(outer.json) : outer;
   return {
     ...stored,
-    ...(stablePath && { stableContent: memberAt(stored.payload, ...stablePath) }),
+    ...(stablePath && { stableContent: copyJson(memberAt(stored.payload, ...stablePath)) }),
     // JSON has no undefined, so these can be missing.
     payload: stored.payload,
     aggregateType: stored.aggregateType,
@@ -77,7 +79,7 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
     .update(JSON.stringify([consumer, event.id]))
     .update(contentDigest)
     .digest();
-  const stablePath = mayBeLarge(event.stableContent) ? pathTo(event.stableContent, event.payload) : undefined;
+  const stablePath = isLarge(event.stableContent) ? pathTo(event.stableContent, event.payload) : undefined;
   const reference = stablePath && { stablePath, stableContent: placeholderOf(contentDigest) };
   return {
     destination: consumer,
@@ -90,8 +92,8 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
   };
 }
 
-function mayBeLarge(value: unknown): boolean {
-  return typeof value === 'string' ? value.length > MAX_CHARACTERS : typeof value === 'object' && value !== null;
+function isLarge(stableContent: unknown): boolean {
+  return (JSON.stringify(stableContent) ?? '').length > MAX_REPEATED_CHARACTERS;
 }
 
 /** The member names that lead from `value` to `part`, also after a round trip through JSON. */
