@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { writeEventFiles } from './page-files.js';
+import { asEsModule, writeEventFiles } from './page-files.js';
 import { ROOT } from './pages.js';
 
 /** Imports the first TypeScript block below a heading of a page in docs/. */
@@ -14,6 +14,6 @@ export async function loadExample<Exports>(page: string, heading: string): Promi
   const folder = mkdtempSync(join(ROOT, '.tmp/example-'));
   writeEventFiles(folder, 'js');
   const file = join(folder, 'example.js');
-  writeFileSync(file, ts.transpileModule(code, { compilerOptions }).outputText);
+  writeFileSync(file, ts.transpileModule(asEsModule(code), { compilerOptions }).outputText);
   return import(file).finally(() => rmSync(folder, { recursive: true }));
 }

@@ -18,9 +18,13 @@ export function pageFiles(): PageFile[] {
       page: place.replace(/:\d+$/, ''),
       name: note.slice('file='.length),
       place,
-      // They are compiled as ES modules here. test/package/compat builds the tutorial's files as printed.
-      text: text.replace(/(from '\.\/[^']+)(?<!\.js)'/g, "$1.js'"),
+      text: asEsModule(text),
     }));
+}
+
+/** Adds `.js` to relative imports. test/package/compat builds the tutorial's files as printed. */
+export function asEsModule(code: string): string {
+  return code.replace(/(from '\.\/[^']+)(?<!\.js)'/g, "$1.js'");
 }
 
 /** Where the files of a page go, below `folder`. */

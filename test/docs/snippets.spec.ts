@@ -5,7 +5,7 @@ import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createTestDatabase } from '../support/database.js';
-import { writeEventFiles, writePageFiles } from './page-files.js';
+import { asEsModule, writeEventFiles, writePageFiles } from './page-files.js';
 import { codeBlocks, pages, ROOT } from './pages.js';
 
 const SNIPPETS = join(ROOT, 'test/docs/.snippets');
@@ -18,7 +18,7 @@ describe('the snippets and links of the documentation', () => {
     expect(snippets.length).toBeGreaterThan(8);
     writeEventFiles(SNIPPETS, 'ts');
     for (const [index, { place, text }] of snippets.entries()) {
-      writeFileSync(join(SNIPPETS, `snippet-${index}.ts`), `// ${place}\n${text}`);
+      writeFileSync(join(SNIPPETS, `snippet-${index}.ts`), `// ${place}\n${asEsModule(text)}`);
     }
     writePageFiles(SNIPPETS);
     const config = { extends: '../../../tsconfig.check.json', include: ['**/*.ts'], compilerOptions: { noEmit: true } };
