@@ -5,10 +5,7 @@ import { quoteRoundedNumbers } from '../../../libs/outbox/src/core/event/json.js
 import { PLATFORMS, SECRET, signature, startInboxApp } from '../../core/inbox/inbox-app.js';
 import { route } from '../../http/routes/background/background-app.js';
 
-it.each([
-  ['express', 1],
-  ['fastify', 2],
-] as const)('the number of times that a body is parsed on %s is %i', async (platform, times) => {
+it.each(PLATFORMS)('a body is parsed once on %s', async (platform) => {
   const controllers = [route('hooks', { source: standardWebhooksSource({ secret: SECRET }) })];
   const app = await startInboxApp({
     platform,
@@ -23,10 +20,18 @@ it.each([
   const body = '{"type":"paid","data":{"looksLikeALargeNumber":"5e123"}}';
   const headers = { 'content-type': 'application/json', 'webhook-id': 'e1', ...signature('e1', body) };
   expect((await app.post('/hooks', body, headers)).status).toBe(201);
-  expect(parse.mock.calls.filter(([text]) => text === body)).toHaveLength(times);
+  expect(parse.mock.calls.filter(([text]) => text === body)).toHaveLength(1);
 });
 
-it.each(PLATFORMS)('@Body() has exact numbers on %s after the application has parsed it again', async (platform) => {
+const REPARSED = PLATFORMS.flatMap(
+  (platform) =>
+    [
+      [platform, 'replaced'],
+      [platform, 'overwritten'],
+    ] as const,
+);
+
+it.each(REPARSED)('@Body() has exact numbers on %s after a guard has %s it', async (platform, how) => {
   const bodies: unknown[] = [];
   @Controller()
   class Hooks {
@@ -46,7 +51,8 @@ it.each(PLATFORMS)('@Body() has exact numbers on %s after the application has pa
       nest.useGlobalGuards({
         canActivate(context) {
           const request = context.switchToHttp().getRequest();
-          request.body = JSON.parse(request.rawBody);
+          if (how === 'replaced') request.body = JSON.parse(request.rawBody);
+          else Object.assign(request.body, JSON.parse(request.rawBody));
           return true;
         },
       });

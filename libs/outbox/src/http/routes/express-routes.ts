@@ -5,6 +5,7 @@ import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
 import { decodeText, FORM, isJson, mediaTypeOf } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
 import { decompress, reportLargeBody } from './inbound-request.js';
+import { parseOnFirstRead } from './lazy-body.js';
 
 type Method = 'post' | 'put' | 'patch' | 'all';
 type RegisterRoute = (register: () => unknown, limit: number, method: Method, path: unknown) => void;
@@ -75,7 +76,7 @@ export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middlew
     const mediaType = mediaTypeOf(contentType);
     request.rawBody = bytes;
     request.body = bytes;
-    if (isJson(mediaType)) parseOnFirstRead(request, bytes, contentType);
+    if (isJson(mediaType)) parseOnFirstRead(request, () => parseJson(bytes, contentType));
     else if (mediaType === FORM) request.body = await parseForm(formParser, bytes, contentType, response);
     else if (TEXT_TYPE.test(mediaType)) request.body = decodeText(bytes, contentType) ?? bytes;
   }
@@ -89,17 +90,11 @@ export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middlew
   };
 }
 
-/** Most routes never read `body`, because the inbox parses its own copy after it has verified the bytes. */
-function parseOnFirstRead(request: Request, bytes: Buffer, contentType: string): void {
-  const set = (value: unknown): unknown => Object.defineProperty(request, 'body', { value, writable: true }).body;
-  const get = (): unknown => {
-    const text = decodeText(bytes, contentType) ?? bytes.toString();
-    const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
-    return set(json === undefined ? bytes : json);
-  };
-  const isUntouched = (): boolean => Object.getOwnPropertyDescriptor(request, 'body')?.get === get;
-  Object.defineProperty(request, 'body', { get, set });
-  Object.assign(request, { hasExactNumbers: isUntouched });
+/** Returns the bytes if they are not JSON. */
+function parseJson(bytes: Buffer, contentType: string): unknown {
+  const text = decodeText(bytes, contentType) ?? bytes.toString();
+  const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
+  return json === undefined ? bytes : json;
 }
 
 /** Obtains a parser of the application's own Express version without installing it globally. */

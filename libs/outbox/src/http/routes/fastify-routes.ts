@@ -5,6 +5,7 @@ import type { PlatformResponse } from '../../core/support/rewrite-status.js';
 import { decodeText, isJson } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
 import { decompress, headerOf, type InboundRequest, mediaTypeOfRequest, reportLargeBody } from './inbound-request.js';
+import { parseOnFirstRead, UNPARSED } from './lazy-body.js';
 
 type Parser = (request: InboundRequest, bytes: Buffer) => Promise<unknown>;
 type JsonParser = (request: InboundRequest, text: string, done: (error: Error | null, body?: unknown) => void) => void;
@@ -58,12 +59,16 @@ function bodyParser(parseJson: JsonParser, limit: number): Parser {
     const rawBody = await decompress(bytes, headerOf(request, 'content-encoding'), limit);
     Object.assign(request, { rawBody });
     if (rawBody.length === 0 || !isJson(mediaTypeOfRequest(request))) return rawBody;
-    const text = decodeText(rawBody, headerOf(request, 'content-type') ?? '') ?? rawBody.toString();
-    return new Promise((resolve) => {
+    const contentType = headerOf(request, 'content-type') ?? '';
+    parseOnFirstRead(request, () => {
+      const text = decodeText(rawBody, contentType) ?? rawBody.toString();
+      let body: unknown = rawBody;
+      // Fastify's parser calls back synchronously.
       parseJson(request, quoteRoundedNumbers(text), (error, json) => {
-        Object.assign(request, { hasExactNumbers: () => request.body === json });
-        resolve(error ? rawBody : json);
+        if (!error) body = json;
       });
+      return body;
     });
+    return UNPARSED;
   };
 }
