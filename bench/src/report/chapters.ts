@@ -89,12 +89,13 @@ export const UNPUBLISHED = `\`npm run bench -- --help\` lists further benchmarks
 tools for contributors, and their figures are not published.`;
 
 export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs four round trips for each event, like
-  a task with an inbox, but creates nearly twice the promises and runs five calls at once instead of ten. Socket writes take about a third
-  of the time and the library's own code a quarter. Every listener also builds and validates each event, which the job queues do not.
+  a task with an inbox, but creates nearly twice the promises and runs five calls at once instead of ten. Socket writes and the library's
+  own code each take over a quarter of the time. Every listener also builds and validates each event, which the job queues do not.
 - **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
 - **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row. Sending the
   event with COMMIT saves a round trip, which matters only over a network.
 - **ordering, with a retrying aggregate.** Each waiting delivery is updated once to remove it from the index that claims read.
 - **ordering, with few aggregates and four workers.** Their batches run one at a time, whereas the unordered baseline uses both cores.
+  That does not explain why "half in one" drains more slowly with four workers than with one.
 
 The other misses have not been profiled.`;
