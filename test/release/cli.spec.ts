@@ -4,7 +4,7 @@ import { outboxHere } from '../cli/outbox-cli.js';
 import type { TestDatabase } from '../support/database.js';
 import { DATABASES, releasesSince, restoreDatabase } from './released-files.js';
 
-/** The deliveries that each release's `write-database.mjs` adds, by aggregate id. */
+/** The deliveries that each release's `write-database.mjs` adds, by aggregate id, or by type if that id is random. */
 const STATES = {
   '0.1.0': {
     'done-delete': ['delivered'],
@@ -33,6 +33,20 @@ const STATES = {
     future: ['scheduled', 'scheduled'],
     cancelable: ['scheduled'],
   },
+  '4a6c54e3': {
+    recovered: ['delivered'],
+    erased: ['waiting'],
+    'invoice-rotated': ['delivered', 'delivered'],
+    'invoice-disabled': ['dead', 'delivered'],
+    'invoice-enabled': ['dead', 'delivered'],
+    'invoice-failing': ['delivered', 'retrying'],
+    'invoice-gone': ['delivered', 'retrying'],
+    'invoice-queued': ['pending'],
+    'webhook.endpoint-changed': ['pending', 'scheduled'],
+    'webhook.endpoint-disabled': [],
+    priced: ['pending'],
+    'large-request': ['pending'],
+  },
 };
 
 describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released) => {
@@ -51,10 +65,11 @@ describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released
   afterAll(() => database.drop());
 
   it('lists every event with its state', async () => {
-    const { events }: EventPage = await run('events', 'list', '--emitted-after', '2000-01-01');
+    const { events }: EventPage = await run('events', 'list', '--emitted-after', '2000-01-01', '--limit', '100');
     const states: Record<string, string[]> = {};
-    for (const { aggregateId, deliveries } of events) {
-      states[aggregateId] = [...(states[aggregateId] ?? []), ...deliveries.map(({ state }) => state)].sort();
+    for (const { aggregateId, type, deliveries } of events) {
+      const key = type.startsWith('webhook.') ? type : aggregateId;
+      states[key] = [...(states[key] ?? []), ...deliveries.map(({ state }) => state)].sort();
     }
     const written = Object.entries(STATES).filter(([writer]) => releasesSince(writer).includes(released.release));
     expect(states).toEqual(Object.assign({}, ...written.map(([, added]) => added)));

@@ -41,6 +41,7 @@ export async function restoreDatabase({ release, dump }: ReleasedDatabase): Prom
 export async function upgradeFrom(
   released: ReleasedDatabase,
   outbox: OutboxAppOptions['outbox'],
+  imports: OutboxAppOptions['imports'] = [],
 ): Promise<OutboxQueue> {
   const database = await restoreDatabase(released);
   const app = await startOutboxQueue({
@@ -50,6 +51,7 @@ export async function upgradeFrom(
     imports: [
       InboxModule.forRoot({ migrate: 'auto' }),
       { module: class Shipping {}, controllers: [ShippingHandlers], providers: [Faults] },
+      ...imports,
     ],
   });
   await app.dataSource.synchronize();

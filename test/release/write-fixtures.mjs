@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { inboxSchemaSql, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import { webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { createVitest } from 'vitest/node';
 import releases from './releases.json' with { type: 'json' };
 
@@ -38,6 +39,7 @@ const [outbox, inbox] = [outboxSchemaSql(), inboxSchemaSql()];
 const files = {
   'outbox.sql': outbox,
   'inbox.sql': inbox,
+  'webhooks.sql': webhookSchemaSql(),
   'migrations.json': `${JSON.stringify({ outbox: hashOf(outbox), inbox: hashOf(inbox) }, null, 2)}\n`,
   'database.sql': dumpAfter(writers),
   'partitioned.sql': dumpAfter([pathOf('partition-database.mjs')]),

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { inboxMigrations, inboxSchemaSql, outboxMigrations, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import { webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
@@ -64,6 +65,15 @@ it('the migrations up to outbox schema 6 and inbox schema 3 create the same cata
   const expected = await database.query(CATALOG);
   await database.query('drop schema public cascade; create schema public');
   await (await connect([...outboxMigrations().slice(0, 6), ...inboxMigrations().slice(0, 3)])).runMigrations();
+  expect(await database.query(CATALOG)).toEqual(expected);
+});
+
+it('the migrations up to outbox schema 7 and the endpoint table create the same catalog as commit 4a6c54e3', async () => {
+  for (const name of ['outbox', 'inbox', 'webhooks']) await database.query(script(name, '4a6c54e3'));
+  const expected = await database.query(CATALOG);
+  await database.query('drop schema public cascade; create schema public');
+  const migrations = [outboxMigrations().slice(0, 7), inboxMigrations().slice(0, 3), webhookMigrations().slice(0, 1)];
+  await (await connect(migrations.flat())).runMigrations();
   expect(await database.query(CATALOG)).toEqual(expected);
 });
 
