@@ -208,10 +208,6 @@ describe('a schema at the emit', () => {
     await expect(change(user)).rejects.toThrow('does not declare roles.*.');
   });
 
-  it('names the fix for z.date(), which rejects its own JSON', async () => {
-    await expect(emit(z.date(), new Date())).rejects.toThrow('z.coerce.date()');
-  });
-
   it('types the emit with its input, and the handler with its output', () => {
     class Sized extends eventSchema(z.object({ size: z.string().transform(Number), unit: z.string().default('m') })) {}
     expectTypeOf<Sized>().toEqualTypeOf<{ size: number; unit: string }>();

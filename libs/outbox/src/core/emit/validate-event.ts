@@ -1,11 +1,12 @@
 import { Logger } from '@nestjs/common';
+import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
 import { isPlainObject } from '../event/json.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
-import { validateWithSchema } from './validate-with-schema.js';
+import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
 const REPORTED = new WeakSet<EventDefinition>();
 
@@ -14,6 +15,11 @@ interface Differences {
   readonly changed: Set<string>;
   /** Whether a plain object became an instance, whose rules have not been run yet. */
   hasNewInstances: boolean;
+}
+
+interface AsReceived {
+  readonly received?: object;
+  readonly validate?: () => Promise<void>;
 }
 
 /**
@@ -32,13 +38,23 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  * @returns the handler's instance, if the event has nested values and can be read back, and a function that rejects with
  *   InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
  */
-export function readAsReceived(
-  event: object,
-  json: string,
-  definition: EventDefinition,
-): { readonly received?: object; readonly validate?: () => Promise<void> } {
-  const { schema } = definition;
-  if (schema !== undefined) return { validate: () => validateWithSchema(schema, json, definition) };
+export function readAsReceived(event: object, json: string, definition: EventDefinition): AsReceived {
+  const { eventClass, schema, parsed } = definition;
+  if (schema === undefined) return readWithDecorators(event, json, definition);
+  if (parsed) {
+    const { received, validate } = readWithDecorators(event, json, definition);
+    return { received, validate: () => checkParsedKeys(schema, json, definition).then(validate) };
+  }
+  const hasNestedField = Object.entries(event).some(
+    ([key, value]) => isComposite(value) && declaresField(eventClass, key),
+  );
+  return {
+    received: hasNestedField ? readBack(definition, json)?.instance : undefined,
+    validate: () => validateWithSchema(schema, json, definition),
+  };
+}
+
+function readWithDecorators(event: object, json: string, definition: EventDefinition): AsReceived {
   if (!Object.values(event).some(isComposite)) return {};
   const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
   if (received === undefined) return {};

@@ -1,15 +1,24 @@
-import { Logger } from '@nestjs/common';
+import { applySchema } from '../event/apply-schema.js';
+import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
-import { applySchema, type StandardSchema } from '../event/event-schema.js';
-import { isObject } from '../event/json.js';
-import { type FieldPath, marksOf } from '../event/sensitive.js';
+import type { StandardSchema } from '../event/event-schema.js';
+import { isObject, type JsonObject } from '../event/json.js';
+import { droppedKeys, PropertyWarning, shownPath, warnAboutRepeatedTransform } from '../event/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
-import { logLine } from '../support/log-text.js';
 
 const MOST_LISTED = 10;
-/** Limits the keys that are warned about per class, because a dictionary can have new keys in every event. */
-const MOST_WARNED = 100;
-const WARNED = new WeakMap<EventDefinition, readonly string[]>();
+const DROPPED_KEY = new PropertyWarning('a key that the schema removes from its output is stored and sent');
+const UNREAD_KEY = new PropertyWarning('a key that neither the schema nor the class declares is stored and sent');
+
+/** What a schema did with the keys of a payload. The fields that the class adds are in neither list. */
+interface TrackedRun {
+  readonly output: object;
+  readonly problems: readonly string[] | undefined;
+  /** The paths of the keys that it has neither read nor passed on. */
+  readonly unread: readonly string[];
+  /** The paths of the keys that its output lacks. */
+  readonly dropped: readonly string[];
+}
 
 /**
  * Validates the JSON that will be stored, and discards the schema's output, so that a handler's transforms apply once.
@@ -24,33 +33,67 @@ export async function validateWithSchema(
   json: string,
   definition: EventDefinition,
 ): Promise<void> {
-  const reject = (problem: string): never => {
-    throw new InvalidEventError(`event ${definition.type} is not valid: ${problem}. Nothing was stored.`);
-  };
-  const marks = marksOf(definition.eventClass.prototype);
-  const shown = (key: string): string => cutAtSensitive(key, marks);
-  const unread = new Set<string>();
-  const payload = trackReads(JSON.parse(json), '', unread);
-  const { output, problems } = await applySchema(schema, payload, marks);
+  const payload: unknown = JSON.parse(json);
+  const { output, problems, unread, dropped } = await runTracked(schema, payload, definition);
   if (problems !== undefined) {
-    const text = problems.slice(0, MOST_LISTED).join('; ');
-    const advice =
-      '. The schema validates JSON, in which a Date is a string: use z.coerce.date(), a codec or a transform';
-    reject(/expected date\b/i.test(text) ? text + advice : text);
+    const advice = ' If the schema has already parsed these values, set "parsed: true" in @OutboxEvent.';
+    throw invalid(definition, problems.slice(0, MOST_LISTED).join('; '), definition.parsed === undefined ? advice : '');
   }
-  readEverything(output);
-  if (unread.size > 0) {
-    const keys = [...unread].slice(0, MOST_LISTED).map(shown).join(', ');
-    reject(`its schema does not declare ${keys}. Remove those keys from the event, or add them to the schema`);
-  }
-  const warned = WARNED.get(definition) ?? [];
-  const dropped = [...new Set(droppedKeys(payload, output).map(shown))]
-    .filter((key) => !warned.includes(key))
-    .slice(0, MOST_WARNED - warned.length);
-  if (dropped.length === 0) return;
-  WARNED.set(definition, [...warned, ...dropped]);
-  const fields = { event: definition.eventClass.name, property: dropped.join(', ') };
-  new Logger('Outbox').warn(logLine('a key that the schema removes from its output is stored and sent', fields));
+  rejectStrayKeys(definition, unread);
+  DROPPED_KEY.logOnce(definition, dropped);
+  await warnAboutRepeatedTransform(schema, definition, payload, output);
+}
+
+/**
+ * Looks for stray keys in an event that holds the schema's output. A transform may have added a key that the schema does not
+ * read, so one is refused only if the schema accepts the event and leaves the key out, and the class could declare it.
+ *
+ * @throws InvalidEventError
+ */
+export async function checkParsedKeys(
+  schema: StandardSchema,
+  json: string,
+  definition: EventDefinition,
+): Promise<void> {
+  // A transform may throw on its own output, which says nothing about the keys.
+  const run = await runTracked(schema, JSON.parse(json), definition).catch(() => undefined);
+  if (run === undefined) return;
+  const stray = run.unread.filter((path) => !path.includes('.') && run.dropped.includes(path));
+  if (run.problems === undefined) rejectStrayKeys(definition, stray);
+  UNREAD_KEY.logOnce(definition, run.problems === undefined ? run.dropped : stray);
+}
+
+async function runTracked(
+  schema: StandardSchema,
+  payload: unknown,
+  { eventClass }: EventDefinition,
+): Promise<TrackedRun> {
+  let unread = new Set<string>();
+  let input: JsonObject = {};
+  const { output, problems } = await applySchema(schema, payload, eventClass, (copy) => {
+    unread = new Set();
+    input = Object(trackReads(copy, '', unread));
+  });
+  const added = Object.keys(input).filter((key) => !(key in output) && declaresField(eventClass, key));
+  readEverything([output, ...added.map((key) => input[key])]);
+  // Copy the set first, because `droppedKeys` reads every key.
+  const unreadPaths = [...unread];
+  const dropped = droppedKeys(input, output).filter((path) => !added.includes(path));
+  return { output, problems, unread: unreadPaths, dropped };
+}
+
+function rejectStrayKeys(definition: EventDefinition, paths: readonly string[]): void {
+  if (paths.length === 0) return;
+  const keys = paths.slice(0, MOST_LISTED).map((path) => shownPath(definition, path));
+  throw invalid(
+    definition,
+    `its schema does not declare ${keys.join(', ')}. Remove those keys from the event, or add them to the schema`,
+    ' If one is a field of the class, give it a decorator such as @Expose().',
+  );
+}
+
+function invalid({ type }: EventDefinition, problem: string, advice: string): InvalidEventError {
+  return new InvalidEventError(`event ${type} is not valid: ${problem}. Nothing was stored.${advice}`);
 }
 
 /** Adds the path of each key to `unread`, and replaces the key with an accessor that removes the path again. */
@@ -80,20 +123,4 @@ function readEverything(output: object): void {
     const members = value instanceof Map || value instanceof Set ? value.values() : Object.values(value);
     for (const member of members) if (typeof member === 'object' && member !== null) found.add(member);
   }
-}
-
-/** Input keys that are missing from the output: a transform consumed them, or a union or a copy stripped them. */
-function droppedKeys(input: unknown, output: unknown): string[] {
-  if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null) return [];
-  return Object.entries(input).flatMap(([key, member]) => {
-    const name = Array.isArray(input) ? '*' : key;
-    return key in output ? droppedKeys(member, Reflect.get(output, key)).map((below) => `${name}.${below}`) : name;
-  });
-}
-
-/** Ends a path at a sensitive property, because the keys of a record can be personal data. */
-function cutAtSensitive(path: string, marks: readonly FieldPath[]): string {
-  const withoutIndexes = path.replaceAll(/\.(\d+|\*)(?=\.)/g, '');
-  const mark = marks.map((names) => names.join('.')).find((prefix) => withoutIndexes.startsWith(`${prefix}.`));
-  return mark === undefined ? path : `${mark}.*`;
 }

@@ -22,8 +22,10 @@ export interface EventDefinition {
   readonly aggregateType: string;
   readonly version: number;
   readonly upcast?: Upcast | undefined;
-  /** Set if a schema validates the event, instead of class-validator. */
+  /** Validates the event instead of class-validator, unless the event is `parsed`. */
   readonly schema?: StandardSchema | undefined;
+  /** Whether the event holds the schema's output. Undefined if the application has not said. */
+  readonly parsed?: boolean | undefined;
   readonly ordered: boolean;
   readonly onDead: OnDead;
 }
@@ -136,6 +138,11 @@ export interface OutboxEventOptions {
   readonly aggregateId?: string;
   /** Properties to mask as `@Sensitive()` does, such as `'email'` or `'address.street'`; default none. */
   readonly sensitive?: readonly string[];
+  /**
+   * Whether the emitted values are already the output of the class's schema, as after a request pipe; default false. If
+   * true, the schema neither validates nor transforms them again.
+   */
+  readonly parsed?: boolean;
   /** Version of the payload's shape; default 1. */
   readonly version?: number;
   /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
@@ -150,6 +157,7 @@ const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
   aggregate: true,
   aggregateId: true,
   sensitive: 'opaque',
+  parsed: true,
   version: true,
   upcast: 'opaque',
   ordered: true,
@@ -176,6 +184,9 @@ export function OutboxEvent(type: string, options: OutboxEventOptions): (target:
     if (options.onDead !== undefined && options.ordered !== true) {
       throw new ConfigurationError(`${where}: "onDead" requires "ordered: true".`);
     }
+    if (options.parsed !== undefined && typeof options.parsed !== 'boolean') {
+      throw new ConfigurationError(`${where}: "parsed" must be true or false.`);
+    }
     if (options.upcast !== undefined) requireUpcastChain(where, version, options.upcast);
     if (options.aggregateId !== undefined && options.aggregateId !== aggregateIdProperty(target)) {
       setAggregateIdProperty(target.prototype, options.aggregateId);
@@ -186,7 +197,8 @@ export function OutboxEvent(type: string, options: OutboxEventOptions): (target:
       mark(target.prototype, property);
     }
     setEventDefinition({
-      schema: findSchema(target),
+      schema: findSchema(target, options),
+      parsed: options.parsed,
       eventClass: target,
       type,
       aggregateType: options.aggregate,
@@ -200,7 +212,11 @@ export function OutboxEvent(type: string, options: OutboxEventOptions): (target:
 
 /** Marks the property that holds the id of the aggregate: a string or a safe integer. (A bigint has no JSON form.) */
 export function AggregateId(): PropertyDecorator {
-  return (prototype, property) => setAggregateIdProperty(prototype, property);
+  return (prototype, property) => {
+    setAggregateIdProperty(prototype, property);
+    // Any metadata shows that the class declares the field, also without `emitDecoratorMetadata`.
+    Reflect.defineMetadata(AGGREGATE_ID, true, prototype, property);
+  };
 }
 
 /** The fields of an event class, without its methods. */

@@ -1,7 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { getMetadataStorage } from 'class-validator';
 import { ConfigurationError } from '../support/errors.js';
-import { type FieldPath, maskText, sensitiveValues } from './sensitive.js';
 
 /** The members of the Standard Schema interface that the library uses. zod, valibot and others implement it. */
 export interface StandardSchema<Input = unknown, Output = unknown> {
@@ -14,12 +13,12 @@ export interface StandardSchema<Input = unknown, Output = unknown> {
 
 interface SchemaResult {
   readonly value?: unknown;
-  readonly issues?:
-    | readonly {
-        readonly message: string;
-        readonly path?: readonly (PropertyKey | { key: PropertyKey })[] | undefined;
-      }[]
-    | undefined;
+  readonly issues?: readonly SchemaIssue[] | undefined;
+}
+
+export interface SchemaIssue {
+  readonly message: string;
+  readonly path?: readonly (PropertyKey | { key: PropertyKey })[] | undefined;
 }
 
 /** The input type of a schema, which an emit takes. */
@@ -46,35 +45,24 @@ export function eventSchema<Schema extends StandardSchema<unknown, object>>(
   };
 }
 
-/** The static `schema` of an event class. It is not used if the class also has class-validator rules. */
-export function findSchema(eventClass: new (...args: never[]) => object): StandardSchema | undefined {
+/** The static `schema` of an event class. It is not used if class-validator rules would check the same values. */
+export function findSchema(
+  eventClass: new (...args: never[]) => object,
+  { parsed }: { readonly parsed?: boolean },
+): StandardSchema | undefined {
   const schema: unknown = Reflect.get(eventClass, 'schema');
   if (!isStandardSchema(schema)) return undefined;
+  if (parsed) return schema;
   if (getMetadataStorage().getTargetValidationMetadatas(eventClass, '', true, false).length === 0) return schema;
   const problem = `${eventClass.name} has both a schema and class-validator rules. Remove one of them.`;
-  if (eventClass.prototype instanceof SchemaEvent) throw new ConfigurationError(problem);
+  if (extendsEventSchema(eventClass)) throw new ConfigurationError(problem);
   new Logger('Outbox').warn(`${problem} Only the rules are checked.`);
   return undefined;
 }
 
-/** Validates a payload. `problems` has a line for each issue, without the values at the `sensitive` paths. */
-export async function applySchema(
-  schema: StandardSchema,
-  payload: unknown,
-  sensitive: readonly FieldPath[],
-): Promise<{ readonly output: object; readonly problems?: readonly string[] }> {
-  const { value, issues } = await schema['~standard'].validate(payload);
-  if (!issues) return { output: Object(value) };
-  const values = sensitiveValues(payload, sensitive);
-  const problems = issues.map(({ message, path = [] }) => {
-    const keys = Array.from(path, (step) => (typeof step === 'object' ? step.key : step));
-    const names = keys.filter((key) => typeof key !== 'number');
-    // A message can quote a transformed value, which masking would not recognize.
-    const mark = sensitive.find((marked) => marked.every((name, index) => name === names[index]));
-    if (mark !== undefined) return `${mark.join('.')}: the sensitive value is missing or invalid`;
-    return maskText(keys.length === 0 ? message : `${keys.map(String).join('.')}: ${message}`, values);
-  });
-  return { output: {}, problems };
+/** False for a class that has its static `schema` from elsewhere, such as `createZodDto()`. */
+export function extendsEventSchema(eventClass: new (...args: never[]) => object): boolean {
+  return eventClass.prototype instanceof SchemaEvent;
 }
 
 function isStandardSchema(value: unknown): value is StandardSchema {

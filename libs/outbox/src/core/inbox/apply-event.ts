@@ -1,10 +1,12 @@
 import type { EntityManager } from 'typeorm';
-import { chooseVersion, type EventDefinition, upcastPayload } from '../event/definition.js';
+import { applySchema } from '../event/apply-schema.js';
+import { chooseVersion, type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
 import type { ReceivedEvent } from '../event/envelope.js';
-import { applySchema } from '../event/event-schema.js';
-import { blankFactoryOf, instantiate } from '../event/instantiate.js';
-import { copyJson, isObject } from '../event/json.js';
-import { marksOf } from '../event/sensitive.js';
+import { extendsEventSchema } from '../event/event-schema.js';
+import { instantiate } from '../event/instantiate.js';
+import { isObject, type JsonObject } from '../event/json.js';
+import { instanceFromOutput } from '../event/schema-instance.js';
+import { warnAboutRepeatedTransform } from '../event/schema-warnings.js';
 import { findViolations } from '../event/violations.js';
 import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../support/errors.js';
 import type { GuardedHandler } from './guarded-handler.js';
@@ -82,38 +84,43 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   if (definition === undefined) {
     throw new InboxRefusedError(`the handler has no class or upcast for version ${version} of "${type}".`, 422);
   }
-  const { eventClass, schema } = definition;
+  const { eventClass, schema, parsed, upcast } = definition;
   const invalid = (problems: readonly string[]): Error =>
     new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, { problems });
   if (!isObject(event.payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
 
-  if (schema !== undefined) {
-    const input = await convertPayload(definition, event, copyJson);
-    const { output, problems } = await applySchema(schema, input, marksOf(eventClass.prototype));
+  const payload = upcast === undefined ? event.payload : await currentPayload(definition, upcast, event);
+  if (schema !== undefined && !parsed) {
+    const { output, problems } = await applySchema(schema, payload, eventClass);
     if (problems !== undefined) throw invalid(problems);
-    return Object.defineProperties(
-      blankFactoryOf(eventClass).create(),
-      Object.getOwnPropertyDescriptors({ ...output }),
-    );
+    // Version 0.2.0 ignored a static schema, so the emit of such an event may have given no warning.
+    if (!extendsEventSchema(eventClass)) await warnAboutRepeatedTransform(schema, definition, payload, output);
+    return converting(definition, () => instanceFromOutput(definition, payload, output));
   }
-  const { instance, complete } = await convertPayload(definition, event, (payload) => instantiate(eventClass, payload));
+  const { instance, complete } = converting(definition, () => instantiate(eventClass, payload));
   const violations = await findViolations(instance);
   if (violations.length > 0) throw invalid(violations.map(({ message }) => message));
   return complete();
 }
 
-async function convertPayload<T>(
-  { eventClass, upcast, type }: EventDefinition,
-  event: ReceivedEvent,
-  convert: (payload: object) => T,
-): Promise<T> {
+async function currentPayload(definition: EventDefinition, steps: Upcast, event: ReceivedEvent): Promise<JsonObject> {
   try {
-    const payload = upcast === undefined ? event.payload : await upcastPayload(upcast, event.version, event.payload);
+    const payload = await upcastPayload(steps, event.version, event.payload);
     if (!isObject(payload)) throw new UnexpectedStateError('the upcast did not return an object');
-    return convert(payload);
+    return payload;
   } catch (error) {
-    throw new InboxRefusedError(`the payload of "${type}" cannot be converted to ${eventClass.name}.`, 422, {
-      cause: error,
-    });
+    throw conversionError(definition, error);
   }
+}
+
+function converting<T>(definition: EventDefinition, convert: () => T): T {
+  try {
+    return convert();
+  } catch (error) {
+    throw conversionError(definition, error);
+  }
+}
+
+function conversionError({ eventClass, type }: EventDefinition, cause: unknown): InboxRefusedError {
+  return new InboxRefusedError(`the payload of "${type}" cannot be converted to ${eventClass.name}.`, 422, { cause });
 }

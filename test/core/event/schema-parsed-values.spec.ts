@@ -1,0 +1,112 @@
+import { IsDate, IsInt } from 'class-validator';
+import { eventSchema, OutboxEvent } from 'nestjs-transactional-outbox';
+import { createZodDto } from 'nestjs-zod';
+import { describe, expect, it, vi } from 'vitest';
+import { z } from 'zod';
+import { TYPE, useSchemaListener } from './schema-listener.js';
+
+const listen = useSchemaListener();
+const toCents = (euros: number) => euros * 100;
+const price = z.object({ id: z.string(), amount: z.number().transform(toCents) });
+const tagged = price.extend({ tags: z.string().transform((text) => text.split(',')) });
+
+type BaseOf = (schema: z.ZodType<object>) => new () => object;
+
+function eventWith(Base: new () => object, parsed?: boolean) {
+  @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'id', parsed })
+  class Priced extends Base {}
+  return Priced;
+}
+
+describe.each<[string, BaseOf]>([
+  ['createZodDto()', createZodDto],
+  ['eventSchema()', eventSchema],
+])('the output of a schema, emitted through %s', (_, baseOf) => {
+  it.each([
+    ['changes a number', price],
+    ['changes a type', tagged],
+    ['renames a key', price.transform(({ id, amount }) => ({ id, cents: amount }))],
+    ['adds a key', price.transform((fields) => ({ ...fields, tax: fields.amount / 5 }))],
+    ['throws on its output', price.extend({ tags: z.preprocess((text: string) => text.split(','), z.any()) })],
+  ])('arrives unchanged with "parsed: true" if the schema %s', async (_, schema) => {
+    const { emit, queue } = await listen(eventWith(baseOf(schema), true));
+    const body = schema.parse({ id: '7', amount: 12.5, tags: 'a,b' });
+    expect(await emit(body)).toEqual(body);
+    expect(await queue(body)).toEqual(body);
+  });
+
+  it('is transformed again without the option, and one warning names the field and the option', async () => {
+    const { emit, warnings } = await listen(eventWith(baseOf(price)));
+    await emit({ id: '7', amount: 0 });
+    expect(await emit({ id: '7', amount: 1250 })).toMatchObject({ amount: 125_000 });
+    await emit({ id: '7', amount: 1 });
+    expect(warnings()).toEqual([expect.stringMatching(/parsed: true.*property="amount"/)]);
+  });
+
+  it('is refused without the option if its type has changed, and the error names the option', async () => {
+    const { emit } = await listen(eventWith(baseOf(tagged)));
+    await expect(emit({ id: '7', amount: 1250, tags: ['a'] })).rejects.toThrow(/tags: .*parsed: true/);
+  });
+});
+
+describe('the warning about a repeated transform', () => {
+  it('is also logged for a queued event, and if the schema rejects its own output', async () => {
+    const lines = z.array(z.object({ amount: z.number().max(5000).transform(toCents) }));
+    const { queue, warnings } = await listen(eventWith(createZodDto(z.object({ id: z.string(), lines }))));
+    await queue({ id: '7', lines: [{ amount: 1250 }] });
+    expect(warnings()).toEqual([expect.stringContaining('property="lines.*.amount"')]);
+  });
+
+  it('is not logged with "parsed: false"', async () => {
+    const { emit, warnings } = await listen(eventWith(createZodDto(price), false));
+    expect(await emit({ id: '7', amount: 12.5 })).toMatchObject({ amount: 1250 });
+    expect(warnings()).toEqual([]);
+  });
+
+  it('is not logged for transforms that do no harm twice, which are examined only once', async () => {
+    const lower = vi.fn((text: string) => text.toLowerCase());
+    const schema = z.object({
+      id: z.string().transform(lower),
+      at: z.coerce.date(),
+      size: z.string().transform(BigInt),
+      token: z.number().default(Math.random),
+    });
+    const { emit, warnings } = await listen(eventWith(eventSchema(schema)));
+    const fields = { id: 'A', at: '2026-03-01', size: '1' };
+    await emit(fields);
+    lower.mockClear();
+    await emit(fields);
+    expect(lower, 'once for the emit and once for the listener').toHaveBeenCalledTimes(2);
+    expect(warnings()).toEqual([]);
+  });
+});
+
+describe('an event with "parsed: true"', () => {
+  it('is refused for a key that the output of its schema does not have', async () => {
+    const { emit } = await listen(eventWith(eventSchema(price), true));
+    await expect(emit({ id: '7', amount: 1250, passwordHash: 'x' })).rejects.toThrow('does not declare passwordHash');
+  });
+
+  it('gets a warning for such a key if the schema cannot parse its own output', async () => {
+    const { emit, warnings } = await listen(eventWith(eventSchema(tagged), true));
+    await emit({ id: '7', amount: 1250, tags: ['a'], passwordHash: 'x' });
+    expect(warnings()).toEqual([expect.stringContaining('property="passwordHash"')]);
+  });
+
+  it('is checked and converted by the decorators of its class', async () => {
+    const Base: new () => object = eventSchema(price.extend({ at: z.coerce.date() }));
+    @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'id', parsed: true })
+    class Priced extends Base {
+      @IsInt() amount: number;
+      @IsDate() at: Date;
+    }
+    const { emit } = await listen(Priced);
+    const body = { id: '7', amount: 1250, at: new Date(0) };
+    expect(await emit(body)).toEqual(body);
+    await expect(emit({ ...body, amount: 12.5 })).rejects.toThrow('must be an integer');
+  });
+
+  it('cannot be declared with a value that is not a boolean', () => {
+    expect(() => eventWith(eventSchema(price), 'false' as never)).toThrow('"parsed" must be true or false');
+  });
+});
