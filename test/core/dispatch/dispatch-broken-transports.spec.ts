@@ -37,7 +37,7 @@ describe('a broken transport', () => {
   afterEach(() => queue.close());
 
   it.each([
-    ['never settles', never, `no response within ${6 * TIMEOUT_MS} ms`],
+    ['never settles', never, `no response within ${6 * TIMEOUT_MS} ms, which is 6 times publishTimeoutMs`],
     [
       'resolves only when it is aborted, with too many outcomes',
       (signal: AbortSignal) =>

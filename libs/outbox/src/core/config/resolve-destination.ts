@@ -21,9 +21,6 @@ export const DEFAULT_ATTEMPT_TIMES_MS: readonly number[] = DEFAULT_DELAYS_MS.map
   DEFAULT_DELAYS_MS.slice(0, attempt).reduce((sum, delayMs) => sum + delayMs, 0),
 );
 
-/** A call that ignores its timeout is abandoned after this many times `publishTimeoutMs`. */
-export const HARD_LIMIT_FACTOR = 6;
-
 /**
  * The delay after a failed attempt, unless the `backoff` option chooses one.
  *
@@ -35,12 +32,25 @@ export function retryDelayMs(attempt: number, destination: ResolvedDestination, 
   return (DEFAULT_DELAYS_MS[attempt - 1] ?? 24 * HOUR_MS) * (1 + DEFAULT_JITTER * jitter);
 }
 
+/** The sum of the delays between all attempts, unless the `backoff` option chooses them. */
+export function retryScheduleMs(destination: ResolvedDestination, jitter: number): number {
+  let totalMs = 0;
+  for (let attempt = 1; attempt < destination.maxAttempts; attempt += 1) {
+    totalMs += retryDelayMs(attempt, destination, jitter);
+  }
+  return totalMs;
+}
+
 export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'rateLimit' | 'backoff'>> {
   readonly backoff: DestinationOptions['backoff'];
   readonly rateLimit: Required<RateLimitOptions> | undefined;
   readonly name: string;
   /** Whether the application set `retryBaseMs` or `retryCapMs`, which replaces the default schedule. */
   readonly isExponential: boolean;
+  /** Whether the application set `publishTimeoutMs`. */
+  readonly isTimeoutChosen: boolean;
+  /** Whether the application set `maxAttempts`. */
+  readonly areAttemptsChosen: boolean;
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
   /** Set if the destination's listener takes batches. */
@@ -98,7 +108,9 @@ export function resolveDestination(
     backoff: optionalFunction(`${whereOf('backoff')}.backoff`, options.backoff),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
+    isTimeoutChosen: options.publishTimeoutMs !== undefined,
     maxAttempts: number('maxAttempts', 12, 1, 1000),
+    areAttemptsChosen: options.maxAttempts !== undefined,
     isExponential: options.retryBaseMs !== undefined || options.retryCapMs !== undefined,
     retryBaseMs: number('retryBaseMs', 1000, 1, DAY_MS),
     retryCapMs: number('retryCapMs', 300_000, 1, 30 * DAY_MS),

@@ -60,6 +60,10 @@ export class DispatchLog {
     this.logger.warn(logLine('lease lost', { ...this.where(), token: claim.token, count }));
   }
 
+  callAbandoned(eventId: string | undefined, error: string): void {
+    this.logger.warn(logLine('call abandoned', { ...this.where(), eventId, error }));
+  }
+
   unclassified(eventId: string, attempt: number, error: string): void {
     this.logger.error(logLine('unclassified failure', { ...this.where(), eventId, attempt, error }));
   }

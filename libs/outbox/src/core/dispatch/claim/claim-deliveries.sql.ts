@@ -1,6 +1,7 @@
 import { literal, type OutboxNames } from '../../database/sql.js';
 import { DEAD, inMs, PENDING } from '../../database/sql-fragments.js';
 import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-expressions.js';
+import { TIMEOUT_PHRASE } from '../queue/delivery-store.js';
 import {
   type ClaimVariant,
   chargeGate,
@@ -69,6 +70,7 @@ select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
   date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
   ${inMs('c.failed_at')} as failed_at_ms, ${inMs('now() - c.redriven_at')} as redrive_age_ms, c.receiver,
+  c.has_timed_out,
   case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names, variant)} end as facts
 from (select) as always
 left join claimed c on true
@@ -94,7 +96,8 @@ function leaseOrReap(names: OutboxNames): string {
     is_isolated = ${IS_SUSPECT}
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
-    d.is_isolated, d.failed_at, d.redriven_at, d.receiver`;
+    d.is_isolated, d.failed_at, d.redriven_at, d.receiver,
+    d.history @? '$[*].error ? (@ like_regex "${TIMEOUT_PHRASE}")' as has_timed_out`;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { capabilitiesOf, HARD_LIMIT_FACTOR } from '../../config/resolve-destination.js';
+import { capabilitiesOf } from '../../config/resolve-destination.js';
 import { maskText, sensitiveValues } from '../../event/sensitive.js';
 import { abandon } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
@@ -13,6 +13,7 @@ import type { CallOutcome, Published } from '../finalize/settle-outcomes.js';
 import type { ClaimedDelivery } from '../queue/delivery-store.js';
 import type { Admission, Postponement } from '../retry/endpoint-gate.js';
 import type { RunOptions, RunParts } from '../run-parts.js';
+import { type CallLimits, callLimits } from './call-limits.js';
 
 const NOT_TRIED: CallOutcome = { outcome: held, isUnclassified: false };
 /** This many expired leases mean that the process has crashed even while the delivery was isolated. */
@@ -163,7 +164,7 @@ async function call(
     if (!mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
     const events = sendables.map(({ event }) => event);
     const running = telemetry.publishing(sendables, () =>
-      callTransport(transport, events, publishTimeoutMs, { lease, cutOff }),
+      callTransport(parts, events, callLimits(destination, first.delivery), { lease, cutOff }),
     );
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
     return { callOutcomes: await whenSettled(running, () => calls.delete(id)) };
@@ -199,14 +200,14 @@ function maskOutcome(callOutcome: CallOutcome, values: readonly string[]): CallO
 const LAST_WAIT_MS = 100;
 
 /**
- * Calls the transport. The call's signal aborts after `timeoutMs`, with a TimeoutError, or with the lease's signal. A
+ * Calls the transport. The call's signal aborts at the timeout, with a TimeoutError, or with the lease's signal. A
  * call that ignores the abort is awaited until the hard limit or shutdown, so that its retry does not overlap it. Never
  * rejects.
  */
 async function callTransport(
-  transport: Transport,
+  { destination, log }: RunParts,
   events: readonly OutgoingEvent[],
-  timeoutMs: number,
+  { timeout, hardLimit }: CallLimits,
   { lease, cutOff }: { readonly lease: AbortSignal; readonly cutOff: AbortSignal },
 ): Promise<readonly CallOutcome[]> {
   const call = new AbortController();
@@ -218,13 +219,14 @@ async function callTransport(
   });
   const giveUp = (error: string): void => end(sameForAll(events, { kind: 'retry', error }, false));
   const onHardLimit = (): void => {
-    giveUp(`no response within ${HARD_LIMIT_FACTOR * timeoutMs} ms`);
-    abandon(call.signal);
+    log.callAbandoned(events[0]?.envelope.id, hardLimit.error);
+    giveUp(hardLimit.error);
+    abandon(call.signal, new DOMException(hardLimit.error, 'TimeoutError'));
   };
   const onTimeout = (): void => {
     hasTimedOut = !call.signal.aborted;
-    call.abort(new DOMException(`no response within ${timeoutMs} ms`, 'TimeoutError'));
-    timers.push(setTimeout(onHardLimit, (HARD_LIMIT_FACTOR - 1) * timeoutMs));
+    call.abort(new DOMException(timeout.error, 'TimeoutError'));
+    timers.push(setTimeout(onHardLimit, hardLimit.ms - timeout.ms));
   };
   const onCutOff = (): void => {
     timers.push(setTimeout(() => giveUp(describeReason(call.signal.reason)), LAST_WAIT_MS));
@@ -234,10 +236,10 @@ async function callTransport(
     if (cutOff.aborted) onCutOff();
     else cutOff.addEventListener('abort', onCutOff, { once: true });
   };
-  timers.push(setTimeout(onTimeout, timeoutMs));
+  timers.push(setTimeout(onTimeout, timeout.ms));
   lease.addEventListener('abort', onInterruption, { once: true });
   if (lease.aborted) onInterruption();
-  void publish(transport, events, call.signal).then(end);
+  void publish(destination.transport, events, call.signal).then(end);
   const callOutcomes = await ended;
   for (const timer of timers) clearTimeout(timer);
   lease.removeEventListener('abort', onInterruption);

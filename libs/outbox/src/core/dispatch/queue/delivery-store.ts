@@ -1,5 +1,8 @@
 import type { EventEnvelope } from '../../event/envelope.js';
 
+/** Begins the error of a call that ran out of time. A claim looks for it in the history, which releases have written too. */
+export const TIMEOUT_PHRASE = 'no response within';
+
 /** The destination, limits and lease duration of a claim. */
 export interface ClaimRequest {
   readonly destination: string;
@@ -30,6 +33,8 @@ export interface ClaimedDelivery {
   readonly redriveAgeMs?: number | undefined;
   /** When it first failed since it was queued or redriven, in ms since 1970 by the database's clock. */
   readonly failedAtMs?: number | undefined;
+  /** Set if an earlier attempt ran out of time, also before a redrive. */
+  readonly hasTimedOut?: true | undefined;
   /** The key of the endpoint or host at which it last failed, or for which it was postponed. */
   readonly receiver?: string | undefined;
   /** Set if `envelope` is undefined. */
