@@ -115,6 +115,13 @@ describe('outbox doctor', () => {
       const index = `outbox_delivery_${suffix}`;
       return ['indexes', {}, 'problem', index, () => database.query(`drop index ${index}`)];
     }),
+    ['retry schedule', { outbox: memory({ retryCapMs: 60_000 }) }, 'warning', 'about 4 minutes at memory'],
+    [
+      'retry schedule',
+      { outbox: { listeners: { transport: new InProcessTransport(), retryCapMs: 60_000 } } },
+      'warning',
+      'about 4 minutes at listeners',
+    ],
     ['lease', { outbox: memory({ leaseMs: 10_500 }) }, 'warning', 'less than 1000 ms'],
     [
       'dedupe window',

@@ -41,6 +41,8 @@ export interface Routing {
   readonly remoteDestinations: ReadonlySet<string>;
   /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
   readonly hasUnknownListeners: boolean;
+  /** The settings of the `listeners` option, as a destination of that name. */
+  readonly listenerDefaults: ResolvedDestination | undefined;
   /** The listeners of an application without the `listeners` option, for error messages. */
   readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
 }
@@ -59,8 +61,8 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
   for (const routes of features) resolveRoutes(routes, configured, 'forFeature().routes');
   const routes = [...(options.routes ?? []), ...features.flat()];
 
+  const listenerDefaults = options.listeners === undefined ? undefined : resolveListenerDefaults(options.listeners);
   if (options.listeners !== undefined) {
-    checkListenerOptions(options.listeners);
     for (const { consumer, where } of listeners) {
       const destination =
         destinations.get(consumer) ?? withListenerForm(consumer, { defaults: options.listeners }, forms);
@@ -78,6 +80,7 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
     routes: resolveRoutes([...routes, ...listenerRoutes(listeners, routes)], new Set(destinations.keys())),
     remoteDestinations: new Set(listeners.map(({ consumer }) => consumer).filter((name) => !local.has(name))),
     hasUnknownListeners: options.listeners !== undefined && discovered === undefined,
+    listenerDefaults,
     unroutedListeners: discovered?.unrouted ?? [],
   };
 }
@@ -109,13 +112,13 @@ function withListenerForm(
   };
 }
 
-function checkListenerOptions(options: ListenerOptions): void {
+function resolveListenerDefaults(options: ListenerOptions): ResolvedDestination {
   if (typeof options?.transport?.attach !== 'function') {
     throw new ConfigurationError(
       '"listeners" needs an in-process transport. Use listeners: { transport: new InProcessTransport() }.',
     );
   }
-  resolveDestination('listeners', options, 'listeners');
+  return resolveDestination('listeners', options, 'listeners');
 }
 
 /** A listener may read a type with a different class. The first class that is routed defines the type. */

@@ -1,8 +1,12 @@
+import { type ResolvedDestination, retryScheduleMs } from '../../core/config/resolve-destination.js';
+import { groupBy } from '../../core/support/group-by.js';
+import { DAY_MS } from '../../core/support/timing.js';
 import { type Check, ok, problem, warning } from './finding.js';
 import { durationInWords, namesInWords } from './in-words.js';
 
 /** The time needed to receive the response of a slow publish and commit its outcome. */
 const LEAST_MARGIN_MS = 1000;
+const MEAN_JITTER = 0.5;
 
 /** Checks only the margin: option validation already requires the lease to exceed the publish timeout. */
 export const leaseCheck: Check = {
@@ -23,6 +27,36 @@ export const leaseCheck: Check = {
     return ok(`each lease exceeds its publish timeout by ${durationInWords(Math.min(...margins))} or more`);
   },
 };
+
+/** Choosing the delays also chooses how long an event is retried. Setting `maxAttempts` shows that this was considered. */
+export const retryScheduleCheck: Check = {
+  name: 'retry schedule',
+  runsAtStartup: true,
+  inspect({ outbox }) {
+    if (outbox?.options === undefined) return undefined;
+    const { destinations, hasUnknownListeners, listenerDefaults } = outbox.options;
+    const known = [...destinations.values(), ...(hasUnknownListeners && listenerDefaults ? [listenerDefaults] : [])];
+    const short = known.filter((destination) => !destination.areAttemptsChosen && mayEndWithinDay(destination));
+    if (short.length === 0) return ok('each schedule lasts a day or more, or has its own "maxAttempts"');
+    const lengths = [...groupBy(short, scheduleInWords)].map(
+      ([length, group]) => `${length} at ${namesInWords(group.map(({ name }) => name))}`,
+    );
+    return warning(
+      `retries end after ${lengths.join(', and after ')}: if a receiver fails for longer, for example with 502 or timeouts, its events become dead letters`,
+      'Remove "retryBaseMs", "retryCapMs" and "backoff" to retry for two days, or set "maxAttempts".',
+    );
+  },
+};
+
+/** A `backoff` function is not called to find out, because it may have side effects or depend on the error. */
+function mayEndWithinDay(destination: ResolvedDestination): boolean {
+  return destination.backoff !== undefined || retryScheduleMs(destination, MEAN_JITTER) < DAY_MS;
+}
+
+function scheduleInWords(destination: ResolvedDestination): string {
+  if (destination.backoff !== undefined) return `${destination.maxAttempts - 1} delays of "backoff"`;
+  return `about ${durationInWords(retryScheduleMs(destination, MEAN_JITTER))}`;
+}
 
 /** Dispatchers add a row for each destination that they serve, so a destination without a row was never served. */
 export const servedRoutesCheck: Check = {

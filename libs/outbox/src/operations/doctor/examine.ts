@@ -13,7 +13,7 @@ import {
 } from '../../wal/checks/relay-checks.js';
 import { type Obstacle, obstaclesOf, REPAIR_ADVICE } from '../recovery/obstacles.js';
 import { DEBEZIUM_CHECKS } from './debezium-checks.js';
-import { leaseCheck, orphansCheck, servedRoutesCheck } from './delivery-checks.js';
+import { leaseCheck, orphansCheck, retryScheduleCheck, servedRoutesCheck } from './delivery-checks.js';
 import type { Examined } from './examined.js';
 import { type Check, type CheckResult, type Finding, ok, problem, warning } from './finding.js';
 import { namesInWords } from './in-words.js';
@@ -192,6 +192,7 @@ const TABLE_CHECKS: readonly Check[] = [
   tableStateCheck,
   queueOrderCheck,
   leaseCheck,
+  retryScheduleCheck,
   dedupeWindowCheck,
   retentionCheck,
   partitionsCheck,

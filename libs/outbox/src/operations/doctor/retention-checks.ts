@@ -1,4 +1,4 @@
-import { type ResolvedDestination, retryDelayMs } from '../../core/config/resolve-destination.js';
+import { type ResolvedDestination, retryScheduleMs } from '../../core/config/resolve-destination.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { coversDay, startOfDay } from '../partitions/log-layout.js';
 import type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';
@@ -138,9 +138,6 @@ export const partitionsCheck: Check = {
  */
 function longestRedeliveryMs(destination: ResolvedDestination): number {
   const { maxAttempts, publishTimeoutMs, maxDeferAgeMs } = destination;
-  let retriesMs = maxAttempts * publishTimeoutMs;
-  for (let attempt = 1; attempt < maxAttempts; attempt += 1) {
-    retriesMs += retryDelayMs(attempt, destination, 1);
-  }
+  const retriesMs = maxAttempts * publishTimeoutMs + retryScheduleMs(destination, 1);
   return Math.max(retriesMs, maxDeferAgeMs);
 }
