@@ -47,10 +47,8 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   readonly name: string;
   /** Whether the application set `retryBaseMs` or `retryCapMs`, which replaces the default schedule. */
   readonly isExponential: boolean;
-  /** Whether the application set `publishTimeoutMs`. */
-  readonly isTimeoutChosen: boolean;
-  /** Whether the application set `maxAttempts`. */
-  readonly areAttemptsChosen: boolean;
+  /** Which limits the application has set itself, even if to their default values. */
+  readonly isChosen: Readonly<Record<'publishTimeoutMs' | 'maxAttempts' | 'maxOutageMs', boolean>>;
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
   /** Set if the destination's listener takes batches. */
@@ -108,9 +106,7 @@ export function resolveDestination(
     backoff: optionalFunction(`${whereOf('backoff')}.backoff`, options.backoff),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
-    isTimeoutChosen: options.publishTimeoutMs !== undefined,
     maxAttempts: number('maxAttempts', 12, 1, 1000),
-    areAttemptsChosen: options.maxAttempts !== undefined,
     isExponential: options.retryBaseMs !== undefined || options.retryCapMs !== undefined,
     retryBaseMs: number('retryBaseMs', 1000, 1, DAY_MS),
     retryCapMs: number('retryCapMs', 300_000, 1, 30 * DAY_MS),
@@ -119,6 +115,11 @@ export function resolveDestination(
     pauseBaseMs: number('pauseBaseMs', 1000, 1, DAY_MS),
     pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
     externalEndpoints: options.externalEndpoints === true,
+    isChosen: {
+      publishTimeoutMs: options.publishTimeoutMs !== undefined,
+      maxAttempts: options.maxAttempts !== undefined,
+      maxOutageMs: options.maxOutageMs !== undefined,
+    },
   };
   requireLess(
     whereOf,

@@ -30,6 +30,7 @@ export class DispatchLog {
   /** Whether the most recent query failed. */
   isDatabaseDown = false;
   private isPausedByOperator = false;
+  private readonly givenAdvice = new Set<string>();
   private respondedAt = Number.NEGATIVE_INFINITY;
   private failedAt = Number.NEGATIVE_INFINITY;
 
@@ -58,6 +59,12 @@ export class DispatchLog {
 
   leaseLost(claim: Claim, count: number): void {
     this.logger.warn(logLine('lease lost', { ...this.where(), token: claim.token, count }));
+  }
+
+  adviseOnce(advice: string): void {
+    if (this.givenAdvice.has(advice)) return;
+    this.givenAdvice.add(advice);
+    this.logger.warn(logLine(advice, this.where()));
   }
 
   callAbandoned(eventId: string | undefined, error: string): void {

@@ -36,7 +36,7 @@ export const retryScheduleCheck: Check = {
     if (outbox?.options === undefined) return undefined;
     const { destinations, hasUnknownListeners, listenerDefaults } = outbox.options;
     const known = [...destinations.values(), ...(hasUnknownListeners && listenerDefaults ? [listenerDefaults] : [])];
-    const short = known.filter((destination) => !destination.areAttemptsChosen && mayEndWithinDay(destination));
+    const short = known.filter((destination) => !destination.isChosen.maxAttempts && mayEndWithinDay(destination));
     if (short.length === 0) return ok('each schedule lasts a day or more, or has its own "maxAttempts"');
     const lengths = [...groupBy(short, scheduleInWords)].map(
       ([length, group]) => `${length} at ${namesInWords(group.map(({ name }) => name))}`,

@@ -41,7 +41,7 @@ export function waitedMs({ ageMs, redriveAgeMs }: ClaimedDelivery): number {
 }
 
 /** The attempts that count towards `maxAttempts`, including the current one. */
-function attemptsSpent({ attempts, expiries = 0 }: ClaimedDelivery): number {
+export function attemptsSpent({ attempts, expiries = 0 }: ClaimedDelivery): number {
   return attempts - expiries;
 }
 

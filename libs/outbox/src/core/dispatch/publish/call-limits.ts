@@ -23,10 +23,10 @@ export interface CallLimits {
  * gets the short hard limit, which frees the locks of one that hangs. After a timeout, the event gets a long one.
  */
 export function callLimits(destination: ResolvedDestination, { hasTimedOut }: ClaimedDelivery): CallLimits {
-  const { publishTimeoutMs, isTimeoutChosen, transport } = destination;
+  const { publishTimeoutMs, isChosen, transport } = destination;
   const isListener = transport.attach !== undefined;
   const timeout = limitOf(publishTimeoutMs, isListener ? ', which is publishTimeoutMs' : '');
-  const isExtendable = isListener && !isTimeoutChosen;
+  const isExtendable = isListener && !isChosen.publishTimeoutMs;
   if (isExtendable && hasTimedOut) {
     const origin = ', the default limit after a timeout. Set publishTimeoutMs to a sixth of the time to allow';
     return { timeout, hardLimit: limitOf(EXTENDED_LIMIT_MINUTES * 60_000, origin) };

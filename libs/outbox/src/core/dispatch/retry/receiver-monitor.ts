@@ -4,7 +4,7 @@ import { halfJitterMs } from '../../support/timing.js';
 import type { ClaimPlanner } from '../claim/claim-planner.js';
 import { type NextClaim, RESUME } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import { type Published, waitedMs } from '../finalize/settle-outcomes.js';
+import { attemptsSpent, type Published, waitedMs } from '../finalize/settle-outcomes.js';
 import type { Claim } from '../queue/delivery-store.js';
 import type { Breakers } from './breakers.js';
 import { type Failure, type FailureStreak, failureOf, spendsAttempt, type Visit } from './receiver-store.js';
@@ -107,8 +107,25 @@ export class ReceiverMonitor {
       const ownDelayMs = halfJitterMs(Math.min(eventFailingMs(one.result), destination.pauseCapMs), random);
       const delayMs = Math.max(ownDelayMs, pauseMs ?? halfJitterMs(destination.pauseBaseMs, random));
       one.result.failure = { receiver: visit.receiver.key, freeDelayMs: isFree(one) ? delayMs : undefined };
+      this.adviseOnChosenAttempts(one);
     }
     return pauseMs;
+  }
+
+  /** An application that chose `maxAttempts` for version 0.2.0 expects the opposite result in these two cases. */
+  private adviseOnChosenAttempts({ failure, result }: Failed): void {
+    const { destination, log } = this.parts;
+    const { isChosen, maxAttempts } = destination;
+    if (!isChosen.maxAttempts || failure.isOutage !== 'maybe') return;
+    if (failure.didNothing && !isChosen.maxOutageMs) {
+      log.adviseOnce(
+        'a refusal such as 429 or 503 does not count towards maxAttempts; set maxOutageMs to limit its retries',
+      );
+    } else if (!failure.didNothing && attemptsSpent(result.delivery) >= maxAttempts) {
+      log.adviseOnce(
+        'a failure that may be an outage has used up maxAttempts; raise or remove the option to outlast one',
+      );
+    }
   }
 
   private async recordFailures(
