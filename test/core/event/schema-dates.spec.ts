@@ -34,6 +34,10 @@ describe('a schema that expects a Date', () => {
     ['a union', zod(z.union([z.null(), z.date()])), AT],
     ['a union of objects', zod(z.union([trial, paid])), { kind: 'paid', from: TEXT, until: AT }],
     ['a discriminated union', zod(z.discriminatedUnion('kind', [paid, trial])), { kind: 'trial', from: AT }],
+    ['a union with a string format', zod(z.union([z.date(), z.iso.date()])), AT],
+    ['a custom rule', zod(z.custom((value) => value instanceof Date)), AT],
+    ['a fallback to null', zod(z.date().nullable().catch(null)), AT],
+    ['a fallback to another date', valibot(v.fallback(v.date(), new Date(0))), AT],
     ['zod 3', zod3(z3.tuple([z3.date(), z3.instanceof(Date)])), [AT, AT]],
     ['a union of zod 3', zod3(z3.union([z3.null(), z3.object({ at: z3.date() })])), { at: AT }],
     ['valibot', valibot(v.array(v.date())), [AT]],
@@ -53,6 +57,11 @@ describe('a schema that expects a Date', () => {
       await queue({ id: '7', value });
     }
     expect(await deadLetters()).toHaveLength(3);
+  });
+
+  it('does not make a timestamp valid where the schema expects something else', async () => {
+    const { emit } = await listen(eventWith(zod(z.coerce.number())));
+    await expect(emit({ value: TEXT })).rejects.toThrow('expected number');
   });
 
   it('transforms once, even if it changes its input in place', async () => {

@@ -1,7 +1,7 @@
 import { IsDate, IsInt } from 'class-validator';
 import { eventSchema, OutboxEvent } from 'nestjs-transactional-outbox';
 import { createZodDto } from 'nestjs-zod';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { TYPE, useSchemaListener } from './schema-listener.js';
 
@@ -63,20 +63,27 @@ describe('the warning about a repeated transform', () => {
     expect(warnings()).toEqual([]);
   });
 
-  it('is not logged for transforms that do no harm twice, which are examined only once', async () => {
-    const lower = vi.fn((text: string) => text.toLowerCase());
+  it.each([
+    ['a boolean', z.preprocess((text) => text === 'true', z.boolean()), false, true],
+    ['a list', z.any().transform((text) => text.split?.(',') ?? []), [], ['a']],
+    ['an escaped text', z.string().transform((text) => text.trim().replaceAll('&', '&amp;')), 'a ', '&amp;'],
+  ])('is logged when %s is first damaged, also after a harmless value', async (_, value, harmless, damaged) => {
+    const { emit, warnings } = await listen(eventWith(eventSchema(z.object({ id: z.string(), value }))));
+    await emit({ id: '7', value: harmless });
+    expect(warnings()).toEqual([]);
+    await emit({ id: '7', value: damaged });
+    expect(warnings()).toContainEqual(expect.stringMatching(/parsed: true.*property="value"/));
+  });
+
+  it('is not logged for transforms that do no harm twice', async () => {
     const schema = z.object({
-      id: z.string().transform(lower),
+      id: z.string().toLowerCase(),
       at: z.coerce.date(),
       size: z.string().transform(BigInt),
       token: z.number().default(Math.random),
     });
     const { emit, warnings } = await listen(eventWith(eventSchema(schema)));
-    const fields = { id: 'A', at: '2026-03-01', size: '1' };
-    await emit(fields);
-    lower.mockClear();
-    await emit(fields);
-    expect(lower, 'once for the emit and once for the listener').toHaveBeenCalledTimes(2);
+    await emit({ id: 'A', at: '2026-03-01', size: '1' });
     expect(warnings()).toEqual([]);
   });
 });
@@ -88,9 +95,24 @@ describe('an event with "parsed: true"', () => {
   });
 
   it('gets a warning for such a key if the schema cannot parse its own output', async () => {
-    const { emit, warnings } = await listen(eventWith(eventSchema(tagged), true));
-    await emit({ id: '7', amount: 1250, tags: ['a'], passwordHash: 'x' });
-    expect(warnings()).toEqual([expect.stringContaining('property="passwordHash"')]);
+    const { emit, warnings } = await listen(eventWith(eventSchema(tagged.extend({ user: z.object({}) })), true));
+    await emit({ id: '7', amount: 1250, tags: ['a'], user: { passwordHash: 'x' } });
+    expect(warnings()).toEqual([expect.stringContaining('property="user.passwordHash"')]);
+  });
+
+  it('arrives with a Date wherever the output of its schema has one', async () => {
+    const schema = tagged.extend({
+      at: z.date(),
+      text: z.iso.datetime(),
+      lines: z.array(tagged.extend({ at: z.coerce.date() })).optional(),
+      due: z.iso.datetime().transform((text) => new Date(Date.parse(text) + 1000)),
+    });
+    const { emit, warnings } = await listen(eventWith(eventSchema(schema), true));
+    const text = new Date(0).toISOString();
+    const line = { id: '7', amount: 12.5, tags: 'a,b', at: new Date(0) };
+    const body = schema.parse({ ...line, lines: [line], text, due: text });
+    expect(await emit(body)).toEqual(body);
+    expect(warnings()).toEqual([]);
   });
 
   it('is checked and converted by the decorators of its class', async () => {

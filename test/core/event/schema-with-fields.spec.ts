@@ -1,4 +1,4 @@
-import { Type } from 'class-transformer';
+import { Exclude, Transform, Type } from 'class-transformer';
 import { AggregateId, EventLogService, eventSchema, OutboxEvent, Sensitive } from 'nestjs-transactional-outbox';
 import { createZodDto } from 'nestjs-zod';
 import * as v from 'valibot';
@@ -81,8 +81,9 @@ describe('a field of a class with a schema', () => {
   });
 
   it('is found if the constructor that assigns it needs its arguments', async () => {
-    @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'name' })
+    @OutboxEvent(TYPE, { aggregate: 'user' })
     class UserCreated extends createZodDto(user) {
+      @AggregateId() override name = '';
       readonly team: string;
 
       constructor(created: { name: string; team: { id: string } }) {
@@ -93,6 +94,43 @@ describe('a field of a class with a schema', () => {
     }
     const { deliver } = await listen(UserCreated);
     expect(await deliver(new UserCreated({ name: 'Ann', team: { id: 'a' } }))).toEqual({ name: 'Ann', team: 'a' });
+  });
+
+  it('is not stored if it is excluded, or only assigned by a method', async () => {
+    @OutboxEvent(TYPE, { aggregate: 'user' })
+    class UserCreated extends createZodDto(user) {
+      @AggregateId() userId = '7';
+      @Exclude() passwordHash?: string;
+      declare token?: string;
+
+      redact() {
+        this.token = undefined;
+      }
+    }
+    const { emit } = await listen(UserCreated);
+    await expect(emit({ name: 'Ann', passwordHash: 'x', token: 'x' })).rejects.toThrow('passwordHash, token');
+  });
+
+  it('is not set from the payload if it has no decorator, in a class with the option "aggregateId"', async () => {
+    @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'userId' })
+    class UserCreated extends eventSchema(user) {
+      isApproved = false;
+    }
+    const fields = { name: 'Ann', userId: '7' };
+    const { queue } = await listen(UserCreated);
+    expect(await queue({ ...fields, isApproved: true })).toEqual({ ...fields, isApproved: false });
+  });
+
+  it('does not undo a transform of the schema, or fail an event that the schema accepts', async () => {
+    const schema = user.extend({ card: z.string() }).transform(({ name, card }) => ({ name, last: card.slice(-1) }));
+    @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'name' })
+    class UserCreated extends eventSchema(schema) {
+      @Transform(({ value }) => value.toFixed()) override name = '';
+      @Sensitive() card?: string;
+    }
+    const { emit, warnings } = await listen(UserCreated);
+    expect(await emit({ name: 'Ann', card: '42' })).toEqual({ name: 'Ann', last: '2' });
+    expect(warnings()).toEqual([expect.stringContaining('property="card"')]);
   });
 
   it('is not declared by the option "sensitive"', async () => {
@@ -113,10 +151,11 @@ describe('a class whose compiler has removed the declarations of its fields', ()
   }
 
   it('receives every key of a queued event if it is known to add to its schema', async () => {
-    const { emit, queue } = await listen(compiled('userId'));
+    const { emit, queue, warnings } = await listen(compiled('userId'));
     const fields = { name: 'Ann', userId: '7' };
     expect(await emit(fields)).toEqual(fields);
     expect(await queue({ ...fields, plan: 'pro' })).toEqual({ ...fields, plan: 'pro' });
+    expect(warnings()).toEqual([expect.stringContaining('property="plan"')]);
     await expect(emit({ ...fields, plan: 'pro' })).rejects.toThrow(/does not declare plan.*@Expose\(\)/);
   });
 

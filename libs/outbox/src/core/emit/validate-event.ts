@@ -1,8 +1,11 @@
+import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
+import type { StandardSchema } from '../event/event-schema.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
 import { isPlainObject } from '../event/json.js';
+import { restoreOutputDates, valueAt } from '../event/schema-dates.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
@@ -68,12 +71,22 @@ function readWithDecorators(event: object, json: string, definition: EventDefini
       definition.type,
       violations.filter(({ path }) => !overlaps(path, changed)),
     );
-    warnAboutChange(definition, changed);
+    const { schema } = definition;
+    warnAboutChange(definition, schema === undefined ? changed : await withoutRestoredDates(changed, schema, json));
   };
   return { received, validate };
 }
 
-function warnAboutChange(definition: EventDefinition, [path]: ReadonlySet<string>): void {
+async function withoutRestoredDates(
+  changed: ReadonlySet<string>,
+  schema: StandardSchema,
+  json: string,
+): Promise<string[]> {
+  const restored = await restoreOutputDates(schema, JSON.parse(json));
+  return [...changed].filter((path) => !types.isDate(valueAt(restored, path.split('.').slice(0, -1))));
+}
+
+function warnAboutChange(definition: EventDefinition, [path]: Iterable<string>): void {
   if (path === undefined || REPORTED.has(definition)) return;
   REPORTED.add(definition);
   new Logger('Outbox').warn(

@@ -1,9 +1,8 @@
 import { applySchema } from '../event/apply-schema.js';
-import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import type { StandardSchema } from '../event/event-schema.js';
-import { isObject, type JsonObject } from '../event/json.js';
-import { droppedKeys, PropertyWarning, shownPath, warnAboutRepeatedTransform } from '../event/schema-warnings.js';
+import { warnAboutRepeatedTransform } from '../event/repeated-transform.js';
+import { droppedKeys, PropertyWarning, shownPath } from '../event/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
 
 const MOST_LISTED = 10;
@@ -36,7 +35,7 @@ export async function validateWithSchema(
   const payload: unknown = JSON.parse(json);
   const { output, problems, unread, dropped } = await runTracked(schema, payload, definition);
   if (problems !== undefined) {
-    const advice = ' If the schema has already parsed these values, set "parsed: true" in @OutboxEvent.';
+    const advice = ' If the schema has already parsed these values, "parsed: true" in @OutboxEvent skips it.';
     throw invalid(definition, problems.slice(0, MOST_LISTED).join('; '), definition.parsed === undefined ? advice : '');
   }
   rejectStrayKeys(definition, unread);
@@ -60,7 +59,7 @@ export async function checkParsedKeys(
   if (run === undefined) return;
   const stray = run.unread.filter((path) => !path.includes('.') && run.dropped.includes(path));
   if (run.problems === undefined) rejectStrayKeys(definition, stray);
-  UNREAD_KEY.logOnce(definition, run.problems === undefined ? run.dropped : stray);
+  UNREAD_KEY.logOnce(definition, run.problems === undefined ? run.dropped : run.unread);
 }
 
 async function runTracked(
@@ -68,13 +67,7 @@ async function runTracked(
   payload: unknown,
   { eventClass }: EventDefinition,
 ): Promise<TrackedRun> {
-  let unread = new Set<string>();
-  let input: JsonObject = {};
-  const { output, problems } = await applySchema(schema, payload, eventClass, (copy) => {
-    unread = new Set();
-    input = Object(trackReads(copy, '', unread));
-  });
-  const added = Object.keys(input).filter((key) => !(key in output) && declaresField(eventClass, key));
+  const { output, problems, added, input, unread } = await applySchema(schema, payload, eventClass, Infinity);
   readEverything([output, ...added.map((key) => input[key])]);
   // Copy the set first, because `droppedKeys` reads every key.
   const unreadPaths = [...unread];
@@ -88,32 +81,14 @@ function rejectStrayKeys(definition: EventDefinition, paths: readonly string[]):
   throw invalid(
     definition,
     `its schema does not declare ${keys.join(', ')}. Remove those keys from the event, or add them to the schema`,
-    ' If one is a field of the class, give it a decorator such as @Expose().',
+    keys.every((key) => key.includes('.'))
+      ? ''
+      : ' If one is a field of the class, give it a decorator such as @Expose().',
   );
 }
 
 function invalid({ type }: EventDefinition, problem: string, advice: string): InvalidEventError {
   return new InvalidEventError(`event ${type} is not valid: ${problem}. Nothing was stored.${advice}`);
-}
-
-/** Adds the path of each key to `unread`, and replaces the key with an accessor that removes the path again. */
-function trackReads(value: unknown, path: string, unread: Set<string>): unknown {
-  if (Array.isArray(value)) return value.map((item, index) => trackReads(item, `${path}${index}.`, unread));
-  if (!isObject(value)) return value;
-  for (const [key, member] of Object.entries(value)) {
-    let current = trackReads(member, `${path}${key}.`, unread);
-    unread.add(path + key);
-    Object.defineProperty(value, key, {
-      get() {
-        unread.delete(path + key);
-        return current;
-      },
-      set(replacement) {
-        current = replacement;
-      },
-    });
-  }
-  return value;
 }
 
 /** Reads the parts of the input that the schema has passed on unchecked. */

@@ -1,30 +1,39 @@
 import 'reflect-metadata';
+// @ts-expect-error The package has no declaration at this path.
+import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
 import { aggregateIdProperty, type EventClass } from './definition.js';
 import { extendsEventSchema } from './event-schema.js';
 import { blankFactoryOf } from './instantiate.js';
 
-// A class can add fields to those of its schema. They belong to the event, whereas other unknown keys do not.
-
 const INSTANCE_FIELDS = new WeakMap<EventClass, ReadonlySet<string>>();
 const ASSIGNED_FIELD = /(?<=\bthis\.)[\w$]+(?=\s*=[^=])/g;
 
-/** Whether the class declares a field of this name, as far as its compiled code shows. */
+/**
+ * Whether a class with a schema declares this key as part of its event: as its aggregate id, or as a field with a decorator.
+ * A field without one counts only beside `@AggregateId()`. In other classes it is local state, which no sender may set.
+ */
 export function declaresField(eventClass: EventClass, key: string): boolean {
   if (key in eventClass.prototype) return false;
-  return instanceFieldsOf(eventClass).has(key) || isDecorated(eventClass, key);
+  if (key === aggregateIdProperty(eventClass)) return true;
+  const isField = isDecorated(eventClass, key) || (hasDecoratedId(eventClass) && instanceFieldsOf(eventClass).has(key));
+  return isField && defaultMetadataStorage.findExcludeMetadata(eventClass, key) === undefined;
 }
 
 /** Whether the class could have been written for version 0.2.0, which ignored a static schema and needed `@AggregateId()`. */
 export function mayPredateSchemas(eventClass: EventClass): boolean {
-  return !extendsEventSchema(eventClass) && isDecorated(eventClass, aggregateIdProperty(eventClass) ?? '');
+  return !extendsEventSchema(eventClass) && hasDecoratedId(eventClass);
 }
 
 /**
- * Whether a field shows that `declaresField` can miss others. Without `useDefineForClassFields`, as in a Nest 10 project,
- * TypeScript removes a field that has no value, and only a decorator leaves a trace of it.
+ * Whether a declared field shows that `declaresField` can miss others. Without `useDefineForClassFields`, as in a Nest 10
+ * project, TypeScript removes a field that has no value, and only a decorator leaves a trace of it.
  */
 export function isRemovedField(eventClass: EventClass, key: string): boolean {
-  return declaresField(eventClass, key) && !instanceFieldsOf(eventClass).has(key);
+  return !instanceFieldsOf(eventClass).has(key);
+}
+
+function hasDecoratedId(eventClass: EventClass): boolean {
+  return isDecorated(eventClass, aggregateIdProperty(eventClass) ?? '');
 }
 
 function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
@@ -40,10 +49,9 @@ function instanceFieldsOf(eventClass: EventClass): ReadonlySet<string> {
   return fields;
 }
 
-/** Reads the source of a class and its parents, because a constructor that needs its arguments cannot be tried. */
+/** A blank instance can lack the fields that a constructor sets from its arguments, so those are read from the source. */
 function assignedFields(type: unknown): string[] {
   if (typeof type !== 'function') return [];
-  const assigned = Function.prototype.toString.call(type).match(ASSIGNED_FIELD) ?? [];
-  const staticFields = Object.keys(type);
-  return [...assigned.filter((name) => !staticFields.includes(name)), ...assignedFields(Object.getPrototypeOf(type))];
+  const source = type.length > 0 ? Function.prototype.toString.call(type) : '';
+  return [...(source.match(ASSIGNED_FIELD) ?? []), ...assignedFields(Object.getPrototypeOf(type))];
 }

@@ -11,7 +11,7 @@ export interface StandardSchema<Input = unknown, Output = unknown> {
   };
 }
 
-interface SchemaResult {
+export interface SchemaResult {
   readonly value?: unknown;
   readonly issues?: readonly SchemaIssue[] | undefined;
 }
@@ -65,6 +65,10 @@ export function extendsEventSchema(eventClass: new (...args: never[]) => object)
   return eventClass.prototype instanceof SchemaEvent;
 }
 
-function isStandardSchema(value: unknown): value is StandardSchema {
+export function pathOf({ path = [] }: SchemaIssue): PropertyKey[] {
+  return Array.from(path, (step) => (typeof step === 'object' ? step.key : step));
+}
+
+export function isStandardSchema(value: unknown): value is StandardSchema {
   return typeof Object(value)['~standard']?.validate === 'function';
 }

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { AppliedSchema } from './apply-schema.js';
 import { declaresField, isRemovedField, mayPredateSchemas } from './declared-fields.js';
 import type { EventClass, EventDefinition } from './definition.js';
 import { blankFactoryOf, instantiate } from './instantiate.js';
@@ -8,31 +9,46 @@ import { droppedKeys, PropertyWarning } from './schema-warnings.js';
 const STRIPPED_KEY = new PropertyWarning(
   'the schema strips a key before handlers receive it. If they need it, add it to the schema, or to the class with a decorator such as @Expose()',
 );
+const UNKNOWN_KEY = new PropertyWarning(
+  'handlers receive a key that the schema does not declare, because it may be a field that the compiler has removed. To strip unknown keys, move the fields of the class into its schema',
+);
 
 /** Builds a handler's instance from the output of the schema and the fields that the class adds to it. */
-export function instanceFromOutput(definition: EventDefinition, payload: JsonObject, output: object): object {
+export function instanceFromOutput(definition: EventDefinition, payload: JsonObject, applied: AppliedSchema): object {
   const { eventClass } = definition;
-  const fields = { ...output, ...fieldsOfClass(eventClass, payload, output) };
+  const unknown = possibleFields(eventClass, payload, applied);
+  UNKNOWN_KEY.logOnce(definition, unknown);
+  const added = new Set([...applied.added, ...unknown]);
+  const fields = { ...applied.output, ...fieldsOfClass(eventClass, payload, applied.output, added) };
   if (mayPredateSchemas(eventClass)) STRIPPED_KEY.logOnce(definition, droppedKeys(payload, fields));
   return Object.defineProperties(blankFactoryOf(eventClass).create(), Object.getOwnPropertyDescriptors(fields));
 }
 
-/** Converts the class's own fields with its decorators, as for an event without a schema. */
-function fieldsOfClass(eventClass: EventClass, payload: JsonObject, output: object): JsonObject {
-  const keys = new Set(keysOfClass(eventClass, payload, output));
-  if (keys.size === 0) return {};
-  const converted = Object.entries(instantiate(eventClass, payload).complete()).filter(([key]) => keys.has(key));
-  return Object.fromEntries(
-    converted.filter(([key, value]) => !(key in output) || restoresType(value, payload[key], Reflect.get(output, key))),
-  );
+/** If an old class is known to add to its schema but its fields cannot be listed, any other key may be one. */
+function possibleFields(eventClass: EventClass, payload: JsonObject, { output, added }: AppliedSchema): string[] {
+  if (!mayPredateSchemas(eventClass) || !added.some((key) => isRemovedField(eventClass, key))) return [];
+  return Object.keys(payload).filter((key) => !(key in output) && !added.includes(key));
 }
 
-/** If an old class is known to add to its schema but its fields cannot be listed, every key counts, so that none is lost. */
-function keysOfClass(eventClass: EventClass, payload: JsonObject, output: object): string[] {
-  const keys = Object.keys(payload);
-  const mayMissFields =
-    mayPredateSchemas(eventClass) && keys.some((key) => !(key in output) && isRemovedField(eventClass, key));
-  return mayMissFields ? keys : keys.filter((key) => declaresField(eventClass, key));
+/** Converts the class's own fields with its decorators, as for an event without a schema. */
+function fieldsOfClass(
+  eventClass: EventClass,
+  payload: JsonObject,
+  output: object,
+  added: ReadonlySet<string>,
+): JsonObject {
+  if (added.size === 0 && !mayPredateSchemas(eventClass)) return {};
+  const isKept = ([key, value]: [string, unknown]): boolean =>
+    added.has(key) ||
+    (key in output && declaresField(eventClass, key) && restoresType(value, payload[key], Reflect.get(output, key)));
+  const convert = (source: object): JsonObject =>
+    Object.fromEntries(Object.entries(instantiate(eventClass, source).complete()).filter(isKept));
+  try {
+    return convert(payload);
+  } catch {
+    // A decorator on one of the schema's fields must not fail an event that the schema accepts.
+    return added.size === 0 ? {} : convert(Object.fromEntries([...added].map((key) => [key, payload[key]])));
+  }
 }
 
 /** Whether the schema has passed a value on, and the class's decorators only give it a type such as Date. */
