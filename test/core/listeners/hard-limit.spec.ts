@@ -2,6 +2,7 @@ import { DeadLetterService, type OnOutboxEventOptions, OutboxDispatcher } from '
 import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { sell, useApplications } from './listener-app.js';
 import { automatic, recordingListener } from './recording-listener.js';
@@ -62,10 +63,40 @@ describe('a listener without a chosen timeout', () => {
 
   it('keeps the limit of a minute after an ordinary error', async () => {
     const { app, listener, attemptLasting } = await startImporter();
-    listener.work = () => Promise.reject(new Error('the file is missing'));
+    listener.work = () => Promise.reject(new Error('no response within 2 s'));
     await sell(app);
     await app.get(OutboxDispatcher).dispatchOnce();
     expect(await attemptLasting(MINUTE_MS)).toMatchObject({ retried: 1 });
+  });
+
+  it('makes one long call at a time, so that new events are delivered while it hangs', async () => {
+    const { app, listener, query, attemptLasting } = await startImporter();
+    await sell(app);
+    await attemptLasting(MINUTE_MS);
+    // Five more events with the same history would take every slot.
+    await sell(app, 5);
+    await query(
+      'update outbox_delivery set (attempts, history) = (select 1, history from outbox_delivery order by id limit 1)',
+    );
+    await makeRetriesDue(app);
+    const provider = gate();
+    listener.work = ({ number }) => (number > 1 ? provider.opened : undefined);
+    const retries = app.get(OutboxDispatcher).dispatchOnce();
+    try {
+      const waiting = 'select from outbox_delivery where attempts = 1 and available_at > now()';
+      await eventually(async () => expect(await query(waiting)).toHaveLength(5));
+      await sell(app);
+      expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ delivered: 1 });
+    } finally {
+      provider.open();
+    }
+    expect(await retries).toMatchObject({ delivered: 1, deferred: 5 });
+    await eventually(async () => {
+      await makeRetriesDue(app);
+      await app.get(OutboxDispatcher).dispatchOnce();
+      expect(await query('select from outbox_delivery')).toEqual([]);
+    });
+    expect(listener.calls.filter(({ number }) => number > 1)).toHaveLength(6);
   });
 
   it('gets the longer limit when an event that timed out is redriven', async () => {

@@ -15,6 +15,7 @@ import { MemoryBudget } from './claim/memory-budget.js';
 import { DispatchLog, type DispatchParts } from './dispatch-parts.js';
 import { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
+import { CallLimiter } from './publish/call-limits.js';
 import { TransportConnection } from './publish/transport-connection.js';
 import { noteProgressSql } from './queue/destinations.sql.js';
 import { PostgresDeliveryStore } from './queue/postgres-delivery-store.js';
@@ -223,6 +224,7 @@ export class DestinationDispatch {
       endpoints,
       planner,
       monitor: new ReceiverMonitor(parts, breakers, planner),
+      limiter: new CallLimiter(parts.destination, parts.random),
       calls: new Map(),
       connection: new TransportConnection(parts, breakers),
     };

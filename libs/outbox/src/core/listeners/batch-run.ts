@@ -148,7 +148,7 @@ export class BatchRun {
     const unfinished = this.running.filter(({ outcome }) => outcome === undefined);
     const [only] = unfinished;
     if (only !== undefined && unfinished.length === 1 && this.calls === 1) {
-      this.blame(only, new DeliveryError(`${this.listener.handler.where} did not finish in time.`, this.signal.reason));
+      this.blame(only, new DeliveryError(`${this.listener.handler.where} did not finish in time`, this.signal.reason));
     } else {
       this.limitNextCall(unfinished, Math.ceil(unfinished.length / 2));
     }

@@ -43,7 +43,7 @@ export const retryScheduleCheck: Check = {
     );
     return warning(
       `retries end after ${lengths.join(', and after ')}: if a receiver fails for longer, for example with 502 or timeouts, its events become dead letters`,
-      'Remove "retryBaseMs", "retryCapMs" and "backoff" to retry for two days, or set "maxAttempts".',
+      'If that is long enough, set "maxAttempts" to confirm it. Otherwise raise that option, or remove "retryBaseMs", "retryCapMs" and "backoff" to retry for two days.',
     );
   },
 };

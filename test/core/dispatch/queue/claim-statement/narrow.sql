@@ -135,7 +135,7 @@ claimed as materialized (update "public"."outbox_delivery" d
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
     d.is_isolated, d.failed_at, d.redriven_at, d.receiver,
-    d.history @? '$[*].error ? (@ like_regex "no response within")' as has_timed_out)
+    d.history @? '$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?no response within")' as has_timed_out)
 
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,

@@ -25,6 +25,8 @@ import {
 
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
 const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
+/** An error of a listener never matches, because it is stored with the name of its class in front. */
+const HAS_TIMED_OUT = `d.history @? '$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?${TIMEOUT_PHRASE}")'`;
 
 /**
  * Leases due deliveries of one destination under a new token and counts their attempt. Those without attempts left
@@ -97,7 +99,7 @@ function leaseOrReap(names: OutboxNames): string {
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
     d.is_isolated, d.failed_at, d.redriven_at, d.receiver,
-    d.history @? '$[*].error ? (@ like_regex "${TIMEOUT_PHRASE}")' as has_timed_out`;
+    ${HAS_TIMED_OUT} as has_timed_out`;
 }
 
 /**

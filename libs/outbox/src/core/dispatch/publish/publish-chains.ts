@@ -13,7 +13,7 @@ import type { CallOutcome, Published } from '../finalize/settle-outcomes.js';
 import type { ClaimedDelivery } from '../queue/delivery-store.js';
 import type { Admission, Postponement } from '../retry/endpoint-gate.js';
 import type { RunOptions, RunParts } from '../run-parts.js';
-import { type CallLimits, callLimits } from './call-limits.js';
+import type { CallLimits } from './call-limits.js';
 
 const NOT_TRIED: CallOutcome = { outcome: held, isUnclassified: false };
 /** This many expired leases mean that the process has crashed even while the delivery was isolated. */
@@ -163,11 +163,15 @@ async function call(
   try {
     if (!mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
     const events = sendables.map(({ event }) => event);
-    const running = telemetry.publishing(sendables, () =>
-      callTransport(parts, events, callLimits(destination, first.delivery), { lease, cutOff }),
-    );
+    const limits = parts.limiter.enter(first.delivery);
+    if (limits.kind !== 'admitted') return { callOutcomes: sameForAll(events, limits, false) };
+    const running = telemetry.publishing(sendables, () => callTransport(parts, events, limits, { lease, cutOff }));
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
-    return { callOutcomes: await whenSettled(running, () => calls.delete(id)) };
+    const onEnd = (): void => {
+      calls.delete(id);
+      limits.leave?.();
+    };
+    return { callOutcomes: await whenSettled(running, onEnd) };
   } finally {
     release?.();
   }
@@ -228,11 +232,12 @@ async function callTransport(
     call.abort(new DOMException(timeout.error, 'TimeoutError'));
     timers.push(setTimeout(onHardLimit, hardLimit.ms - timeout.ms));
   };
+  const interrupted = (): string => `interrupted, outcome unknown: ${describeReason(lease.reason)}`;
   const onCutOff = (): void => {
-    timers.push(setTimeout(() => giveUp(describeReason(call.signal.reason)), LAST_WAIT_MS));
+    timers.push(setTimeout(() => giveUp(interrupted()), LAST_WAIT_MS));
   };
   const onInterruption = (): void => {
-    call.abort(new DeliveryError(`interrupted, outcome unknown: ${describeReason(lease.reason)}`));
+    call.abort(new DeliveryError(interrupted()));
     if (cutOff.aborted) onCutOff();
     else cutOff.addEventListener('abort', onCutOff, { once: true });
   };
