@@ -196,6 +196,71 @@ describe.each<[string, (manager: EntityManager, tenant: string) => Promise<unkno
   });
 });
 
+describe('a statement beside a nested transaction that has changed the same setting', () => {
+  const sql =
+    (text: string, ...values: unknown[]): Work =>
+    () =>
+      dataSource.query(text, values);
+  const bound = (tenant: unknown): Work => sql("select set_config('app.tenant', $1, true)", tenant);
+  const computed = (end: string): Work => sql("select set_config('app.tenant', 'no' || $1, true)", end);
+  const undone =
+    (work: Work): Work =>
+    () =>
+      call(() => work().then(() => Promise.reject(failure))).catch(String);
+  const [north, south] = [bound('north'), bound('south')];
+
+  function runBeside(setOuter: Work, setInner: Work, statement: Work = () => note('beside')): Promise<unknown> {
+    const [isSet, sent] = [gate(), gate()];
+    const inner: Work = () =>
+      setInner()
+        .then(isSet.open)
+        .then(() => sent.opened);
+    return call(() =>
+      dataSource.transaction(async () => {
+        await setOuter();
+        await Promise.all([dataSource.transaction(inner), isSet.opened.then(statement).finally(sent.open)]);
+        await note('after');
+      }),
+    );
+  }
+
+  it.each<[string, Work, Work]>([
+    ['parameters', north, north],
+    ['a literal', north, sql("select set_config('app.tenant', 'north', true)")],
+    ['a cast', north, sql('select set_config($1, $2::text, true)', 'app.tenant', 'north')],
+    ['SET LOCAL', sql("SET LOCAL app.tenant = 'north';"), sql('set local app.tenant to North')],
+    ['one expression', computed('rth'), computed('rth')],
+    ['the latest outer value', () => south().then(north), north],
+    ['an inner change that was rolled back', north, undone(south)],
+  ])('commits if the values are equal: %s', async (_, setOuter, setInner) => {
+    await runBeside(setOuter, setInner);
+    expect(await notes()).toEqual({ beside: 'north', after: 'north' });
+  });
+
+  it('may set the same value again', async () => {
+    await runBeside(north, north, north);
+    expect(await notes()).toEqual({ after: 'north' });
+  });
+
+  it.each<[string, Work, Work, Work?]>([
+    ['an expression with other parameters', computed('rth'), computed('ne')],
+    ['lists with one start', sql('set local search_path = public, a'), sql('set local search_path = public, b')],
+    ['objects', bound({ id: 1 }), bound({ id: 2 })],
+    ['a later inner value', north, () => north().then(south)],
+    ['an outer change that was rolled back', () => north().then(undone(south)), south],
+    [
+      'two changes in one query',
+      sql("select set_config('app.tenant', 'south', true); set local app.tenant = north"),
+      south,
+    ],
+    ['a change by the statement itself', north, north, south],
+    ['a change that the end of the nested transaction would undo', sql('select 1'), north, north],
+  ])('is rejected if the values differ: %s', async (_, setOuter, setInner, statement) => {
+    await expect(runBeside(setOuter, setInner, statement)).rejects.toThrow('had replaced the setting');
+    expect(await notes()).toEqual({});
+  });
+});
+
 it('SET LOCAL ROLE and SET LOCAL TIME ZONE in a nested dataSource.transaction() are undone when it ends', async () => {
   const read = (): Promise<unknown> => dataSource.query("select current_user, current_setting('timezone') as zone");
   const change = "set local role pg_monitor; set local time zone 'Asia/Tokyo'";

@@ -1,8 +1,12 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Savepoint } from './savepoint-stack.js';
 
 const SET_LOCAL = /\bset\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
 /** Does not match if the last argument is `false`, which changes the session. */
 const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*false\s*\))/gi;
+/** What follows the name in these two forms, if the value is one literal, word or parameter. */
+const SET_LOCAL_VALUE = /^\s*(?:=|to\b)?\s*(?:'(?<literal>[^'\\]*)'|(?!default\b)(?<word>\w+))\s*(?:;|$)/i;
+const SET_CONFIG_VALUE = /^(?:::text)?\s*,\s*(?:'(?<literal>[^'\\]*)'|\$(?<position>\d+))(?:::text)?\s*,/i;
 /** PostgreSQL restores this setting itself at RELEASE, and rejects restoring it earlier. */
 const READ_ONLY = 'transaction_read_only';
 /** The condition skips text that only looked like a setting, whose name PostgreSQL would reject. */
@@ -13,17 +17,36 @@ const ALIASES = new Map([
   ['schema', 'search_path'],
 ]);
 
-/** The names of the transaction-local settings that a statement changes, as far as its text shows them. */
-export function settingsIn(sql: string, parameters: unknown): string[] {
+interface Setting {
+  readonly name: string;
+  /** Only for comparison. The statement and its parameters stand for a value that the server computes. */
+  readonly value: unknown;
+}
+
+/** The transaction-local settings that a statement changes, in order, as far as its text shows them. */
+export function settingsIn(sql: string, parameters: unknown): Setting[] {
   if (!/set_config|set\s+local/i.test(sql)) return [];
-  const names = [
-    ...[...sql.matchAll(SET_LOCAL)].map(([, name]) => name),
-    ...[...sql.matchAll(SET_CONFIG)].map(([, name, position]) => name ?? Object(parameters)[Number(position) - 1]),
-  ];
-  return names
-    .map((name) => String(name).toLowerCase().replaceAll('"', '').replace(/\s+/, ' '))
-    .map((name) => ALIASES.get(name) ?? name)
-    .filter((name) => name !== READ_ONLY);
+  const bound: unknown[] = Array.isArray(parameters) ? [...parameters] : [];
+  const find = (namePattern: RegExp, valuePattern: RegExp) =>
+    [...sql.matchAll(namePattern)].map(({ 0: text, 1: name, 2: position, index }) => ({
+      index,
+      name: canonicalName(String(name ?? bound[Number(position) - 1])),
+      value: valueIn(valuePattern.exec(sql.slice(index + text.length)), bound) ?? [sql, bound],
+    }));
+  return [...find(SET_LOCAL, SET_LOCAL_VALUE), ...find(SET_CONFIG, SET_CONFIG_VALUE)]
+    .filter(({ name }) => name !== READ_ONLY)
+    .sort((a, b) => a.index - b.index);
+}
+
+function canonicalName(written: string): string {
+  const name = written.toLowerCase().replaceAll('"', '').replace(/\s+/, ' ');
+  return ALIASES.get(name) ?? name;
+}
+
+function valueIn(match: RegExpExecArray | null, bound: readonly unknown[]): unknown {
+  const { literal, word, position } = match?.groups ?? {};
+  const value = literal ?? word?.toLowerCase() ?? bound[Number(position) - 1];
+  return value === undefined || typeof value === 'object' ? value : String(value);
 }
 
 type Rows = readonly { readonly value: string | null }[];
@@ -34,6 +57,8 @@ interface Change {
   readonly owner: Savepoint;
   /** The value to restore. Absent for the root savepoint, because PostgreSQL resets settings when the transaction ends. */
   readonly previous?: Promise<Rows>;
+  /** Oldest first, each with the savepoint whose rollback undoes it. */
+  readonly values: { readonly value: unknown; readonly setIn: Savepoint }[];
 }
 
 /**
@@ -48,11 +73,15 @@ export class LocalSettings {
   constructor(private readonly query: (sql: string, values: unknown[]) => Promise<Rows>) {}
 
   /** Saves the current values of these settings. Await it before sending the statement that changes them. */
-  async note(names: readonly string[], owner: Savepoint): Promise<void> {
-    for (const name of names) {
-      if (this.changes.some((change) => change.name === name && change.owner === owner)) continue;
+  async note(settings: readonly Setting[], owner: Savepoint, setIn: Savepoint): Promise<void> {
+    for (const { name, value } of settings) {
+      const known = this.changes.find((change) => change.name === name && change.owner === owner);
+      if (known !== undefined) {
+        known.values.push({ value, setIn });
+        continue;
+      }
       const previous = owner.parent && this.query('select current_setting($1, true) as value', [name]);
-      this.changes.push({ name, owner, previous });
+      this.changes.push({ name, owner, previous, values: [{ value, setIn }] });
       await previous;
     }
   }
@@ -65,10 +94,29 @@ export class LocalSettings {
     this.changes = this.changes.filter((change) => change.owner !== owner && change.owner.undone === undefined);
   }
 
-  /** A setting that this savepoint has changed, or is about to, and that a concurrent nested transaction has replaced. */
-  replacedFor(savepoint: Savepoint, names: readonly string[]): string | undefined {
-    const own = this.changes.filter(({ owner }) => owner.contains(savepoint));
-    const concurrent = this.changes.filter((change) => !own.includes(change) && change.owner.undone === undefined);
-    return concurrent.find(({ name }) => names.includes(name) || own.some((change) => change.name === name))?.name;
+  /**
+   * A setting that this savepoint has changed, or is about to, and that a concurrent nested transaction has given another
+   * value. Every value of that transaction counts, because its latest one may not have reached the server yet.
+   */
+  replacedFor(savepoint: Savepoint, next: readonly Setting[]): string | undefined {
+    return this.changes.find(({ name, owner, values }) => {
+      if (owner.undone !== undefined || owner.contains(savepoint)) return false;
+      const expected = [
+        this.valueFor(savepoint, name),
+        ...next.filter((one) => one.name === name).map((one) => one.value),
+      ];
+      if (expected.every((value) => value === undefined)) return false;
+      return values.some(
+        ({ value, setIn }) => setIn.undone === undefined && expected.some((own) => !isDeepStrictEqual(own, value)),
+      );
+    })?.name;
+  }
+
+  /** Undefined if neither this savepoint nor one around it has changed the setting. */
+  private valueFor(savepoint: Savepoint, name: string): unknown {
+    return this.changes
+      .filter((change) => change.name === name && change.owner.contains(savepoint))
+      .flatMap(({ values }) => values)
+      .findLast(({ setIn }) => setIn.undone === undefined)?.value;
   }
 }

@@ -198,8 +198,8 @@ export async function sendStatement(
 ): Promise<unknown> {
   const { transaction } = scope;
   const { settings } = transaction.savepoints;
-  const names = settingsIn(sql, parameters);
-  const replaced = settings.replacedFor(savepoint, names);
+  const changed = settingsIn(sql, parameters);
+  const replaced = settings.replacedFor(savepoint, changed);
   if (replaced !== undefined) {
     const error = replacedSettingError(replaced);
     scope.fail(error, savepoint);
@@ -211,8 +211,8 @@ export async function sendStatement(
     if (isWrite) countAtomicWrite();
     if (needsIsolation(sql)) savepoint.noteNeedsIsolation();
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(savepoint);
-    const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner).then(send);
-    return await transaction.sendWrite(savepoint, names.length === 0 ? send : noteAndSend);
+    const noteAndSend = (): Promise<unknown> => settings.note(changed, scope.settingsOwner, savepoint).then(send);
+    return await transaction.sendWrite(savepoint, changed.length === 0 ? send : noteAndSend);
   } catch (error) {
     // On SQLite a failed write does not count, because only it is undone. PostgreSQL aborts the whole transaction.
     if (isWrite && hasSingleConnection(scope.dataSource)) countAtomicWrite(-1);
