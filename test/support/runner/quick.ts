@@ -33,6 +33,7 @@ const SLOW: readonly string[] = [
   'database-outage',
   'transaction-contract',
   'differences-from-typeorm',
+  'slow-transactions',
   'listeners/batch-',
   // A new database or process for each of many cases.
   '-other-libraries.spec',

@@ -259,8 +259,9 @@ export interface OutboxModuleOptions {
   /** Enables automatic pruning. If unset, events are pruned only on request, through RetentionService. */
   readonly retention?: OutboxRetentionOptions;
   /**
-   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If modules share a
-   * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If set, it also
+   * replaces the five minutes that work may wait for an idle transaction. If modules share a DataSource,
+   * the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
    */
   readonly databaseTimeoutMs?: number;
   /** Observers of deliveries, failures, dead letters and circuit breakers. */

@@ -90,8 +90,9 @@ export interface InboxModuleOptions {
   /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */
   readonly isolation?: IsolationLevel;
   /**
-   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If modules share a
-   * DataSource, the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If set, it also
+   * replaces the five minutes that work may wait for an idle transaction. If modules share a DataSource,
+   * the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
    */
   readonly databaseTimeoutMs?: number;
   /** Wraps every handler, inside its transaction if it has one, to restore context such as the tenant from the event's headers. */

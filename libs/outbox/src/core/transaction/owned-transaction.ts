@@ -6,6 +6,7 @@ import { ConnectionState } from './connection/connection-state.js';
 import { NO_LIMIT, startWatchdog, withWatchdog } from './connection/connection-watchdog.js';
 import { withDefaultTypes } from './connection/default-types.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
+import { holdsConnection } from './connection/second-connections.js';
 import { ambientScope, runInScope } from './scope/scope.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
 import { unfinishedWorkError } from './transaction-errors.js';
@@ -32,7 +33,11 @@ async function runOnOwnRunner<T>(
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
 ): Promise<T> {
-  const runner = await checkOut(dataSource, (fresh) => begin(fresh, isolation));
+  const runner = await checkOut(
+    dataSource,
+    (fresh) => begin(fresh, isolation),
+    () => holdsConnection(dataSource),
+  );
   const root = trackTransaction(dataSource, runner, { isOwned: true });
   const { transaction } = root;
   const watchdog = startWatchdog(runner, NO_LIMIT);

@@ -1,8 +1,9 @@
+import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { resolvesWithin } from '../support/timing.js';
 import { outsideTransaction } from './ambient-context.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
-import { databaseTimeoutMs } from './connection/database-timeout.js';
+import { databaseTimeoutMs, stallLimitMs } from './connection/database-timeout.js';
 import { clientOf } from './connection/pg-client.js';
 import { type LastStatement, sendCommit } from './connection/send-with-commit.js';
 import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';
@@ -39,6 +40,7 @@ export class TrackedTransaction {
   /** The savepoints whose code has taken or released a session advisory lock, and whether such a statement was refused. */
   readonly sessionLocks = new Set<Savepoint | 'refused'>();
   private writes = 0;
+  private hasWarned = false;
   private resolveEnded: () => void = () => undefined;
   /** Resolves when the outcome is known. */
   readonly ended = new Promise<void>((resolve) => {
@@ -98,27 +100,36 @@ export class TrackedTransaction {
   }
 
   async waitForEmits(ended: Promise<void> | undefined): Promise<void> {
-    if (ended !== undefined && (await this.stallsBefore(ended))) throw stalledEmitError();
+    if (ended !== undefined && (await this.stallsBefore(ended, 'an earlier emit'))) throw stalledEmitError();
   }
 
   /**
-   * True if the open transaction makes no progress for a whole timeout before `work` ends. Reads do not count as progress,
-   * because they may be polling for the result of `work`.
+   * True if the open transaction is idle for the stall limit, without a write in between, before `work` ends. A read does
+   * not restart that time, because it may be polling for the result of `work`.
+   *
+   * @param what names `work` in the warning.
    */
-  async stallsBefore(work: Promise<unknown>): Promise<boolean> {
+  async stallsBefore(work: Promise<unknown>, what: string): Promise<boolean> {
     const ended = Promise.allSettled([work]);
+    let idleMs = 0;
     for (let seen = this.writes; !(await resolvesWithin(this.timeoutMs, ended)) && !this.isOver; seen = this.writes) {
-      if (seen === this.writes && !this.order.isBusy) return true;
+      if (seen !== this.writes) idleMs = 0;
+      if (seen !== this.writes || this.order.isBusy) continue;
+      idleMs += this.timeoutMs;
+      if (idleMs >= stallLimitMs(this.dataSource)) return true;
+      this.warnOfWait(what);
     }
     return false;
   }
 
-  /** Waits for work that was not awaited. The timeout does not end a statement that the server is executing. */
+  /** Waits for work that was not awaited. The stall limit does not end a statement that the server is executing. */
   async waitFor(work: Promise<unknown>): Promise<void> {
     const ended = Promise.allSettled([work]);
-    while (!(await resolvesWithin(this.timeoutMs, ended))) {
-      const isExecuting = !this.runner.isReleased && clientOf(this.runner)?.readyForQuery === false;
-      if (!isExecuting) throw unfinishedWorkError();
+    for (let waitedMs = this.timeoutMs; !(await resolvesWithin(this.timeoutMs, ended)); waitedMs += this.timeoutMs) {
+      if (this.runner.isReleased) throw unfinishedWorkError();
+      if (clientOf(this.runner)?.readyForQuery === false) continue;
+      if (waitedMs >= stallLimitMs(this.dataSource)) throw unfinishedWorkError();
+      this.warnOfWait('work that was not awaited');
     }
   }
 
@@ -142,6 +153,14 @@ export class TrackedTransaction {
     if (this.isOver) return;
     this.stack.root.markUndone(cause);
     this.end('rolled-back');
+  }
+
+  private warnOfWait(what: string): void {
+    if (this.hasWarned) return;
+    this.hasWarned = true;
+    new Logger('Outbox').warn(
+      `code in an idle transaction has waited at least ${this.timeoutMs} ms for ${what}. The cause is a slow step or a deadlock in the application. A deadlock is ended after ${stallLimitMs(this.dataSource)} ms; set databaseTimeoutMs to change that limit.`,
+    );
   }
 
   private async commitNow<T>(send: () => Promise<T>): Promise<T> {

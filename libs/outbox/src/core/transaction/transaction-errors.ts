@@ -69,7 +69,7 @@ export function partialWriteError(cause: unknown): TransactionNotCommittedError 
 
 export function overlapError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a nested transaction or call made no progress for databaseTimeoutMs, so the next one ran at the same time. They share one connection, where locks and settings cannot keep them apart, so they were rolled back. Await one before you start the other, or start them in outsideTransaction().',
+    'a nested transaction or call made no progress for databaseTimeoutMs (5 minutes if unset), so the next one ran at the same time. They share one connection, where locks and settings cannot keep them apart, so they were rolled back. Await one before you start the other, or start them in outsideTransaction().',
   );
 }
 
@@ -81,7 +81,7 @@ export function replacedSettingError(name: string): TransactionNotCommittedError
 
 export function stalledEmitError(): EventNotStoredError {
   return new EventNotStoredError(
-    'an earlier emit of this transaction did not finish within databaseTimeoutMs, so nothing was stored. Check the asynchronous validators of its event.',
+    'an earlier emit of this transaction did not finish within databaseTimeoutMs (5 minutes if unset), so nothing was stored. Check the asynchronous validators of its event.',
     { retryable: true, cause: undefined },
   );
 }

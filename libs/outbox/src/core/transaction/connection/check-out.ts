@@ -23,16 +23,18 @@ const checkOuts = new WeakMap<PgPool, Progress>();
  * is closed and replaced; otherwise the next COMMIT would include the abandoned work.
  *
  * @param begin runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails.
+ * @param hasOtherDeadline suspends the deadline for the pool while it returns true.
  * @throws DatabaseUnreachableError when the pool or the server does not respond in time.
  */
 export async function checkOut(
   dataSource: DataSource,
   begin?: (runner: QueryRunner) => Promise<void>,
+  hasOtherDeadline: () => boolean = () => false,
 ): Promise<QueryRunner> {
   const pool = poolOf(dataSource);
   for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
     const runner = dataSource.createQueryRunner();
-    if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource));
+    if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource), hasOtherDeadline);
     const watchdog = startWatchdog(runner);
     try {
       if (!isKnownToBeIdle(runner)) await requireIdle(runner);
@@ -73,9 +75,15 @@ async function requireIdle(runner: QueryRunner): Promise<void> {
 }
 
 /** The pool serves its queue in order, so the wait continues for as long as that queue moves. */
-async function connect(runner: QueryRunner, pool: PgPool, timeoutMs: number): Promise<void> {
+async function connect(
+  runner: QueryRunner,
+  pool: PgPool,
+  timeoutMs: number,
+  hasOtherDeadline: () => boolean,
+): Promise<void> {
   const progress = watchCheckOuts(pool);
   const connected = runner.connect();
+  while (hasOtherDeadline()) if (await resolvesWithin(timeoutMs, connected)) return;
   for (let seen = -1; seen !== progress.count; ) {
     seen = progress.count;
     if (await resolvesWithin(timeoutMs, connected)) return;

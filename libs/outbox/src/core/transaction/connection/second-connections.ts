@@ -5,7 +5,7 @@ import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { standstillOf, watchCheckOuts } from './check-out.js';
 import { BackendProbe } from './connection-watchdog.js';
-import { databaseTimeoutMs } from './database-timeout.js';
+import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
 import { clientOf, hasState, poolOf } from './pg-client.js';
 
 const QUERY_CANCELED = '57014';
@@ -13,6 +13,7 @@ const QUERY_CANCELED = '57014';
 /**
  * Limits two waits of code that uses a second connection while its transaction holds the first: for the pool, and for a
  * lock of that transaction. PostgreSQL cannot see these deadlocks, because the transaction is waiting in the application.
+ * The library cannot see whether the transaction awaits that code either, so both waits last until the stall limit.
  */
 export function hookSecondConnections(dataSource: DataSource): void {
   const { driver } = dataSource;
@@ -32,6 +33,11 @@ export function hookSecondConnections(dataSource: DataSource): void {
   };
 }
 
+/** True while a connection that the running code requests is a second one, so that the stall limit applies. */
+export function holdsConnection(dataSource: DataSource): boolean {
+  return holdersBeside(dataSource, undefined).length > 0;
+}
+
 async function limitPoolWait(
   dataSource: DataSource,
   holders: TrackedTransaction[],
@@ -39,7 +45,7 @@ async function limitPoolWait(
 ): Promise<unknown> {
   const pool = poolOf(dataSource);
   if (pool === undefined) return request;
-  const timeoutMs = databaseTimeoutMs(dataSource);
+  const limitMs = stallLimitMs(dataSource);
   const progress = watchCheckOuts(pool);
   const countWaiting = (): number =>
     new Set([...progress.waiting.values()].flat().filter(({ isOver }) => !isOver)).size;
@@ -48,8 +54,8 @@ async function limitPoolWait(
   const mayWait = progress.exhaustedBy === undefined || countWaiting() < progress.exhaustedBy;
   try {
     if (mayWait) {
-      const standstill = standstillOf(pool, timeoutMs);
-      const stalled = await stalledBy(request, holders);
+      const standstill = standstillOf(pool, limitMs);
+      const stalled = await stalledBy(request, 'a second connection', holders);
       const isServed = stalled.length === 0 || (await Promise.race([request.then(() => true), standstill]));
       if (isServed || stalled.every(({ isOver }) => isOver)) return request;
       // A single waiter may just be behind slow queries, so exhaustion takes two, unless the pool has one connection.
@@ -60,17 +66,19 @@ async function limitPoolWait(
   }
   // A pool request cannot be canceled, so release its connection on arrival. The error below covers a failure.
   request.then(([, release]) => release()).catch(() => undefined);
-  throw secondConnectionError(mayWait ? timeoutMs : undefined);
+  throw secondConnectionError(mayWait ? limitMs : undefined);
 }
 
 function limitLockWait<T>(dataSource: DataSource, runner: QueryRunner, sql: string, statement: Promise<T>): Promise<T> {
   const holders = holdersBeside(dataSource, runner);
   if (holders.length === 0) return statement;
   let cancellation: Promise<boolean> | undefined;
+  const findStalled = (): Promise<TrackedTransaction[]> =>
+    stalledBy(statement, 'a statement on a second connection', holders);
   const watch = async (): Promise<void> => {
-    for (let stalled = await stalledBy(statement, holders); stalled.length > 0; ) {
+    for (let stalled = await findStalled(); stalled.length > 0; ) {
       cancellation = cancelIfBlocked(dataSource, runner, sql, stalled).catch(() => false); // no client for the probe
-      stalled = (await cancellation) ? [] : await stalledBy(statement, holders);
+      stalled = (await cancellation) ? [] : await findStalled();
     }
   };
   void watch();
@@ -109,9 +117,13 @@ function holdersBeside(dataSource: DataSource, runner: QueryRunner | undefined):
 }
 
 /** The holders that have stopped making progress. Empty if `work` ends first, or if they all have ended. */
-async function stalledBy(work: Promise<unknown>, holders: TrackedTransaction[]): Promise<TrackedTransaction[]> {
+async function stalledBy(
+  work: Promise<unknown>,
+  what: string,
+  holders: TrackedTransaction[],
+): Promise<TrackedTransaction[]> {
   if (holders.length === 0) return [];
-  const stalls = Promise.all(holders.map((holder) => holder.stallsBefore(work)));
+  const stalls = Promise.all(holders.map((holder) => holder.stallsBefore(work, what)));
   const hasStalled = await Promise.race([Promise.allSettled([work]).then(() => undefined), stalls]);
   return holders.filter((_, index) => hasStalled?.[index]);
 }

@@ -49,8 +49,8 @@ export class Scope {
   private readonly failures: { readonly error: unknown; readonly savepoint: Savepoint }[] = [];
   /** True for a nested `dataSource.transaction()`, which without the library would have its own settings. */
   hasOwnSettings = false;
-  /** Resolves when the next call inside this scope may set its savepoint. */
-  private nextCallMayStart: Promise<unknown> | undefined;
+  /** The newest call inside this scope, until it ends. The next call waits for it. */
+  private lastCall: { readonly mayStart: Promise<unknown>; readonly ended: Promise<void> } | undefined;
   private resolveEnded: () => void = () => undefined;
   private readonly ended: Promise<void>;
 
@@ -146,12 +146,16 @@ export class Scope {
 
   /**
    * Runs `work` in a scope of its own with a savepoint. Savepoints form a stack, so the calls of one scope run one at a
-   * time. If one stalls, the next starts anyway, because the running one may be waiting for it.
+   * time. At the stall limit, the next starts anyway, because the running one may be waiting for it.
    */
   runCall<T>(work: (call: Scope) => Promise<T>, savepoint: Savepoint): Promise<T> {
     const call = new Scope(this.transaction, this.transaction.savepoints.create(savepoint), this);
-    const mayStart = this.nextCallMayStart ?? Promise.resolve();
-    this.nextCallMayStart = mayStart.then(() => this.transaction.stallsBefore(call.ended));
+    const previous = this.lastCall;
+    const mayStart: Promise<unknown> =
+      previous?.mayStart.then(() =>
+        this.transaction.stallsBefore(previous.ended, 'an earlier nested transaction or call'),
+      ) ?? Promise.resolve();
+    this.lastCall = { mayStart, ended: call.ended };
     const result = mayStart.then(() => {
       this.runningCalls.add(call);
       if (this.runningCalls.size > 1) for (const running of this.runningCalls) running.hasOverlapped = true;
@@ -161,6 +165,7 @@ export class Scope {
     return this.track(result, savepoint, () => {
       this.pendingCalls -= 1;
       this.runningCalls.delete(call);
+      if (this.lastCall?.ended === call.ended) this.lastCall = undefined;
       if (call.hasOverlapped && call.savepoint.needsIsolation) this.fail(overlapError(), this.savepoint);
       call.resolveEnded();
     });
