@@ -1,10 +1,11 @@
+import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { installNest11, NEST_11 } from '../../../support/nest-11.js';
 import { checkPrograms } from './check-programs.js';
 import { comparedPrograms } from './compared/arbitraries.js';
-import { differencesOf } from './compared/differences.js';
+import { DOCUMENTED_REJECTIONS, differencesOf } from './compared/differences.js';
 import { printCompared } from './compared/program.js';
 import { anyPrograms, plainPrograms } from './generator/arbitraries.js';
 import { Coverage } from './oracle/coverage.js';
@@ -16,7 +17,7 @@ import { compileWorker, WorkerProcess } from './worker-process.js';
 const IS_LONG = process.env.OUTBOX_TEST_FAULTS === 'long';
 const PROGRAMS = Number(process.env.OUTBOX_TEST_PROGRAMS ?? (IS_LONG ? 20_000 : 500));
 const PLAIN_PROGRAMS = Math.ceil(PROGRAMS / 4);
-const COMPARED_PROGRAMS = Math.ceil(PROGRAMS / 12);
+const COMPARED_PROGRAMS = Math.ceil(PROGRAMS / 6);
 const TIMEOUT_MS = 180_000 + PROGRAMS * 200;
 
 /** Far below the usual shares, because the speed of the machine decides some races. */
@@ -29,18 +30,18 @@ const STACKS = [
 
 describe.each(STACKS)('generated programs on $name', { timeout: TIMEOUT_MS }, ({ project, install }) => {
   let withLibrary: WorkerProcess;
-  let withShortTimeout: WorkerProcess;
+  let withSkippingClock: WorkerProcess;
   let withoutLibrary: WorkerProcess;
 
   beforeAll(async () => {
     await install?.();
     const entry = await compileWorker(project);
     withLibrary = new WorkerProcess(entry, 'with-library');
-    withShortTimeout = new WorkerProcess(entry, 'with-short-timeout');
+    withSkippingClock = new WorkerProcess(entry, 'with-skipping-clock');
     withoutLibrary = new WorkerProcess(entry, 'without-library');
   }, 900_000);
 
-  afterAll(() => Promise.all([withLibrary?.stop(), withShortTimeout?.stop(), withoutLibrary?.stop()]));
+  afterAll(() => Promise.all([withLibrary?.stop(), withSkippingClock?.stop(), withoutLibrary?.stop()]));
 
   it.each(['timer chain', 'long-lived timers'] as const)(
     'plain TypeORM code retains no ended transaction, with or without the library: %s',
@@ -74,15 +75,15 @@ describe.each(STACKS)('generated programs on $name', { timeout: TIMEOUT_MS }, ({
     expect(rejecting / PLAIN_PROGRAMS).toBeGreaterThan(0.25);
   });
 
-  it('a decorated method has the result that it has in plain TypeORM, or is rejected and stores nothing', async () => {
+  it('a decorated method has the result that it has in plain TypeORM, unless a documented difference rejects it', async () => {
     let committed = 0;
     await checkPrograms(comparedPrograms(), COMPARED_PROGRAMS, async (program) => {
       const [plain, decorated] = await Promise.all([
         withoutLibrary.runCompared(program),
-        withShortTimeout.runCompared(program),
+        withSkippingClock.runCompared(program),
       ]);
       if (decorated.error === undefined) committed += 1;
-      const differences = differencesOf(plain, decorated);
+      const differences = differencesOf(program, plain, decorated);
       if (differences.length === 0) return undefined;
       const outcomes = [`// plain: ${JSON.stringify(plain)}`, `// decorated: ${JSON.stringify(decorated)}`];
       return [printCompared(program), ...outcomes, ...differences].join('\n');
@@ -102,6 +103,11 @@ describe.each(STACKS)('generated programs on $name', { timeout: TIMEOUT_MS }, ({
 
     for (const [situation, share] of coverage.shares()) expect(share, situation).toBeGreaterThan(MIN_SHARE);
   });
+});
+
+it('the table of differences lists every rejection that the comparison accepts', async () => {
+  const page = await readFile(new URL('../../../../docs/concepts/transactions.md', import.meta.url), 'utf8');
+  expect(DOCUMENTED_REJECTIONS.filter(({ row }) => !page.includes(`| ${row} `))).toEqual([]);
 });
 
 /** Everything but the order of events. */

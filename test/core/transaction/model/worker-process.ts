@@ -39,7 +39,7 @@ export class WorkerProcess {
 
   constructor(
     private readonly entry: string,
-    private readonly mode: 'with-library' | 'with-short-timeout' | 'without-library',
+    private readonly mode: 'with-library' | 'with-skipping-clock' | 'without-library',
   ) {}
 
   async run(program: Program): Promise<Trace> {

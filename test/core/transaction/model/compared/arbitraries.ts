@@ -1,17 +1,36 @@
 import fc from 'fast-check';
-import type { Action, ComparedProgram, SimpleAction, Transaction } from './program.js';
+import {
+  type Action,
+  actionsIn,
+  type ComparedProgram,
+  MAX_SLOW_STEPS,
+  type SimpleAction,
+  type Transaction,
+} from './program.js';
 
 type Weights = Partial<Record<SimpleAction, number>>;
 
-/** Waits are rare, because they take most of the time. */
-const IN_TRANSACTION: Weights = { write: 36, slow: 2, stall: 1 };
+const IN_TRANSACTION: Weights = {
+  write: 18,
+  slow: 8,
+  stall: 1,
+  'write beside same tenant': 6,
+  'write beside other tenant': 1,
+  'unawaited outside write': 2,
+  'unawaited outside lock': 2,
+};
 const IN_METHOD: Weights = {
   write: 6,
   deposit: 3,
+  slow: 6,
   throw: 2,
   'vetoed save': 2,
   'outside write': 3,
   'unawaited audit': 3,
+  'unawaited outside write': 3,
+  'unawaited outside call': 2,
+  'unawaited outside lock': 2,
+  'unawaited slow transaction': 2,
   'concurrent emits': 4,
   'unawaited invalid emit': 1,
   'error under session lock': 1,
@@ -43,15 +62,19 @@ function slowSiblings(): fc.Arbitrary<Transaction[]> {
   ]);
 }
 
+function countSlowSteps(body: readonly Action[]): number {
+  return actionsIn(body).filter((action) => action.includes('slow') || action === 'concurrent emits').length;
+}
+
 export function comparedPrograms(): fc.Arbitrary<ComparedProgram> {
   const action = fc.oneof(
     ...choicesOf(IN_METHOD),
-    { weight: 14, arbitrary: transactions('outer') },
+    { weight: 20, arbitrary: transactions('outer') },
     { weight: 1, arbitrary: slowSiblings() },
   );
   return fc.record({
     pool: fc.constantFrom('large', 'large', 'large', 'one free'),
     caller: fc.constantFrom('none', 'none', 'none', 'none', 'none', 'transaction'),
-    body: fc.array(action, { minLength: 1, maxLength: 4 }),
+    body: fc.array(action, { minLength: 1, maxLength: 4 }).filter((body) => countSlowSteps(body) <= MAX_SLOW_STEPS),
   });
 }

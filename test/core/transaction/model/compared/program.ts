@@ -1,6 +1,6 @@
 /**
  * A method that is run twice: as plain TypeORM code, and with `@EmitsEvent`. It has one possible result in plain TypeORM.
- * The generator leaves out the differences that docs/concepts/transactions.md lists.
+ * Of the differences that docs/concepts/transactions.md lists, the generator includes only those that reject the call.
  */
 export interface ComparedProgram {
   /** The connections that the pool can provide to the decorated run. */
@@ -10,16 +10,30 @@ export interface ComparedProgram {
   readonly body: readonly Action[];
 }
 
+/** Longer than the default `databaseTimeoutMs`. The slow steps of one program stay below the stall limit together. */
+export const SLOW_MS = 65_000;
+export const MAX_SLOW_STEPS = 4;
+/** Longer than the default stall limit. */
+export const STALL_MS = 400_000;
+
 /** The code of each action without a body. `manager` is that of the innermost transaction, or of the DataSource. */
 export const SIMPLE_ACTIONS = {
   write: 'await manager.insert(Entry, entry);',
   deposit: 'await deposit(manager);',
-  slow: 'await sleep(longerThanDatabaseTimeout);',
-  stall: 'await sleep(twiceDatabaseTimeout);',
+  slow: 'await sleep(SLOW_MS);',
+  stall: 'await sleep(STALL_MS);',
   throw: "throw new Error('planned');",
   'vetoed save': 'await entries.save(entryWhoseAfterInsertThrows).catch(ignore);',
   'outside write': 'await outsideTransaction(() => entries.insert(entry));',
   'unawaited audit': 'void entries.count().then(() => audits.save(audit));',
+  'unawaited outside write': 'void outsideTransaction(() => entries.insert(entry));',
+  'unawaited outside call': 'void outsideTransaction(() => outbox.transaction((own) => own.insert(Entry, entry)));',
+  'unawaited outside lock': 'void outsideTransaction(() => lockAccount().then(() => entries.insert(entry)));',
+  'unawaited slow transaction':
+    'void dataSource.transaction((own) => sleep(SLOW_MS).then(() => own.insert(Entry, entry)));',
+  'write beside same tenant': 'await Promise.all([transactionOf(tenant, untilWritten), manager.insert(Entry, entry)]);',
+  'write beside other tenant':
+    "await Promise.all([transactionOf('west', untilWritten), manager.insert(Entry, entry)]);",
   'concurrent emits': 'await Promise.all([slowlyValidated, other].map((event) => outbox.emit(event)));',
   'unawaited invalid emit': 'void outbox.emit(invalid); await entries.count();',
   'error under session lock': 'await withAdvisoryLock(() => dataSource.query("select 1 / 0"));',
@@ -50,6 +64,11 @@ export interface Outcome {
     readonly events: readonly string[];
   };
   readonly incidents: readonly string[];
+}
+
+/** The simple actions of a body, at any depth. */
+export function actionsIn(body: readonly Action[]): SimpleAction[] {
+  return body.flatMap((action) => (typeof action === 'string' ? action : action.flatMap((one) => actionsIn(one.body))));
 }
 
 export function printCompared({ pool, caller, body }: ComparedProgram): string {

@@ -1,12 +1,22 @@
-import { setTimeout } from 'node:timers/promises';
 import type { DataSource, EntityManager } from 'typeorm';
+import { gate } from '../../../../support/gate.js';
+import { sleep } from '../../../../support/skipping-clock.js';
 import { type Database, POOL_SIZE } from '../worker/database.js';
 import type { Library } from '../worker/library.js';
 import { Entry } from './entry.js';
-import type { Action, ComparedProgram, Outcome, SimpleAction, Transaction } from './program.js';
+import {
+  type Action,
+  type ComparedProgram,
+  type Outcome,
+  type SimpleAction,
+  SLOW_MS,
+  STALL_MS,
+  type Transaction,
+} from './program.js';
 
-/** The `databaseTimeoutMs` of the decorated run. */
-export const SHORT_TIMEOUT_MS = 1000;
+type Work = () => Promise<unknown>;
+
+const LOCK_ACCOUNT = 'select balance from model_account for update';
 
 const CREATE_TABLES = `
   create table model_entry (name text primary key, tenant text default current_setting('app.tenant', true));
@@ -30,7 +40,7 @@ export class ComparedRun {
   private readonly dataSource: DataSource;
   /** The plain run's stand-in for the outbox. */
   private readonly emitted: string[] = [];
-  private readonly audits: Promise<void>[] = [];
+  private readonly unawaited: Promise<void>[] = [];
   private error: unknown;
   private hasSettled = false;
 
@@ -56,14 +66,14 @@ export class ComparedRun {
     const occupied = Array.from({ length }, () => dataSource.createQueryRunner());
     await Promise.all(occupied.map((runner) => runner.connect()));
     const work = (): Promise<void> => this.runBody(body, '', dataSource.manager);
-    const method = (): Promise<unknown> => library?.service.method(work) ?? work().then(() => this.emit('returned'));
+    const method = (): Promise<unknown> => library?.service.method(work) ?? work().then(() => this.finishPlainMethod());
     try {
       await (caller === 'none' ? method() : dataSource.transaction(() => method().then(() => deposit(dataSource))));
     } catch (error) {
       this.error = error;
     }
     await Promise.all(occupied.map((runner) => runner.release()));
-    await Promise.all(this.audits);
+    await Promise.all(this.unawaited);
     this.hasSettled = true;
   }
 
@@ -90,8 +100,8 @@ export class ComparedRun {
 
   private runTransaction({ tenant, locks, body }: Transaction, path: string): Promise<void> {
     return this.dataSource.transaction(async (manager) => {
-      await manager.query("select set_config('app.tenant', $1, true)", [tenant]);
-      const [account] = locks ? await manager.query('select balance from model_account for update') : [];
+      await setTenant(manager, tenant);
+      const [account] = locks ? await manager.query(LOCK_ACCOUNT) : [];
       await this.runBody(body, path, manager);
       if (locks) await manager.query('update model_account set balance = $1', [account.balance + 10]);
       await manager.insert(Entry, { name: `${path}end` });
@@ -99,31 +109,48 @@ export class ComparedRun {
   }
 
   private async runSimple(action: SimpleAction, name: string, manager: EntityManager): Promise<unknown> {
-    const { library } = this;
-    const entries = this.dataSource.getRepository(Entry);
+    const { dataSource, library } = this;
+    const entries = dataSource.getRepository(Entry);
+    const write = (on: EntityManager): Promise<unknown> => on.insert(Entry, { name });
+    const outside = (work: Work): Promise<unknown> => library?.outsideTransaction(work) ?? work();
     switch (action) {
       case 'write':
-        return manager.insert(Entry, { name });
+        return write(manager);
       case 'deposit':
         return deposit(manager);
       case 'slow':
-        return setTimeout(SHORT_TIMEOUT_MS * 1.2);
+        return sleep(SLOW_MS);
       case 'stall':
-        return setTimeout(SHORT_TIMEOUT_MS * 2.2);
+        return sleep(STALL_MS);
       case 'throw':
         throw new Error('planned');
       case 'vetoed save':
         return entries.save({ name }).catch(() => undefined);
-      case 'outside write': {
-        const write = (): Promise<unknown> => entries.insert({ name });
-        return library?.outsideTransaction(write) ?? write();
+      case 'outside write':
+        return outside(() => entries.insert({ name }));
+      case 'unawaited outside write':
+        return this.startUnawaited(() => outside(() => entries.insert({ name })));
+      case 'unawaited outside call':
+        return this.startUnawaited(() =>
+          outside(() => library?.outbox.transaction(write) ?? dataSource.transaction(write)),
+        );
+      case 'unawaited outside lock':
+        return this.startUnawaited(() =>
+          outside(() => dataSource.query(LOCK_ACCOUNT).then(() => entries.insert({ name }))),
+        );
+      case 'unawaited slow transaction':
+        return this.startUnawaited(() => dataSource.transaction((own) => sleep(SLOW_MS).then(() => write(own))));
+      case 'write beside same tenant': {
+        const [{ tenant }] = await manager.query("select current_setting('app.tenant') as tenant");
+        return this.runBeside(tenant, () => write(manager));
       }
+      case 'write beside other tenant':
+        return this.runBeside('west', () => write(manager));
       case 'unawaited audit':
-        return this.startAudit(() => entries.count().then(() => entries.save({ name })));
+        return this.startUnawaited(() => entries.count().then(() => entries.save({ name })));
       case 'concurrent emits':
         return Promise.all([`${name} slow`, name].map((one) => this.emit(one)));
       case 'unawaited invalid emit':
-        if (library === undefined) throw new Error('an event is missing');
         void this.emit('');
         return entries.count();
       case 'error under session lock':
@@ -131,9 +158,26 @@ export class ComparedRun {
     }
   }
 
-  /** The run waits for the audit without handling its rejection. */
-  private startAudit(audit: () => Promise<unknown>): void {
-    this.audits.push(new Promise((resolve) => void audit().finally(resolve)));
+  /** Runs `work` while a nested transaction of this tenant is open. */
+  private runBeside(tenant: string, work: Work): Promise<unknown> {
+    const [isSet, ended] = [gate(), gate()];
+    const nested = this.dataSource.transaction(async (manager) => {
+      await setTenant(manager, tenant);
+      isSet.open();
+      await ended.opened;
+    });
+    return Promise.all([nested, isSet.opened.then(work).finally(ended.open)]);
+  }
+
+  /** The run waits for the work without handling its rejection. */
+  private startUnawaited(work: Work): void {
+    this.unawaited.push(new Promise((resolve) => void work().finally(resolve)));
+  }
+
+  /** As in a call, an invalid emit that was not awaited fails the method only when it returns. */
+  private finishPlainMethod(): void {
+    if (this.emitted.includes('')) throw new Error('an event is missing');
+    this.emitted.push('returned');
   }
 
   private async emit(name: string): Promise<unknown> {
@@ -151,6 +195,10 @@ export class ComparedRun {
       await session.query('select pg_advisory_unlock(9)').finally(() => runner?.release());
     }
   }
+}
+
+function setTenant(manager: EntityManager, tenant: string): Promise<unknown> {
+  return manager.query("select set_config('app.tenant', $1, true)", [tenant]);
 }
 
 function deposit(on: Pick<EntityManager, 'query'>): Promise<unknown> {

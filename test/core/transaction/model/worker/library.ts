@@ -1,6 +1,5 @@
 import 'reflect-metadata';
-import { setImmediate } from 'node:timers/promises';
-import { Injectable } from '@nestjs/common';
+import { Injectable, type LogLevel } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { IsNotEmpty, ValidateBy } from 'class-validator';
 import {
@@ -15,6 +14,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource, type EntityManager } from 'typeorm';
+import { sleep } from '../../../../support/skipping-clock.js';
+import { SLOW_MS } from '../compared/program.js';
 
 @OutboxEvent('step.done', { aggregate: 'step' })
 class StepDone {
@@ -28,7 +29,10 @@ class EntryNoted {
   aggregate = 'one';
 
   @IsNotEmpty()
-  @ValidateBy({ name: 'slow', validator: { validate: (name) => !name.endsWith('slow') || setImmediate(true) } })
+  @ValidateBy({
+    name: 'slow',
+    validator: { validate: (name) => !name.endsWith('slow') || sleep(SLOW_MS).then(() => true) },
+  })
   name: string;
 }
 
@@ -53,7 +57,7 @@ class Service {
 export type Library = Awaited<ReturnType<typeof loadLibrary>>;
 
 /** Starts both modules on the DataSource. No other file of the worker imports the library. */
-export async function loadLibrary(dataSource: DataSource, databaseTimeoutMs: number | undefined) {
+export async function loadLibrary(dataSource: DataSource, logger: LogLevel[]) {
   const database = {
     module: class DatabaseModule {},
     global: true,
@@ -63,7 +67,6 @@ export async function loadLibrary(dataSource: DataSource, databaseTimeoutMs: num
   const outboxModule = OutboxModule.forRoot({
     destinations: { memory: { transport: new MemoryTransport() } },
     routes: [{ events: [StepDone, EntryNoted], to: ['memory'] }],
-    databaseTimeoutMs,
     dispatcher: { enabled: false },
   });
   const root = {
@@ -71,9 +74,7 @@ export async function loadLibrary(dataSource: DataSource, databaseTimeoutMs: num
     imports: [database, outboxModule, InboxModule.forRoot({ allowUnsigned: true })],
     providers: [Service],
   };
-  const app = await NestFactory.createApplicationContext(root, {
-    logger: databaseTimeoutMs === undefined ? ['error'] : false,
-  });
+  const app = await NestFactory.createApplicationContext(root, { logger });
   return {
     service: app.get(Service),
     outbox: app.get(OutboxService),

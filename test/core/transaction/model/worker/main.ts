@@ -1,6 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
+import type { LogLevel } from '@nestjs/common';
+import { SkippingClock } from '../../../../support/skipping-clock.js';
 import type { ComparedProgram, Outcome } from '../compared/program.js';
-import { ComparedRun, SHORT_TIMEOUT_MS } from '../compared/run.js';
+import { ComparedRun } from '../compared/run.js';
 import type { Program } from '../program.js';
 import type { Trace } from '../trace.js';
 import { Database } from './database.js';
@@ -21,10 +23,11 @@ const HANG_TIMEOUT_MS = 20_000;
 const [url = '', mode] = process.argv.slice(2);
 const database = await Database.connect(url);
 const { dataSource } = database;
-const timeoutMs = mode === 'with-short-timeout' ? SHORT_TIMEOUT_MS : undefined;
+const logLevels: LogLevel[] = mode === 'with-library' ? ['error'] : [];
 const library =
-  mode === 'without-library' ? undefined : await (await import('./library.js')).loadLibrary(dataSource, timeoutMs);
+  mode === 'without-library' ? undefined : await (await import('./library.js')).loadLibrary(dataSource, logLevels);
 await ComparedRun.prepare(database);
+if (mode !== 'with-library') await SkippingClock.start(url);
 const operations = new Operations(dataSource, library);
 const unhandled: string[] = [];
 
