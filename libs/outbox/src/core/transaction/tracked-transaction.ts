@@ -109,7 +109,7 @@ export class TrackedTransaction {
    *
    * @param what names `work` in the warning.
    */
-  async stallsBefore(work: Promise<unknown>, what: string): Promise<boolean> {
+  async stallsBefore(work: Promise<unknown>, what = 'other work'): Promise<boolean> {
     const ended = Promise.allSettled([work]);
     let idleMs = 0;
     for (let seen = this.writes; !(await resolvesWithin(this.timeoutMs, ended)) && !this.isOver; seen = this.writes) {

@@ -49,6 +49,11 @@ function valueIn(match: RegExpExecArray | null, bound: readonly unknown[]): unkn
   return value === undefined || typeof value === 'object' ? value : String(value);
 }
 
+/** A copy of version 0.3.0 in the same process shares LocalSettings, and both passes and expects only names. */
+function withUnknownValues(names: readonly string[]): Setting[] {
+  return names.map((name) => ({ name, value: Symbol('unknown') }));
+}
+
 type Rows = readonly { readonly value: string | null }[];
 
 interface Change {
@@ -73,7 +78,12 @@ export class LocalSettings {
   constructor(private readonly query: (sql: string, values: unknown[]) => Promise<Rows>) {}
 
   /** Saves the current values of these settings. Await it before sending the statement that changes them. */
-  async note(settings: readonly Setting[], owner: Savepoint, setIn: Savepoint): Promise<void> {
+  async note(
+    names: readonly string[],
+    owner: Savepoint,
+    settings: readonly Setting[] = withUnknownValues(names),
+    setIn: Savepoint = owner,
+  ): Promise<void> {
     for (const { name, value } of settings) {
       const known = this.changes.find((change) => change.name === name && change.owner === owner);
       if (known !== undefined) {
@@ -98,7 +108,11 @@ export class LocalSettings {
    * A setting that this savepoint has changed, or is about to, and that a concurrent nested transaction has given another
    * value. Every value of that transaction counts, because its latest one may not have reached the server yet.
    */
-  replacedFor(savepoint: Savepoint, next: readonly Setting[]): string | undefined {
+  replacedFor(
+    savepoint: Savepoint,
+    names: readonly string[],
+    next: readonly Setting[] = withUnknownValues(names),
+  ): string | undefined {
     return this.changes.find(({ name, owner, values }) => {
       if (owner.undone !== undefined || owner.contains(savepoint)) return false;
       const expected = [

@@ -199,7 +199,8 @@ export async function sendStatement(
   const { transaction } = scope;
   const { settings } = transaction.savepoints;
   const changed = settingsIn(sql, parameters);
-  const replaced = settings.replacedFor(savepoint, changed);
+  const names = changed.map(({ name }) => name);
+  const replaced = settings.replacedFor(savepoint, names, changed);
   if (replaced !== undefined) {
     const error = replacedSettingError(replaced);
     scope.fail(error, savepoint);
@@ -211,7 +212,8 @@ export async function sendStatement(
     if (isWrite) countAtomicWrite();
     if (needsIsolation(sql)) savepoint.noteNeedsIsolation();
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(savepoint);
-    const noteAndSend = (): Promise<unknown> => settings.note(changed, scope.settingsOwner, savepoint).then(send);
+    const noteAndSend = (): Promise<unknown> =>
+      settings.note(names, scope.settingsOwner, changed, savepoint).then(send);
     return await transaction.sendWrite(savepoint, changed.length === 0 ? send : noteAndSend);
   } catch (error) {
     // On SQLite a failed write does not count, because only it is undone. PostgreSQL aborts the whole transaction.
