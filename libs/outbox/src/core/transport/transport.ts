@@ -60,6 +60,7 @@ export interface TransportHost {
  * - `delivered` only when the destination acknowledged that event.
  * - `signal` aborts on timeout (its reason is a `TimeoutError`), lease loss or shutdown. Stop, close what was opened
  *   for the call, and return. The outcome still counts until six times `publishTimeoutMs`, or for 100 ms at shutdown.
+ *   A listener can get longer; see that option.
  * - A rejection counts as `retry` for every event of the call and is reported as unclassified. In a call with one event,
  *   NonRetryableError, RetryLaterError and DestinationUnavailableError choose the outcome.
  * - Calls overlap; a transport that cannot run them concurrently must queue them.
