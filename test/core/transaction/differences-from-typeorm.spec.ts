@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import {
   ConfigurationError,
   DatabaseUnreachableError,
+  EmitsEvent,
   outsideTransaction,
   TransactionNotCommittedError,
 } from 'nestjs-transactional-outbox';
@@ -11,10 +12,17 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
-import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 
 type Work = () => Promise<unknown>;
 type Limit = (job: Work) => Promise<unknown>;
+
+class Decorated {
+  @EmitsEvent(OrderNoted, () => undefined)
+  run(work: Work): Promise<unknown> {
+    return work();
+  }
+}
 
 const POOL_SIZE = 3;
 const failure = new Error('the work failed');
@@ -25,10 +33,11 @@ let app: OutboxApp;
 beforeAll(async () => {
   database = await createMigratedDatabase();
   await database.query(`create table notes (name text, tenant text default nullif(current_setting('app.tenant', true), ''));
+    create function switch_tenant(name text) returns text language sql as $$select set_config('app.tenant', name, true)$$;
     create table account as select 0 as balance`);
   const options = { url: database.url, entities: [Order], synchronize: true, cache: true, poolSize: POOL_SIZE };
   dataSource = await new DataSource({ type: 'postgres', ...options }).initialize();
-  app = await startOutboxApp({ database, dataSource, outbox: { databaseTimeoutMs: 1000 } });
+  app = await startOutboxApp({ database, dataSource, providers: [Decorated], outbox: { databaseTimeoutMs: 1000 } });
 });
 afterAll(async () => {
   await app.close();
@@ -207,6 +216,7 @@ describe('a statement beside a nested transaction that has changed the same sett
     (work: Work): Work =>
     () =>
       call(() => work().then(() => Promise.reject(failure))).catch(String);
+  const random = sql("select set_config('app.tenant', gen_random_uuid()::text, true)");
   const [north, south] = [bound('north'), bound('south')];
 
   function runBeside(setOuter: Work, setInner: Work, statement: Work = () => note('beside')): Promise<unknown> {
@@ -230,11 +240,30 @@ describe('a statement beside a nested transaction that has changed the same sett
     ['a cast', north, sql('select set_config($1, $2::text, true)', 'app.tenant', 'north')],
     ['SET LOCAL', sql("SET LOCAL app.tenant = 'north';"), sql('set local app.tenant to North')],
     ['one expression', computed('rth'), computed('rth')],
+    ['an expression and a parameter', computed('rth'), north],
     ['the latest outer value', () => south().then(north), north],
     ['an inner change that was rolled back', north, undone(south)],
   ])('commits if the values are equal: %s', async (_, setOuter, setInner) => {
     await runBeside(setOuter, setInner);
     expect(await notes()).toEqual({ beside: 'north', after: 'north' });
+  });
+
+  it('stores nothing for another tenant if its error is caught in a transaction that TypeORM opened', async () => {
+    const [isSet, sent] = [gate(), gate()];
+    const inner: Work = () =>
+      south()
+        .then(isSet.open)
+        .then(() => sent.opened);
+    const outer = dataSource.transaction(async (manager) => {
+      const decorated = app.module.get(Decorated);
+      await decorated.run(north);
+      await Promise.allSettled([
+        decorated.run(() => dataSource.transaction(inner)),
+        isSet.opened.then(() => note('beside', manager)).finally(sent.open),
+      ]);
+    });
+    await expect(outer).rejects.toThrow('had replaced the setting');
+    expect(await notes()).toEqual({});
   });
 
   it('may set the same value again', async () => {
@@ -246,6 +275,15 @@ describe('a statement beside a nested transaction that has changed the same sett
     ['an expression with other parameters', computed('rth'), computed('ne')],
     ['lists with one start', sql('set local search_path = public, a'), sql('set local search_path = public, b')],
     ['objects', bound({ id: 1 }), bound({ id: 2 })],
+    ['one expression with two results', random, random],
+    [
+      'an outer change whose condition was false',
+      () => north().then(sql("select set_config('app.tenant', 'south', true) where false")),
+      south,
+    ],
+    ['an outer change by a function', () => north().then(sql("select switch_tenant('south')")), north],
+    ['an inner change by a function', north, () => north().then(sql("select switch_tenant('south')"))],
+    ['a change back by the statement itself', north, south, north],
     ['a later inner value', north, () => north().then(south)],
     ['an outer change that was rolled back', () => north().then(undone(south)), south],
     [

@@ -4,7 +4,8 @@ const EARLIER_ENLISTED = [2, 3].map((version) => Symbol.for(`nestjs-transactiona
 /**
  * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
  * hooks does too: if the library is installed twice or loaded again by a test runner, all copies share one set of hooks
- * and one ambient transaction. Increase the version when the members of a shared object change.
+ * and one ambient transaction. Another version in the key makes a released copy on the same DataSource an error, so keep
+ * shared objects usable by it: add only optional members and parameters.
  */
 export function processWide<T>(name: string, create: () => T): T {
   const key = Symbol.for(`nestjs-transactional-outbox/${name}/4`);

@@ -1,12 +1,8 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { Savepoint } from './savepoint-stack.js';
 
 const SET_LOCAL = /\bset\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
 /** Does not match if the last argument is `false`, which changes the session. */
 const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*false\s*\))/gi;
-/** What follows the name in these two forms, if the value is one literal, word or parameter. */
-const SET_LOCAL_VALUE = /^\s*(?:=|to\b)?\s*(?:'(?<literal>[^'\\]*)'|(?!default\b)(?<word>\w+))\s*(?:;|$)/i;
-const SET_CONFIG_VALUE = /^(?:::text)?\s*,\s*(?:'(?<literal>[^'\\]*)'|\$(?<position>\d+))(?:::text)?\s*,/i;
 /** PostgreSQL restores this setting itself at RELEASE, and rejects restoring it earlier. */
 const READ_ONLY = 'transaction_read_only';
 /** The condition skips text that only looked like a setting, whose name PostgreSQL would reject. */
@@ -17,41 +13,17 @@ const ALIASES = new Map([
   ['schema', 'search_path'],
 ]);
 
-interface Setting {
-  readonly name: string;
-  /** Only for comparison. The statement and its parameters stand for a value that the server computes. */
-  readonly value: unknown;
-}
-
-/** The transaction-local settings that a statement changes, in order, as far as its text shows them. */
-export function settingsIn(sql: string, parameters: unknown): Setting[] {
+/** The names of the transaction-local settings that a statement changes, as far as its text shows them. */
+export function settingsIn(sql: string, parameters: unknown): string[] {
   if (!/set_config|set\s+local/i.test(sql)) return [];
-  const bound: unknown[] = Array.isArray(parameters) ? [...parameters] : [];
-  const find = (namePattern: RegExp, valuePattern: RegExp) =>
-    [...sql.matchAll(namePattern)].map(({ 0: text, 1: name, 2: position, index }) => ({
-      index,
-      name: canonicalName(String(name ?? bound[Number(position) - 1])),
-      value: valueIn(valuePattern.exec(sql.slice(index + text.length)), bound) ?? [sql, bound],
-    }));
-  return [...find(SET_LOCAL, SET_LOCAL_VALUE), ...find(SET_CONFIG, SET_CONFIG_VALUE)]
-    .filter(({ name }) => name !== READ_ONLY)
-    .sort((a, b) => a.index - b.index);
-}
-
-function canonicalName(written: string): string {
-  const name = written.toLowerCase().replaceAll('"', '').replace(/\s+/, ' ');
-  return ALIASES.get(name) ?? name;
-}
-
-function valueIn(match: RegExpExecArray | null, bound: readonly unknown[]): unknown {
-  const { literal, word, position } = match?.groups ?? {};
-  const value = literal ?? word?.toLowerCase() ?? bound[Number(position) - 1];
-  return value === undefined || typeof value === 'object' ? value : String(value);
-}
-
-/** A copy of version 0.3.0 in the same process shares LocalSettings, and both passes and expects only names. */
-function withUnknownValues(names: readonly string[]): Setting[] {
-  return names.map((name) => ({ name, value: Symbol('unknown') }));
+  const names = [
+    ...[...sql.matchAll(SET_LOCAL)].map(([, name]) => name),
+    ...[...sql.matchAll(SET_CONFIG)].map(([, name, position]) => name ?? Object(parameters)[Number(position) - 1]),
+  ];
+  return names
+    .map((name) => String(name).toLowerCase().replaceAll('"', '').replace(/\s+/, ' '))
+    .map((name) => ALIASES.get(name) ?? name)
+    .filter((name) => name !== READ_ONLY);
 }
 
 type Rows = readonly { readonly value: string | null }[];
@@ -62,8 +34,11 @@ interface Change {
   readonly owner: Savepoint;
   /** The value to restore. Absent for the root savepoint, because PostgreSQL resets settings when the transaction ends. */
   readonly previous?: Promise<Rows>;
-  /** Oldest first, each with the savepoint whose rollback undoes it. */
-  readonly values: { readonly value: unknown; readonly setIn: Savepoint }[];
+}
+
+interface Comparison {
+  readonly name: string;
+  readonly value: 'same' | 'different' | 'unreadable';
 }
 
 /**
@@ -78,20 +53,11 @@ export class LocalSettings {
   constructor(private readonly query: (sql: string, values: unknown[]) => Promise<Rows>) {}
 
   /** Saves the current values of these settings. Await it before sending the statement that changes them. */
-  async note(
-    names: readonly string[],
-    owner: Savepoint,
-    settings: readonly Setting[] = withUnknownValues(names),
-    setIn: Savepoint = owner,
-  ): Promise<void> {
-    for (const { name, value } of settings) {
-      const known = this.changes.find((change) => change.name === name && change.owner === owner);
-      if (known !== undefined) {
-        known.values.push({ value, setIn });
-        continue;
-      }
-      const previous = owner.parent && this.query('select current_setting($1, true) as value', [name]);
-      this.changes.push({ name, owner, previous, values: [{ value, setIn }] });
+  async note(names: readonly string[], owner: Savepoint): Promise<void> {
+    for (const name of names) {
+      if (this.changes.some((change) => change.name === name && change.owner === owner)) continue;
+      const previous = owner.parent && this.read(name);
+      this.changes.push({ name, owner, previous });
       await previous;
     }
   }
@@ -104,33 +70,50 @@ export class LocalSettings {
     this.changes = this.changes.filter((change) => change.owner !== owner && change.owner.undone === undefined);
   }
 
-  /**
-   * A setting that this savepoint has changed, or is about to, and that a concurrent nested transaction has given another
-   * value. Every value of that transaction counts, because its latest one may not have reached the server yet.
-   */
-  replacedFor(
-    savepoint: Savepoint,
-    names: readonly string[],
-    next: readonly Setting[] = withUnknownValues(names),
-  ): string | undefined {
-    return this.changes.find(({ name, owner, values }) => {
-      if (owner.undone !== undefined || owner.contains(savepoint)) return false;
-      const expected = [
-        this.valueFor(savepoint, name),
-        ...next.filter((one) => one.name === name).map((one) => one.value),
-      ];
-      if (expected.every((value) => value === undefined)) return false;
-      return values.some(
-        ({ value, setIn }) => setIn.undone === undefined && expected.some((own) => !isDeepStrictEqual(own, value)),
-      );
-    })?.name;
+  /** A setting that this savepoint has changed, or is about to, and that a concurrent nested transaction has also set. */
+  replacedFor(savepoint: Savepoint, names: readonly string[]): string | undefined {
+    return this.concurrentChanges(savepoint, names)[0]?.name;
   }
 
-  /** Undefined if neither this savepoint nor one around it has changed the setting. */
-  private valueFor(savepoint: Savepoint, name: string): unknown {
-    return this.changes
-      .filter((change) => change.name === name && change.owner.contains(savepoint))
-      .flatMap(({ values }) => values)
-      .findLast(({ setIn }) => setIn.undone === undefined)?.value;
+  /**
+   * Sends a statement between two readings of those settings, because only the server knows their values. Each must still
+   * have the value from before the concurrent transaction. All are sent at once, so that no other statement comes between.
+   *
+   * @param refuse is called with a setting that differed. The statement has run, so it must prevent the commit.
+   */
+  async sendCompared<T>(
+    savepoint: Savepoint,
+    names: readonly string[],
+    send: () => Promise<T>,
+    refuse: (name: string) => never,
+  ): Promise<T> {
+    const changes = this.concurrentChanges(savepoint, names);
+    const compare = (): Promise<Comparison>[] => changes.map((change) => this.compare(change));
+    const [before, result, after] = [compare(), send(), compare()];
+    const [{ status }] = await Promise.allSettled([result]);
+    for (const { name, value } of await Promise.all([...before, ...after])) {
+      // After an SQL error nothing can be read, and that error says more.
+      if (value === 'different' || (value === 'unreadable' && status === 'fulfilled')) refuse(name);
+    }
+    return result;
+  }
+
+  private concurrentChanges(savepoint: Savepoint, names: readonly string[]): Change[] {
+    const own = this.changes.filter(({ owner }) => owner.contains(savepoint));
+    const concurrent = this.changes.filter((change) => !own.includes(change) && change.owner.undone === undefined);
+    return concurrent.filter(({ name }) => names.includes(name) || own.some((change) => change.name === name));
+  }
+
+  private async compare({ name, previous }: Change): Promise<Comparison> {
+    try {
+      const [current, expected] = await Promise.all([this.read(name), previous]);
+      return { name, value: current[0]?.value === expected?.[0]?.value ? 'same' : 'different' };
+    } catch {
+      return { name, value: 'unreadable' };
+    }
+  }
+
+  private read(name: string): Promise<Rows> {
+    return this.query('select current_setting($1, true) as value', [name]);
   }
 }

@@ -194,27 +194,20 @@ export async function sendStatement(
   scope: Scope,
   savepoint: Savepoint,
   [sql, parameters]: readonly [string, ...unknown[]],
-  send: () => Promise<unknown>,
+  sendUnguarded: () => Promise<unknown>,
 ): Promise<unknown> {
   const { transaction } = scope;
   const { settings } = transaction.savepoints;
-  const changed = settingsIn(sql, parameters);
-  const names = changed.map(({ name }) => name);
-  const replaced = settings.replacedFor(savepoint, names, changed);
-  if (replaced !== undefined) {
-    const error = replacedSettingError(replaced);
-    scope.fail(error, savepoint);
-    throw error;
-  }
+  const names = settingsIn(sql, parameters);
+  const send = guardSettings(scope, savepoint, names, sendUnguarded);
   const isWrite = !/^\s*select\b/i.test(sql);
   try {
     if (isPlainRead(sql)) return await transaction.order.sendStatement(send);
     if (isWrite) countAtomicWrite();
     if (needsIsolation(sql)) savepoint.noteNeedsIsolation();
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(savepoint);
-    const noteAndSend = (): Promise<unknown> =>
-      settings.note(names, scope.settingsOwner, changed, savepoint).then(send);
-    return await transaction.sendWrite(savepoint, changed.length === 0 ? send : noteAndSend);
+    const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner).then(send);
+    return await transaction.sendWrite(savepoint, names.length === 0 ? send : noteAndSend);
   } catch (error) {
     // On SQLite a failed write does not count, because only it is undone. PostgreSQL aborts the whole transaction.
     if (isWrite && hasSingleConnection(scope.dataSource)) countAtomicWrite(-1);
@@ -224,4 +217,24 @@ export async function sendStatement(
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add('refused');
     throw abortedError(error);
   }
+}
+
+/** Makes `send` fail its scope if a concurrent nested transaction has given one of the scope's settings another value. */
+function guardSettings(
+  scope: Scope,
+  savepoint: Savepoint,
+  names: readonly string[],
+  send: () => Promise<unknown>,
+): () => Promise<unknown> {
+  const { settings } = scope.transaction.savepoints;
+  const replaced = settings.replacedFor(savepoint, names);
+  if (replaced === undefined) return send;
+  const refuse = (name: string): never => {
+    const error = replacedSettingError(name);
+    scope.fail(error, savepoint);
+    throw error;
+  };
+  // A transaction that a copy of version 0.3.0 has opened cannot compare values.
+  if (settings.sendCompared === undefined) refuse(replaced);
+  return () => settings.sendCompared(savepoint, names, send, refuse);
 }
