@@ -5,6 +5,7 @@ import { MemoryBudget } from '../../libs/outbox/src/core/dispatch/claim/memory-b
 import { DispatchLog } from '../../libs/outbox/src/core/dispatch/dispatch-parts.js';
 import type { DispatchSummary } from '../../libs/outbox/src/core/dispatch/dispatch-summary.js';
 import { DestinationDispatch } from '../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
+import { CallLimiter } from '../../libs/outbox/src/core/dispatch/publish/call-limits.js';
 import type { OnDead } from '../../libs/outbox/src/core/event/definition.js';
 import { systemRandom } from '../../libs/outbox/src/core/support/timing.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
@@ -49,6 +50,7 @@ export class BareDispatcher {
       owner,
       receivers: store.breakers,
       memory: new MemoryBudget(),
+      limiter: new CallLimiter(),
       log,
       telemetry: new OutboxTelemetry().ofDestination(DESTINATION),
       onDead: typeof onDead === 'function' ? onDead : () => onDead,

@@ -48,17 +48,21 @@ describe('a listener without a chosen timeout', () => {
     expect(await first.query('select count from imports for update')).toEqual([{ count: 0 }]);
 
     const second = await startImporter();
-    expect(await second.attemptLasting(14 * MINUTE_MS)).toMatchObject({ delivered: 1 });
+    expect(await second.attemptLasting(75_000)).toMatchObject({ delivered: 1 });
     expect(await second.query('select count from imports')).toEqual([{ count: 1 }]);
   });
 
-  it('is rolled back after 15 minutes if it hangs again', async () => {
+  it('gets 2, 5 and then 15 minutes if it keeps hanging, and is rolled back each time', async () => {
     const { app, query, attemptLasting } = await startImporter();
     await sell(app);
-    await attemptLasting(MINUTE_MS);
-    expect(await attemptLasting(15 * MINUTE_MS)).toMatchObject({ retried: 1 });
-    expect(await query('select count from imports for update')).toEqual([{ count: 0 }]);
-    expect(logs.join('\n')).toContain('no response within 900000 ms');
+    for (const minutes of [1, 2, 5, 15, 15]) {
+      expect(await attemptLasting(minutes * MINUTE_MS)).toMatchObject({ retried: 1 });
+      expect(await query('select count from imports for update')).toEqual([{ count: 0 }]);
+      expect(await query('select last_error from outbox_delivery')).toEqual([
+        { last_error: expect.stringContaining(`no response within ${minutes * MINUTE_MS} ms`) },
+      ]);
+    }
+    expect(await attemptLasting(14 * MINUTE_MS)).toMatchObject({ delivered: 1 });
   });
 
   it('keeps the limit of a minute after an ordinary error', async () => {
@@ -67,36 +71,6 @@ describe('a listener without a chosen timeout', () => {
     await sell(app);
     await app.get(OutboxDispatcher).dispatchOnce();
     expect(await attemptLasting(MINUTE_MS)).toMatchObject({ retried: 1 });
-  });
-
-  it('makes one long call at a time, so that new events are delivered while it hangs', async () => {
-    const { app, listener, query, attemptLasting } = await startImporter();
-    await sell(app);
-    await attemptLasting(MINUTE_MS);
-    // Five more events with the same history would take every slot.
-    await sell(app, 5);
-    await query(
-      'update outbox_delivery set (attempts, history) = (select 1, history from outbox_delivery order by id limit 1)',
-    );
-    await makeRetriesDue(app);
-    const provider = gate();
-    listener.work = ({ number }) => (number > 1 ? provider.opened : undefined);
-    const retries = app.get(OutboxDispatcher).dispatchOnce();
-    try {
-      const waiting = 'select from outbox_delivery where attempts = 1 and available_at > now()';
-      await eventually(async () => expect(await query(waiting)).toHaveLength(5));
-      await sell(app);
-      expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ delivered: 1 });
-    } finally {
-      provider.open();
-    }
-    expect(await retries).toMatchObject({ delivered: 1, deferred: 5 });
-    await eventually(async () => {
-      await makeRetriesDue(app);
-      await app.get(OutboxDispatcher).dispatchOnce();
-      expect(await query('select from outbox_delivery')).toEqual([]);
-    });
-    expect(listener.calls.filter(({ number }) => number > 1)).toHaveLength(6);
   });
 
   it('gets the longer limit when an event that timed out is redriven', async () => {
@@ -118,6 +92,48 @@ describe('a listener without a chosen timeout', () => {
     expect(await attemptLasting(75_000)).toMatchObject({ delivered: 1 });
     expect(logs.join('\n')).toMatch(explanation);
     expect(logs.join('\n')).not.toContain('10000 ms');
+  });
+});
+
+describe('the retries of several events that have timed out', () => {
+  /** Two listeners, each with events whose history has timeouts as version 0.3.0 wrote them. Their retries hang. */
+  async function startRetries({ events, timeouts }: { events: number; timeouts: number }) {
+    const provider = gate();
+    const listeners = [recordingListener('stock'), recordingListener('import')];
+    for (const listener of listeners) listener.work = ({ number }) => (number > 1 ? provider.opened : undefined);
+    const app = await start({ outbox: automatic(), providers: listeners.map((listener) => listener.provider) });
+    const query = (sql: string, ...values: unknown[]) => app.get(DataSource).query(sql, values);
+    await sell(app, events);
+    const history = Array(timeouts).fill({ at: new Date(), error: 'no response within 60000 ms' });
+    await query('update outbox_delivery set attempts = $1, history = $2', timeouts, JSON.stringify(history));
+    const dispatch = () => app.get(OutboxDispatcher).dispatchOnce();
+    const retryCalls = () => listeners.flatMap(({ calls }) => calls).filter(({ number }) => number > 1);
+    return { app, query, provider, dispatch, retryCalls, retries: dispatch() };
+  }
+
+  it('run at the same time while their limits are short', async () => {
+    const { provider, retries, retryCalls } = await startRetries({ events: 2, timeouts: 2 });
+    await eventually(() => expect(retryCalls()).toHaveLength(4)).finally(provider.open);
+    expect(await retries).toMatchObject({ delivered: 4 });
+  });
+
+  it('take turns at the longest limit, so that new events are delivered while one hangs', async () => {
+    const { app, query, provider, dispatch, retries, retryCalls } = await startRetries({ events: 5, timeouts: 3 });
+    try {
+      const waiting = "select from outbox_delivery where attempts = 3 and last_error like 'deferred%'";
+      await eventually(async () => expect(await query(waiting)).toHaveLength(9));
+      await sell(app);
+      expect(await dispatch()).toMatchObject({ delivered: 2 });
+    } finally {
+      provider.open();
+    }
+    expect(await retries).toMatchObject({ delivered: 1, deferred: 9 });
+    await eventually(async () => {
+      await makeRetriesDue(app);
+      await dispatch();
+      expect(await query('select from outbox_delivery')).toEqual([]);
+    });
+    expect(retryCalls()).toHaveLength(10);
   });
 });
 

@@ -4,6 +4,7 @@ import { MemoryBudget } from '../../../libs/outbox/src/core/dispatch/claim/memor
 import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-parts.js';
 import type { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatch-run.js';
 import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
+import { CallLimiter } from '../../../libs/outbox/src/core/dispatch/publish/call-limits.js';
 import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type { ReceiverStore } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import type { OnDead } from '../../../libs/outbox/src/core/event/definition.js';
@@ -93,6 +94,7 @@ export class SimulatedDispatcher implements Owner {
       store,
       receivers,
       memory: new MemoryBudget(),
+      limiter: new CallLimiter(),
       log,
       telemetry,
       onDead,

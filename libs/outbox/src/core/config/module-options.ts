@@ -94,8 +94,8 @@ export interface DestinationOptions {
   readonly leaseMs?: number;
   /**
    * When the signal of a transport call aborts; default 10,000 ms, and shorter than `leaseMs`. A call that continues is
-   * awaited until six times as long has passed. If this is not set, a listener gets 15 minutes for an event that has
-   * timed out before.
+   * awaited until six times as long has passed. If this is not set, a listener's limit grows with each timeout of an
+   * event, up to 15 minutes.
    */
   readonly publishTimeoutMs?: number;
   /** Attempts before an event becomes a dead letter; default 12. A call that certainly did nothing spends none. */

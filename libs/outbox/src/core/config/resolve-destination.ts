@@ -51,8 +51,6 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   readonly isChosen: Readonly<Record<'publishTimeoutMs' | 'maxAttempts' | 'maxOutageMs', boolean>>;
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
-  /** Set if the destination has a listener: whether its calls have a transaction. */
-  readonly listenerTransaction?: boolean;
   /** Set if the destination's listener takes batches. */
   readonly listenerBatch?: {
     readonly waitMs: number;

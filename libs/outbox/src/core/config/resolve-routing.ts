@@ -108,7 +108,6 @@ function withListenerForm(
   const origins = new Map(given.map(({ key, where }) => [key, where]));
   return {
     ...resolveDestination(name, merged, undefined, origins),
-    listenerTransaction: declared[0]?.form.transaction,
     ...(batch && { listenerBatch: { waitMs: batch.waitMs, overlaps: settings.batchesInFlight !== undefined } }),
   };
 }

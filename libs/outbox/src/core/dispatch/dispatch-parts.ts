@@ -6,6 +6,7 @@ import { describeError, logLine } from '../support/log-text.js';
 import { monotonicMs, type Random } from '../support/timing.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { MemoryBudget } from './claim/memory-budget.js';
+import type { CallLimiter } from './publish/call-limits.js';
 import type { Claim, DispatchStore } from './queue/delivery-store.js';
 import type { Failure, Receiver, ReceiverStore } from './retry/receiver-store.js';
 
@@ -14,6 +15,7 @@ export interface DispatchParts {
   readonly store: DispatchStore;
   readonly receivers: ReceiverStore;
   readonly memory: MemoryBudget;
+  readonly limiter: CallLimiter;
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
   readonly onDead: (type: string | undefined) => OnDead;

@@ -68,6 +68,7 @@ export class DispatcherEngine {
     const hooks = detachHooks(options.hooks ?? {}, unfinished, (line) => logger.warn(line));
     const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
     const memory = new MemoryBudget();
+    const limiter = new CallLimiter();
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
       const owner = options.dispatcher.instanceName;
@@ -78,6 +79,7 @@ export class DispatcherEngine {
         store: this.store,
         receivers: this.receivers,
         memory,
+        limiter,
         log,
         telemetry: telemetry.ofDestination(destination.name),
         hooks,
@@ -224,7 +226,6 @@ export class DestinationDispatch {
       endpoints,
       planner,
       monitor: new ReceiverMonitor(parts, breakers, planner),
-      limiter: new CallLimiter(parts.destination, parts.random),
       calls: new Map(),
       connection: new TransportConnection(parts, breakers),
     };

@@ -1,7 +1,6 @@
 import type { ClaimPlanner } from './claim/claim-planner.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import type { CallOutcome } from './finalize/settle-outcomes.js';
-import type { CallLimiter } from './publish/call-limits.js';
 import type { TransportConnection } from './publish/transport-connection.js';
 import type { Breakers } from './retry/breakers.js';
 import type { EndpointGate } from './retry/endpoint-gate.js';
@@ -11,7 +10,6 @@ export interface RunParts extends DispatchParts {
   readonly connection: TransportConnection;
   readonly planner: ClaimPlanner;
   readonly breakers: Breakers;
-  readonly limiter: CallLimiter;
   readonly monitor: ReceiverMonitor;
   /** The calls of a transport without batches that are running, by delivery id. */
   readonly calls: Map<string, Promise<readonly CallOutcome[]>>;

@@ -26,7 +26,7 @@ import {
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
 const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
 /** An error of a listener never matches, because it is stored with the name of its class in front. */
-const HAS_TIMED_OUT = `d.history @? '$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?${TIMEOUT_PHRASE}")'`;
+const TIMEOUT_ERRORS = `'$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?${TIMEOUT_PHRASE}")'`;
 
 /**
  * Leases due deliveries of one destination under a new token and counts their attempt. Those without attempts left
@@ -72,7 +72,7 @@ select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
   date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
   ${inMs('c.failed_at')} as failed_at_ms, ${inMs('now() - c.redriven_at')} as redrive_age_ms, c.receiver,
-  c.has_timed_out,
+  c.timeouts,
   case when c.id is null or c.id = (select ids[1] from taken) then ${facts(names, variant)} end as facts
 from (select) as always
 left join claimed c on true
@@ -99,7 +99,7 @@ function leaseOrReap(names: OutboxNames): string {
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
     d.is_isolated, d.failed_at, d.redriven_at, d.receiver,
-    ${HAS_TIMED_OUT} as has_timed_out`;
+    jsonb_array_length(jsonb_path_query_array(d.history, ${TIMEOUT_ERRORS})) as timeouts`;
 }
 
 /**

@@ -97,7 +97,7 @@ export const CLAIM_COLUMNS = {
   failedAtMs: 19,
   redriveAgeMs: 20,
   receiver: 21,
-  hasTimedOut: 22,
+  timeouts: 22,
   facts: 23,
 } as const;
 
@@ -139,7 +139,7 @@ function toClaimedDelivery(row: TextRow): ClaimedDelivery {
     failedAtMs: optionalNumber(row, 'failedAtMs'),
     redriveAgeMs: optionalNumber(row, 'redriveAgeMs'),
     receiver: row[CLAIM_COLUMNS.receiver] || undefined,
-    hasTimedOut: row[CLAIM_COLUMNS.hasTimedOut] === 't' || undefined,
+    timeouts: optionalNumber(row, 'timeouts') || undefined,
     ...(envelope === undefined && { eventId: text(row, 'eventId') }),
     ...(sensitivePaths && { sensitivePaths }),
     envelope,

@@ -6,7 +6,13 @@ import { DeliveryError, NonRetryableError } from '../../support/errors.js';
 import { describeError, storableText } from '../../support/log-text.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
-import type { ClaimedDelivery, DeadLettered, Finalization, Rescheduled } from '../queue/delivery-store.js';
+import {
+  type ClaimedDelivery,
+  type DeadLettered,
+  type Finalization,
+  type Rescheduled,
+  waitedMs,
+} from '../queue/delivery-store.js';
 import type { Postponement } from '../retry/endpoint-gate.js';
 import { deferralMs } from '../retry/receiver-store.js';
 
@@ -33,11 +39,6 @@ export interface Published extends CallOutcome {
     /** Set if the failure spends no attempt: how long the delivery waits. */
     readonly freeDelayMs: number | undefined;
   };
-}
-
-/** The time from the queueing or the last redrive to the claim. */
-export function waitedMs({ ageMs, redriveAgeMs }: ClaimedDelivery): number {
-  return redriveAgeMs ?? ageMs;
 }
 
 /** The attempts that count towards `maxAttempts`, including the current one. */

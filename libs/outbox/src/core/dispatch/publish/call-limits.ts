@@ -1,12 +1,13 @@
 import { capabilitiesOf, type ResolvedDestination } from '../../config/resolve-destination.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
-import { waitedMs } from '../finalize/settle-outcomes.js';
-import { type ClaimedDelivery, TIMEOUT_PHRASE } from '../queue/delivery-store.js';
+import { type ClaimedDelivery, TIMEOUT_PHRASE, waitedMs } from '../queue/delivery-store.js';
 
 const HARD_LIMIT_FACTOR = 6;
-const LONG_LIMIT_MINUTES = 15;
-/** An event that waits for its turn at a long call is claimed again within this time. */
+/** The hard limits of an event after its first and second timeout, and after any further one. */
+const LONGER_LIMITS_MS = [2 * 60_000, 5 * 60_000];
+const LONGEST_LIMIT_MS = 15 * 60_000;
+/** An event that waits for its turn is claimed again within this time. */
 const TURN_DELAY_MS = 10_000;
 
 interface TimeLimit {
@@ -27,63 +28,56 @@ export interface CallLimits {
 }
 
 /**
- * Chooses the time limits of one destination's calls.
+ * Chooses the time limits of the calls of one dispatcher.
  *
- * A listener that is slow cannot be told from one that hangs. Unless the application has chosen a timeout, an event first
- * gets the usual hard limit, which frees the locks of a call that hangs. Once it has reached that limit, it gets a long one.
- * Long calls take turns, so that new events still find a slot if they all hang.
+ * A listener that is slow cannot be told from one that hangs. Unless the application has chosen a timeout, the hard limit
+ * of an event grows each time that it is reached. Slow work finishes in the end, and after a short outage the calls that
+ * hang soon free their locks. Calls with the longest limit take turns, so that they hold at most one connection.
  */
 export class CallLimiter {
-  private readonly usual: CallLimits;
-  /** Zero if the destination makes none. */
-  private readonly mostLongCalls: number;
-  private longCalls = 0;
-
-  constructor(
-    private readonly destination: ResolvedDestination,
-    private readonly random: Random,
-  ) {
-    const { publishTimeoutMs } = destination;
-    this.mostLongCalls = mostLongCallsOf(destination);
-    const outlook = this.mostLongCalls > 0 ? `. A retry or redrive gets ${LONG_LIMIT_MINUTES} minutes` : '';
-    const origin = `, which is ${HARD_LIMIT_FACTOR} times publishTimeoutMs${outlook}`;
-    this.usual = {
-      kind: 'admitted',
-      timeout: limitOf(publishTimeoutMs, isListener(destination) ? ', which is publishTimeoutMs' : ''),
-      hardLimit: limitOf(HARD_LIMIT_FACTOR * publishTimeoutMs, origin),
-    };
-  }
+  private isTurnTaken = false;
 
   /** Returns the limits of the delivery's call, or a deferral if it has to wait for its turn. */
-  enter(delivery: ClaimedDelivery): CallLimits | PublishOutcome {
-    if (!delivery.hasTimedOut || this.mostLongCalls === 0) return this.usual;
-    if (this.longCalls < this.mostLongCalls) return this.startLongCall();
-    // At this age a deferral would make a dead letter.
-    if (waitedMs(delivery) >= this.destination.maxDeferAgeMs) return this.usual;
-    const reason = 'events that have timed out take turns. Set publishTimeoutMs to allow more time from the start';
-    return { kind: 'defer', reason, delayMs: halfJitterMs(TURN_DELAY_MS, this.random) };
-  }
+  enter(destination: ResolvedDestination, delivery: ClaimedDelivery, random: Random): CallLimits | PublishOutcome {
+    const { timeouts = 0 } = delivery;
+    const usual = usualLimits(destination);
+    if (timeouts === 0 || !hasGrowingLimit(destination)) return usual;
 
-  private startLongCall(): CallLimits {
-    this.longCalls += 1;
-    const origin = ', the default limit after a timeout. Set publishTimeoutMs to a sixth of the time to allow';
+    const ms = LONGER_LIMITS_MS[timeouts - 1] ?? LONGEST_LIMIT_MS;
+    const origin = ', the default limit of this retry. Set publishTimeoutMs to a sixth of the time to allow';
+    const limits = { ...usual, hardLimit: limitOf(ms, origin) };
+    // An event of this age does not wait for its turn, because a deferral would make it a dead letter.
+    if (ms < LONGEST_LIMIT_MS || waitedMs(delivery) >= destination.maxDeferAgeMs) return limits;
+    if (this.isTurnTaken) {
+      const reason = 'events that keep timing out take turns. Set publishTimeoutMs to allow more time from the start';
+      return { kind: 'defer', reason, delayMs: halfJitterMs(TURN_DELAY_MS, random) };
+    }
+    this.isTurnTaken = true;
     const leave = (): void => {
-      this.longCalls -= 1;
+      this.isTurnTaken = false;
     };
-    return { ...this.usual, hardLimit: limitOf(LONG_LIMIT_MINUTES * 60_000, origin), leave };
+    return { ...limits, leave };
   }
 }
 
-/** A call with a transaction holds one of the few connections that all listeners share. */
-function mostLongCallsOf(destination: ResolvedDestination): number {
-  const { isChosen, listenerTransaction, callsPerBatch, batchesInFlight } = destination;
-  if (!isListener(destination) || isChosen.publishTimeoutMs || capabilitiesOf(destination).batch) return 0;
-  return listenerTransaction === false ? Math.ceil((callsPerBatch * batchesInFlight) / 2) : 1;
+function usualLimits(destination: ResolvedDestination): CallLimits {
+  const { publishTimeoutMs } = destination;
+  const outlook = hasGrowingLimit(destination) ? '. A retry or redrive gets more time' : '';
+  const origin = `, which is ${HARD_LIMIT_FACTOR} times publishTimeoutMs${outlook}`;
+  return {
+    kind: 'admitted',
+    timeout: limitOf(publishTimeoutMs, isListener(destination) ? ', which is publishTimeoutMs' : ''),
+    hardLimit: limitOf(HARD_LIMIT_FACTOR * publishTimeoutMs, origin),
+  };
 }
 
-/** A listener from `useFactory` is not known when the options are resolved, so only its transport shows it. */
-function isListener({ listenerTransaction, transport }: ResolvedDestination): boolean {
-  return listenerTransaction !== undefined || (transport.attach !== undefined && transport.capabilities.deduplicates);
+function hasGrowingLimit(destination: ResolvedDestination): boolean {
+  return isListener(destination) && !destination.isChosen.publishTimeoutMs && !capabilitiesOf(destination).batch;
+}
+
+/** Recognizes InProcessTransport also inside a transport that wraps it. */
+function isListener({ transport }: ResolvedDestination): boolean {
+  return transport.attach !== undefined && transport.capabilities.deduplicates;
 }
 
 function limitOf(ms: number, origin: string): TimeLimit {

@@ -163,7 +163,7 @@ async function call(
   try {
     if (!mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
     const events = sendables.map(({ event }) => event);
-    const limits = parts.limiter.enter(first.delivery);
+    const limits = parts.limiter.enter(destination, first.delivery, random);
     if (limits.kind !== 'admitted') return { callOutcomes: sameForAll(events, limits, false) };
     const running = telemetry.publishing(sendables, () => callTransport(parts, events, limits, { lease, cutOff }));
     if (!capabilitiesOf(destination).batch) calls.set(id, running);

@@ -33,8 +33,8 @@ export interface ClaimedDelivery {
   readonly redriveAgeMs?: number | undefined;
   /** When it first failed since it was queued or redriven, in ms since 1970 by the database's clock. */
   readonly failedAtMs?: number | undefined;
-  /** Set if an earlier attempt ran out of time, also before a redrive. */
-  readonly hasTimedOut?: true | undefined;
+  /** How many earlier attempts reached their hard limit, also before a redrive. Undefined if none did. */
+  readonly timeouts?: number | undefined;
   /** The key of the endpoint or host at which it last failed, or for which it was postponed. */
   readonly receiver?: string | undefined;
   /** Set if `envelope` is undefined. */
@@ -50,6 +50,11 @@ export interface ClaimedDelivery {
   readonly problem: string | undefined;
   /** Where the payload has sensitive values, as the member names that lead to each. */
   readonly sensitivePaths?: readonly (readonly string[])[] | undefined;
+}
+
+/** The time from the queueing or the last redrive to the claim. */
+export function waitedMs({ ageMs, redriveAgeMs }: ClaimedDelivery): number {
+  return redriveAgeMs ?? ageMs;
 }
 
 /** A delivery that this claim made a dead letter, because its last attempt ended without an outcome. */

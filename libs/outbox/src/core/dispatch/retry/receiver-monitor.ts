@@ -4,8 +4,8 @@ import { halfJitterMs } from '../../support/timing.js';
 import type { ClaimPlanner } from '../claim/claim-planner.js';
 import { type NextClaim, RESUME } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import { attemptsSpent, type Published, waitedMs } from '../finalize/settle-outcomes.js';
-import type { Claim } from '../queue/delivery-store.js';
+import { attemptsSpent, type Published } from '../finalize/settle-outcomes.js';
+import { type Claim, waitedMs } from '../queue/delivery-store.js';
 import type { Breakers } from './breakers.js';
 import { type Failure, type FailureStreak, failureOf, spendsAttempt, type Visit } from './receiver-store.js';
 
