@@ -73,7 +73,7 @@
       failure: expected 0 to be greater than 5
     - file: test/destinations/outage-recognition.spec.ts
       test: "an HTTP receiver > of a url function is served while another host is down: 502"
-      failure: retries exhausted after 3
+      failure: '"status": 1'
     - file: test/destinations/outage-recognition.spec.ts
       test: "an HTTP receiver > of a url function is served while another host is down: 401"
       failure: '"status": 1'
