@@ -55,6 +55,7 @@
   reason: >-
     Since 0.3.0, these failures spend attempts during an outage too. A low maxAttempts or a short schedule then makes
     dead letters of events that 0.2.0 delivered later. The default schedule outlasts an outage of a day.
+    Startup warns about a short schedule, and a dispatcher about a chosen maxAttempts that runs out.
   tests:
     - file: test/destinations/outage-recognition.spec.ts
       test: "an HTTP receiver > that fails every event costs no attempt: 401"
@@ -94,6 +95,7 @@
   reason: >-
     Since 0.3.0, 429, 503 and a failing headers or secret function spend no attempt for maxOutageMs, even if maxAttempts
     is set, and HttpTransport returns "unreachable" for the two statuses. Lower maxOutageMs to get a dead letter sooner.
+    A dispatcher warns once, and names that option.
   tests:
     - file: test/destinations/outage-rule.spec.ts
       test: the outage rule > sends a lone event exactly as often as an explicit maxAttempts says

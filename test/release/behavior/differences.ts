@@ -5,7 +5,7 @@ import { z } from 'zod';
 const text = z.string().trim().min(1);
 
 const DIFFERENCE = z.strictObject({
-  /** See "Behaviour of earlier releases" in docs/contributing/releasing.md. */
+  /** See "Behavior of earlier releases" in docs/contributing/releasing.md. */
   kind: z.enum(['corrected', 'internal', 'conflict']),
   reason: text,
   /** `failure` is a part of the error, so that the entry does not excuse another failure of the test. */

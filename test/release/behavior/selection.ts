@@ -1,7 +1,7 @@
 import { type Import, importsOf, isLibrarySource, publicNamesOf, type ReadFile } from './imports.js';
 import * as standIns from './injected/stand-ins.js';
 
-/** Subjects that are not the behaviour of an application, by the path of the test file. */
+/** Subjects that are not the behavior of an application, by the path of the test file. */
 const OTHER_SUBJECTS: readonly (readonly [reason: string, path: RegExp])[] = [
   ['packaging, architecture or test tools', /^test\/(package|compat|types|release|architecture|support)\//],
   ['benchmark or demo', /\b(bench|demo)\b/],

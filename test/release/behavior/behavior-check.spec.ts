@@ -15,7 +15,7 @@ import { judge } from './verdict.js';
 const SPEC = 'test/order.spec.ts';
 
 function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'behaviour-check-'));
+  const folder = mkdtempSync(join(tmpdir(), 'behavior-check-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }

@@ -1,4 +1,4 @@
-// `npm run compat:release`. See "Behaviour of earlier releases" in docs/contributing/releasing.md.
+// `npm run compat:release`. See "Behavior of earlier releases" in docs/contributing/releasing.md.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -47,7 +47,7 @@ async function checkRelease(folder: string, { commit, filters, onlyLists }: Argu
     return 0;
   }
   const files = applyFilters(selection.included, filters);
-  const differencesFile = `test/release/behaviour/differences/${version}.yaml`;
+  const differencesFile = `test/release/behavior/differences/${version}.yaml`;
   const differences = readDifferences(join(ROOT, differencesFile));
 
   print(`Building the library, and installing it into version ${version}...`);
