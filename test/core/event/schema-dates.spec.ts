@@ -38,6 +38,7 @@ describe('a schema that expects a Date', () => {
     ['a custom rule', zod(z.custom((value) => value instanceof Date)), AT],
     ['a fallback to null', zod(z.date().nullable().catch(null)), AT],
     ['a fallback to another date', valibot(v.fallback(v.date(), new Date(0))), AT],
+    ['a fallback for an object', zod(z.object({ at: z.date() }).nullable().catch(null)), { at: AT }],
     ['zod 3', zod3(z3.tuple([z3.date(), z3.instanceof(Date)])), [AT, AT]],
     ['a union of zod 3', zod3(z3.union([z3.null(), z3.object({ at: z3.date() })])), { at: AT }],
     ['valibot', valibot(v.array(v.date())), [AT]],
@@ -62,6 +63,11 @@ describe('a schema that expects a Date', () => {
   it('does not make a timestamp valid where the schema expects something else', async () => {
     const { emit } = await listen(eventWith(zod(z.coerce.number())));
     await expect(emit({ value: TEXT })).rejects.toThrow('expected number');
+  });
+
+  it('gives a preprocessor the stored text, and keeps its result', async () => {
+    const unset = z.preprocess((text) => (text === TEXT ? null : text), z.coerce.date().nullable());
+    expect(await (await listen(eventWith(zod(unset)))).emit({ value: TEXT })).toMatchObject({ value: null });
   });
 
   it('transforms once, even if it changes its input in place', async () => {

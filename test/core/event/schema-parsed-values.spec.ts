@@ -1,8 +1,10 @@
 import { IsDate, IsInt } from 'class-validator';
 import { eventSchema, OutboxEvent } from 'nestjs-transactional-outbox';
 import { createZodDto } from 'nestjs-zod';
-import { describe, expect, it } from 'vitest';
+import * as v from 'valibot';
+import { describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
+import { z as z3 } from 'zod/v3';
 import { TYPE, useSchemaListener } from './schema-listener.js';
 
 const listen = useSchemaListener();
@@ -57,6 +59,15 @@ describe('the warning about a repeated transform', () => {
     expect(warnings()).toEqual([expect.stringContaining('property="lines.*.amount"')]);
   });
 
+  it('does not give an asynchronous transform its own output', async () => {
+    const findId = vi.fn(async (_name: string) => 'c-1');
+    const schema = z.object({ id: z.string().transform((name) => findId(name)) });
+    const { emit, warnings } = await listen(eventWith(createZodDto(schema)));
+    expect(await emit({ id: 'Ann' })).toEqual({ id: 'c-1' });
+    expect(findId).not.toHaveBeenCalledWith('c-1');
+    expect(warnings()).toEqual([expect.stringContaining('property="id"')]);
+  });
+
   it('is not logged with "parsed: false"', async () => {
     const { emit, warnings } = await listen(eventWith(createZodDto(price), false));
     expect(await emit({ id: '7', amount: 12.5 })).toMatchObject({ amount: 1250 });
@@ -94,10 +105,31 @@ describe('an event with "parsed: true"', () => {
     await expect(emit({ id: '7', amount: 1250, passwordHash: 'x' })).rejects.toThrow('does not declare passwordHash');
   });
 
-  it('gets a warning for such a key if the schema cannot parse its own output', async () => {
-    const { emit, warnings } = await listen(eventWith(eventSchema(tagged.extend({ user: z.object({}) })), true));
-    await emit({ id: '7', amount: 1250, tags: ['a'], user: { passwordHash: 'x' } });
-    expect(warnings()).toEqual([expect.stringContaining('property="user.passwordHash"')]);
+  it.each([
+    ['zod', z.object({ id: z.string(), tags: tagged.shape.tags, users: z.array(z.object({ at: z.coerce.date() })) })],
+    [
+      'zod 3',
+      z3
+        .object({ users: z3.array(z3.object({ at: z3.date() })).optional() })
+        .passthrough()
+        .refine(Boolean),
+    ],
+    ['valibot', v.looseObject({ users: v.optional(v.array(v.object({ at: v.date() }))) })],
+  ])('keeps a nested date, and is refused for a nested stray key: %s', async (_, schema) => {
+    const { emit } = await listen(eventWith(eventSchema(schema), true));
+    const body = { id: '7', tags: ['a'], users: [{ at: new Date(0) }] };
+    expect(await emit(body)).toEqual(body);
+    await expect(emit({ ...body, users: [{ passwordHash: 'x' }] })).rejects.toThrow('users.0.passwordHash');
+  });
+
+  it('never runs a transform, and gets a warning for a Date that only a transform declares', async () => {
+    const toDate = vi.fn((text: string) => new Date(text));
+    const { emit, warnings } = await listen(
+      eventWith(eventSchema(price.extend({ at: z.string().transform(toDate) })), true),
+    );
+    await emit({ id: '7', amount: 1250, at: new Date(0) });
+    expect(toDate).not.toHaveBeenCalled();
+    expect(warnings()).toEqual([expect.stringMatching(/@IsDate.*property="at"/)]);
   });
 
   it('arrives with a Date wherever the output of its schema has one', async () => {
@@ -105,7 +137,7 @@ describe('an event with "parsed: true"', () => {
       at: z.date(),
       text: z.iso.datetime(),
       lines: z.array(tagged.extend({ at: z.coerce.date() })).optional(),
-      due: z.iso.datetime().transform((text) => new Date(Date.parse(text) + 1000)),
+      due: z.iso.datetime().pipe(z.coerce.date()),
     });
     const { emit, warnings } = await listen(eventWith(eventSchema(schema), true));
     const text = new Date(0).toISOString();

@@ -1,4 +1,4 @@
-import { Exclude, Transform, Type } from 'class-transformer';
+import { Exclude, Expose, Transform, Type } from 'class-transformer';
 import { AggregateId, EventLogService, eventSchema, OutboxEvent, Sensitive } from 'nestjs-transactional-outbox';
 import { createZodDto } from 'nestjs-zod';
 import * as v from 'valibot';
@@ -22,7 +22,7 @@ describe.each<[string, new () => object]>([
   class UserCreated extends Base {
     @AggregateId() userId: string;
     @Type(() => Date) at: Date;
-    plan = { seats: 1 };
+    @Expose() plan = { seats: 1 };
   }
   const fields = { name: ' Ann ', userId: '7', at: new Date(0), plan: { seats: 5 } };
 
@@ -96,6 +96,32 @@ describe('a field of a class with a schema', () => {
     expect(await deliver(new UserCreated({ name: 'Ann', team: { id: 'a' } }))).toEqual({ name: 'Ann', team: 'a' });
   });
 
+  it('needs no decorator in a class for version 0.2.0, which gets a warning if a Date arrives as text', async () => {
+    @OutboxEvent(TYPE, { aggregate: 'user' })
+    class UserCreated extends createZodDto(user) {
+      @AggregateId() userId = '7';
+      at: Date;
+    }
+    const { emit, warnings } = await listen(UserCreated);
+    expect(await emit({ name: 'Ann', at: new Date(0) })).toMatchObject({ at: new Date(0).toISOString() });
+    expect(warnings()).toEqual([expect.stringMatching(/receives a different value.*property="at"/)]);
+  });
+
+  it('arrives beside a getter of an instance that an upcast returns', async () => {
+    class Converted {
+      readonly userId = '7';
+
+      get name() {
+        return 'Ann';
+      }
+    }
+    @OutboxEvent(TYPE, { aggregate: 'user', version: 2, upcast: { 1: () => Object.freeze(new Converted()) } })
+    class UserCreated extends eventSchema(user) {
+      @AggregateId() userId: string;
+    }
+    expect(await (await listen(UserCreated)).queue({})).toEqual({ name: 'Ann', userId: '7' });
+  });
+
   it('is not stored if it is excluded, or only assigned by a method', async () => {
     @OutboxEvent(TYPE, { aggregate: 'user' })
     class UserCreated extends createZodDto(user) {
@@ -111,9 +137,10 @@ describe('a field of a class with a schema', () => {
     await expect(emit({ name: 'Ann', passwordHash: 'x', token: 'x' })).rejects.toThrow('passwordHash, token');
   });
 
-  it('is not set from the payload if it has no decorator, in a class with the option "aggregateId"', async () => {
-    @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'userId' })
+  it('is not set from the payload if it has no decorator, in a class from eventSchema()', async () => {
+    @OutboxEvent(TYPE, { aggregate: 'user' })
     class UserCreated extends eventSchema(user) {
+      @AggregateId() userId: string;
       isApproved = false;
     }
     const fields = { name: 'Ann', userId: '7' };

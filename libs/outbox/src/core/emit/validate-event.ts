@@ -1,11 +1,10 @@
-import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import type { StandardSchema } from '../event/event-schema.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
 import { isPlainObject } from '../event/json.js';
-import { restoreOutputDates, valueAt } from '../event/schema-dates.js';
+import { withDeclaredDates } from '../event/schema-dates.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
@@ -42,22 +41,9 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  *   InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
  */
 export function readAsReceived(event: object, json: string, definition: EventDefinition): AsReceived {
-  const { eventClass, schema, parsed } = definition;
-  if (schema === undefined) return readWithDecorators(event, json, definition);
-  if (parsed) {
-    const { received, validate } = readWithDecorators(event, json, definition);
-    return { received, validate: () => checkParsedKeys(schema, json, definition).then(validate) };
-  }
-  const hasNestedField = Object.entries(event).some(
-    ([key, value]) => isComposite(value) && declaresField(eventClass, key),
-  );
-  return {
-    received: hasNestedField ? readBack(definition, json)?.instance : undefined,
-    validate: () => validateWithSchema(schema, json, definition),
-  };
-}
-
-function readWithDecorators(event: object, json: string, definition: EventDefinition): AsReceived {
+  const { schema, parsed } = definition;
+  if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition);
+  if (schema !== undefined) checkParsedKeys(schema, json, definition);
   if (!Object.values(event).some(isComposite)) return {};
   const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
   if (received === undefined) return {};
@@ -71,35 +57,43 @@ function readWithDecorators(event: object, json: string, definition: EventDefini
       definition.type,
       violations.filter(({ path }) => !overlaps(path, changed)),
     );
-    const { schema } = definition;
-    warnAboutChange(definition, schema === undefined ? changed : await withoutRestoredDates(changed, schema, json));
+    warnAboutChange(definition, changed);
   };
   return { received, validate };
 }
 
-async function withoutRestoredDates(
-  changed: ReadonlySet<string>,
-  schema: StandardSchema,
-  json: string,
-): Promise<string[]> {
-  const restored = await restoreOutputDates(schema, JSON.parse(json));
-  return [...changed].filter((path) => !types.isDate(valueAt(restored, path.split('.').slice(0, -1))));
+/** The schema checks its own fields. Those that the class adds are read back as in a class without a schema. */
+function readWithSchema(schema: StandardSchema, event: object, json: string, definition: EventDefinition): AsReceived {
+  const nested = Object.entries(event).filter(
+    ([key, value]) => isComposite(value) && declaresField(definition.eventClass, key),
+  );
+  const received = nested.length === 0 ? undefined : readBack(definition, json)?.instance;
+  const differences: Differences = { changed: new Set(), hasNewInstances: false };
+  if (received !== undefined) compare(Object.fromEntries(nested), received, '', differences);
+  const validate = async (): Promise<void> => {
+    const added = await validateWithSchema(schema, json, definition);
+    const isAdded = (path: string): boolean => added.some((key) => path.startsWith(`${key}.`));
+    warnAboutChange(definition, [...differences.changed].filter(isAdded));
+  };
+  return { received, validate };
 }
 
 function warnAboutChange(definition: EventDefinition, [path]: Iterable<string>): void {
   if (path === undefined || REPORTED.has(definition)) return;
   REPORTED.add(definition);
+  // A class-validator rule would replace a schema that validates the event.
+  const decorators = `${definition.schema && !definition.parsed ? '' : '@IsDate(), '}@Type() or @Transform()`;
   new Logger('Outbox').warn(
-    logLine('a handler of this class receives a different value; declare it with @IsDate(), @Type() or @Transform()', {
+    logLine(`a handler of this class receives a different value; declare it with ${decorators}`, {
       event: definition.eventClass.name,
       property: path.slice(0, -1),
     }),
   );
 }
 
-function readBack({ eventClass }: EventDefinition, json: string): Instantiated | undefined {
+function readBack({ eventClass, schema }: EventDefinition, json: string): Instantiated | undefined {
   try {
-    return instantiate(eventClass, JSON.parse(json));
+    return instantiate(eventClass, Object(withDeclaredDates(schema, JSON.parse(json), 'output')));
   } catch {
     return undefined; // A class that is only emitted need not be readable.
   }

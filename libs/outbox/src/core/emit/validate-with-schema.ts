@@ -1,23 +1,14 @@
 import { applySchema } from '../event/apply-schema.js';
+import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import type { StandardSchema } from '../event/event-schema.js';
 import { warnAboutRepeatedTransform } from '../event/repeated-transform.js';
+import { keysOutsideOutput } from '../event/schema-shape.js';
 import { droppedKeys, PropertyWarning, shownPath } from '../event/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
 
 const MOST_LISTED = 10;
 const DROPPED_KEY = new PropertyWarning('a key that the schema removes from its output is stored and sent');
-const UNREAD_KEY = new PropertyWarning('a key that neither the schema nor the class declares is stored and sent');
-
-/** What a schema did with the keys of a payload. The fields that the class adds are in neither list. */
-interface TrackedRun {
-  readonly output: object;
-  readonly problems: readonly string[] | undefined;
-  /** The paths of the keys that it has neither read nor passed on. */
-  readonly unread: readonly string[];
-  /** The paths of the keys that its output lacks. */
-  readonly dropped: readonly string[];
-}
 
 /**
  * Validates the JSON that will be stored, and discards the schema's output, so that a handler's transforms apply once.
@@ -25,54 +16,37 @@ interface TrackedRun {
  * A key that the schema strips would still be stored. The output alone does not show which keys those are, because a
  * transform can rename them. So a key counts as stripped if the schema has neither read it nor passed it on.
  *
+ * @returns the keys that belong to the class and not to the schema.
  * @throws InvalidEventError for an issue or a stripped key.
  */
 export async function validateWithSchema(
   schema: StandardSchema,
   json: string,
   definition: EventDefinition,
-): Promise<void> {
+): Promise<readonly string[]> {
   const payload: unknown = JSON.parse(json);
-  const { output, problems, unread, dropped } = await runTracked(schema, payload, definition);
+  const applied = await applySchema(schema, payload, definition.eventClass, Infinity);
+  const { output, problems, added, input, unread } = applied;
   if (problems !== undefined) {
-    const advice = ' If the schema has already parsed these values, "parsed: true" in @OutboxEvent skips it.';
+    const advice =
+      ' If you emit the output of the schema, set "parsed: true" in @OutboxEvent, which turns this validation off.';
     throw invalid(definition, problems.slice(0, MOST_LISTED).join('; '), definition.parsed === undefined ? advice : '');
   }
-  rejectStrayKeys(definition, unread);
-  DROPPED_KEY.logOnce(definition, dropped);
-  await warnAboutRepeatedTransform(schema, definition, payload, output);
-}
-
-/**
- * Looks for stray keys in an event that holds the schema's output. A transform may have added a key that the schema does not
- * read, so one is refused only if the schema accepts the event and leaves the key out, and the class could declare it.
- *
- * @throws InvalidEventError
- */
-export async function checkParsedKeys(
-  schema: StandardSchema,
-  json: string,
-  definition: EventDefinition,
-): Promise<void> {
-  // A transform may throw on its own output, which says nothing about the keys.
-  const run = await runTracked(schema, JSON.parse(json), definition).catch(() => undefined);
-  if (run === undefined) return;
-  const stray = run.unread.filter((path) => !path.includes('.') && run.dropped.includes(path));
-  if (run.problems === undefined) rejectStrayKeys(definition, stray);
-  UNREAD_KEY.logOnce(definition, run.problems === undefined ? run.dropped : run.unread);
-}
-
-async function runTracked(
-  schema: StandardSchema,
-  payload: unknown,
-  { eventClass }: EventDefinition,
-): Promise<TrackedRun> {
-  const { output, problems, added, input, unread } = await applySchema(schema, payload, eventClass, Infinity);
   readEverything([output, ...added.map((key) => input[key])]);
-  // Copy the set first, because `droppedKeys` reads every key.
-  const unreadPaths = [...unread];
-  const dropped = droppedKeys(input, output).filter((path) => !added.includes(path));
-  return { output, problems, unread: unreadPaths, dropped };
+  const isOfSchema = (path: string): boolean => !added.includes(path);
+  rejectStrayKeys(definition, [...unread].filter(isOfSchema));
+  DROPPED_KEY.logOnce(definition, droppedKeys(input, output).filter(isOfSchema));
+  await warnAboutRepeatedTransform(schema, definition, payload, applied);
+  return added;
+}
+
+/** @throws InvalidEventError if an event that holds the schema's output has a key that cannot come from there. */
+export function checkParsedKeys(schema: StandardSchema, json: string, definition: EventDefinition): void {
+  const outside = keysOutsideOutput(schema, JSON.parse(json));
+  rejectStrayKeys(
+    definition,
+    outside.filter((path) => !declaresField(definition.eventClass, path)),
+  );
 }
 
 function rejectStrayKeys(definition: EventDefinition, paths: readonly string[]): void {

@@ -1,8 +1,8 @@
 import { declaresField, mayPredateSchemas } from './declared-fields.js';
 import type { EventClass } from './definition.js';
-import { pathOf, type SchemaIssue, type SchemaResult, type StandardSchema } from './event-schema.js';
-import { copyJson, isObject, type JsonObject } from './json.js';
-import { validateWithDates } from './schema-dates.js';
+import { pathOf, type SchemaIssue, type StandardSchema } from './event-schema.js';
+import { copyJson, isPlainObject, type JsonObject } from './json.js';
+import { type SchemaRun, validateWithDates, withDeclaredDates } from './schema-dates.js';
 import { marksOf, maskText, sensitiveValues } from './sensitive.js';
 
 /** The copy of a payload that a schema was given. */
@@ -12,7 +12,7 @@ interface TrackedInput {
   readonly unread: ReadonlySet<string>;
 }
 
-export interface AppliedSchema extends TrackedInput {
+export interface AppliedSchema extends TrackedInput, Pick<SchemaRun, 'isAsync'> {
   readonly output: object;
   /** A line for each issue, without sensitive values. Undefined if the payload is valid. */
   readonly problems: readonly string[] | undefined;
@@ -35,24 +35,34 @@ export async function applySchema(
   const declared = Object.keys(Object(payload)).filter((key) => declaresField(eventClass, key));
   const withheld: string[] = [];
 
-  async function validate(json: unknown): Promise<SchemaResult & TrackedInput> {
-    const unread = new Set<string>();
-    // An upcast can return an instance, which `copyJson` would not copy.
-    const input: JsonObject = Object(copyJson(isObject(json) ? { ...json } : json));
+  async function validate(json: unknown): Promise<SchemaRun & TrackedInput> {
+    const unread = new Set(declared);
+    const input: JsonObject = Object(copyJson(withheld.length > 0 ? { ...Object(json) } : json));
     for (const key of withheld) Reflect.deleteProperty(input, key);
-    const { value, issues } = await schema['~standard'].validate(trackReads(input, '', unread, trackedDepth));
+    const result = schema['~standard'].validate(trackReads(input, '', unread, trackedDepth));
+    const { value, issues } = await result;
     const rejected =
       issues?.flatMap(unknownKeys).filter((key) => declared.includes(key) && !withheld.includes(key)) ?? [];
     withheld.push(...rejected);
-    return rejected.length > 0 ? validate(json) : { value, issues, input, unread };
+    return rejected.length > 0 ? validate(json) : { value, issues, input, unread, isAsync: 'then' in result };
   }
 
-  const { value, issues, input, unread } = await validateWithDates(payload, validate);
+  const { value, issues, input, unread, isAsync } = await validateWithDates(
+    withDeclaredDates(schema, payload, 'input'),
+    validate,
+  );
   const output: object = issues ? {} : Object(value);
   // A key that the schema has read and dropped is the schema's, except in a class whose handlers have always received it.
-  const isAdded = (key: string): boolean => unread.has(key) || withheld.includes(key) || mayPredateSchemas(eventClass);
+  const isAdded = (key: string): boolean => unread.has(key) || mayPredateSchemas(eventClass);
   const added = declared.filter((key) => !(key in output) && isAdded(key));
-  return { output, added, input, unread, problems: issues ? describe(issues, payload, eventClass) : undefined };
+  return {
+    output,
+    added,
+    input,
+    unread,
+    isAsync,
+    problems: issues ? describe(issues, payload, eventClass) : undefined,
+  };
 }
 
 /** The top-level keys that a strict schema has rejected. zod lists them, and valibot expects `never` at each. */
@@ -66,7 +76,8 @@ function unknownKeys(issue: SchemaIssue & { readonly keys?: unknown; readonly ex
 function trackReads(value: unknown, path: string, unread: Set<string>, depth: number): unknown {
   if (depth === 0) return value;
   if (Array.isArray(value)) return value.map((item, index) => trackReads(item, `${path}${index}.`, unread, depth - 1));
-  if (!isObject(value)) return value;
+  // A Date, or an instance that an upcast has returned, is not a copy.
+  if (!isPlainObject(value)) return value;
   for (const [key, member] of Object.entries(value)) {
     let current = trackReads(member, `${path}${key}.`, unread, depth - 1);
     unread.add(path + key);

@@ -10,18 +10,19 @@ const ASSIGNED_FIELD = /(?<=\bthis\.)[\w$]+(?=\s*=[^=])/g;
 
 /**
  * Whether a class with a schema declares this key as part of its event: as its aggregate id, or as a field with a decorator.
- * A field without one counts only beside `@AggregateId()`. In other classes it is local state, which no sender may set.
+ * A field without one counts only in a class for version 0.2.0. In others it is local state, which no sender may set.
  */
 export function declaresField(eventClass: EventClass, key: string): boolean {
   if (key in eventClass.prototype) return false;
   if (key === aggregateIdProperty(eventClass)) return true;
-  const isField = isDecorated(eventClass, key) || (hasDecoratedId(eventClass) && instanceFieldsOf(eventClass).has(key));
+  const isField =
+    isDecorated(eventClass, key) || (mayPredateSchemas(eventClass) && instanceFieldsOf(eventClass).has(key));
   return isField && defaultMetadataStorage.findExcludeMetadata(eventClass, key) === undefined;
 }
 
 /** Whether the class could have been written for version 0.2.0, which ignored a static schema and needed `@AggregateId()`. */
 export function mayPredateSchemas(eventClass: EventClass): boolean {
-  return !extendsEventSchema(eventClass) && hasDecoratedId(eventClass);
+  return !extendsEventSchema(eventClass) && isDecorated(eventClass, aggregateIdProperty(eventClass) ?? '');
 }
 
 /**
@@ -30,10 +31,6 @@ export function mayPredateSchemas(eventClass: EventClass): boolean {
  */
 export function isRemovedField(eventClass: EventClass, key: string): boolean {
   return !instanceFieldsOf(eventClass).has(key);
-}
-
-function hasDecoratedId(eventClass: EventClass): boolean {
-  return isDecorated(eventClass, aggregateIdProperty(eventClass) ?? '');
 }
 
 function isDecorated(eventClass: EventClass, key: string | symbol): boolean {

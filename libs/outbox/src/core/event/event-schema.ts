@@ -69,6 +69,6 @@ export function pathOf({ path = [] }: SchemaIssue): PropertyKey[] {
   return Array.from(path, (step) => (typeof step === 'object' ? step.key : step));
 }
 
-export function isStandardSchema(value: unknown): value is StandardSchema {
+function isStandardSchema(value: unknown): value is StandardSchema {
   return typeof Object(value)['~standard']?.validate === 'function';
 }

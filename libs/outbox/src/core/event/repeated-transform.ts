@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { applySchema } from './apply-schema.js';
+import { type AppliedSchema, applySchema } from './apply-schema.js';
 import type { EventDefinition } from './definition.js';
 import type { StandardSchema } from './event-schema.js';
 import { isPlainObject } from './json.js';
@@ -11,17 +11,21 @@ const REPEATED_TRANSFORM = new PropertyWarning(
 
 /**
  * Warns if a transform, such as one from euros to cents, would give a wrong result for a value that is already parsed. The
- * payload does not show whether it is. The schema runs one more time if it has changed a property that has no warning yet.
+ * payload does not show whether it is.
+ *
+ * If the schema has changed a property that has no warning yet, it runs again on the changed values. An asynchronous one does
+ * not, so each property that it changes gets the warning.
  */
 export async function warnAboutRepeatedTransform(
   schema: StandardSchema,
   definition: EventDefinition,
   payload: unknown,
-  output: object,
+  { output, isAsync }: Pick<AppliedSchema, 'output' | 'isAsync'>,
 ): Promise<void> {
   if (definition.parsed !== undefined) return;
   const changed = changesOf(payload, output);
   if (REPEATED_TRANSFORM.notLogged(definition, pathsOf(changed)).length === 0) return;
+  if (isAsync) return REPEATED_TRANSFORM.logOnce(definition, pathsOf(changed));
   const again = await applySchema(schema, asInput(payload, output), definition.eventClass).catch(() => undefined);
   // A value that the schema refuses the second time, for example as too large, is not safe to parse twice either.
   const isRefused = again === undefined || again.problems !== undefined;

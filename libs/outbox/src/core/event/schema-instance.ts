@@ -17,9 +17,12 @@ const UNKNOWN_KEY = new PropertyWarning(
 export function instanceFromOutput(definition: EventDefinition, payload: JsonObject, applied: AppliedSchema): object {
   const { eventClass } = definition;
   const unknown = possibleFields(eventClass, payload, applied);
-  UNKNOWN_KEY.logOnce(definition, unknown);
   const added = new Set([...applied.added, ...unknown]);
   const fields = { ...applied.output, ...fieldsOfClass(eventClass, payload, applied.output, added) };
+  UNKNOWN_KEY.logOnce(
+    definition,
+    unknown.filter((key) => key in fields),
+  );
   if (mayPredateSchemas(eventClass)) STRIPPED_KEY.logOnce(definition, droppedKeys(payload, fields));
   return Object.defineProperties(blankFactoryOf(eventClass).create(), Object.getOwnPropertyDescriptors(fields));
 }

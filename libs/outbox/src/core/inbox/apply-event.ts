@@ -6,7 +6,7 @@ import { extendsEventSchema } from '../event/event-schema.js';
 import { instantiate } from '../event/instantiate.js';
 import { isObject, type JsonObject } from '../event/json.js';
 import { warnAboutRepeatedTransform } from '../event/repeated-transform.js';
-import { restoreOutputDates } from '../event/schema-dates.js';
+import { withDeclaredDates } from '../event/schema-dates.js';
 import { instanceFromOutput } from '../event/schema-instance.js';
 import { findViolations } from '../event/violations.js';
 import { InboxRefusedError, RetryLaterError, UnexpectedStateError } from '../support/errors.js';
@@ -93,13 +93,12 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   const payload = upcast === undefined ? event.payload : await currentPayload(definition, upcast, event);
   if (schema !== undefined && !parsed) {
     const applied = await applySchema(schema, payload, eventClass);
-    const { output, problems } = applied;
-    if (problems !== undefined) throw invalid(problems);
+    if (applied.problems !== undefined) throw invalid(applied.problems);
     // Version 0.2.0 ignored a static schema, so the emit of such an event may have given no warning.
-    if (!extendsEventSchema(eventClass)) await warnAboutRepeatedTransform(schema, definition, payload, output);
+    if (!extendsEventSchema(eventClass)) await warnAboutRepeatedTransform(schema, definition, payload, applied);
     return converting(definition, () => instanceFromOutput(definition, payload, applied));
   }
-  const fields: object = schema === undefined ? payload : Object(await restoreOutputDates(schema, payload));
+  const fields: object = Object(withDeclaredDates(schema, payload, 'output'));
   const { instance, complete } = converting(definition, () => instantiate(eventClass, fields));
   const violations = await findViolations(instance);
   if (violations.length > 0) throw invalid(violations.map(({ message }) => message));

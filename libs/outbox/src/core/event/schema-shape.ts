@@ -1,0 +1,103 @@
+import { isPlainObject, memberAt } from './json.js';
+
+/** What a schema takes or returns, as far as that can be seen without running it. Members and items are schemas. */
+export type Shape =
+  | { readonly kind: 'date' | 'unknown' }
+  | { readonly kind: 'array'; readonly items: unknown }
+  | { readonly kind: 'object'; readonly members: unknown; readonly allowsOtherKeys: boolean };
+
+export type Side = 'input' | 'output';
+
+const DATE: Shape = { kind: 'date' };
+const UNKNOWN: Shape = { kind: 'unknown' };
+
+/**
+ * The Standard Schema interface has no structure, so this reads the definitions of zod and valibot. The shape is unknown for
+ * other libraries, for a union, and on the far side of a transform.
+ */
+export function shapeOf(schema: unknown, side: Side): Shape {
+  const zod4 = memberAt(schema, '_zod', 'def');
+  if (zod4 !== undefined) return zod4Shape(zod4, side);
+  const vendor = memberAt(schema, '~standard', 'vendor');
+  if (vendor === 'zod') return zod3Shape(schema, side);
+  return vendor === 'valibot' ? valibotShape(schema, side) : UNKNOWN;
+}
+
+/** The paths of the keys that the schema's output cannot have. */
+export function keysOutsideOutput(schema: unknown, json: unknown): string[] {
+  const shape = shapeOf(schema, 'output');
+  const below = (key: string | number, part: unknown, value: unknown): string[] =>
+    keysOutsideOutput(part, value).map((path) => `${key}.${path}`);
+  if (shape.kind === 'array' && Array.isArray(json))
+    return json.flatMap((item, index) => below(index, shape.items, item));
+  if (shape.kind !== 'object' || !isPlainObject(json)) return [];
+  return Object.entries(json).flatMap(([key, value]) => {
+    const member = memberAt(shape.members, key);
+    return member === undefined && !shape.allowsOtherKeys ? key : below(key, member, value);
+  });
+}
+
+function zod4Shape(definition: unknown, side: Side): Shape {
+  const at = (...path: string[]): unknown => memberAt(definition, ...path);
+  switch (at('type')) {
+    case 'date':
+      return DATE;
+    case 'array':
+      return { kind: 'array', items: at('element') };
+    case 'object': {
+      const otherKeys = at('catchall', '_zod', 'def', 'type') ?? 'never';
+      return { kind: 'object', members: at('shape'), allowsOtherKeys: otherKeys !== 'never' };
+    }
+    case 'pipe':
+      return shapeOf(at(side === 'input' ? 'in' : 'out'), side);
+    default:
+      return shapeOf(at('innerType'), side);
+  }
+}
+
+function zod3Shape(schema: unknown, side: Side): Shape {
+  const at = (...path: string[]): unknown => memberAt(schema, '_def', ...path);
+  switch (at('typeName')) {
+    case 'ZodDate':
+      return DATE;
+    case 'ZodArray':
+      return { kind: 'array', items: at('type') };
+    case 'ZodObject': {
+      const allowsOtherKeys = at('unknownKeys') === 'passthrough' || at('catchall', '_def', 'typeName') !== 'ZodNever';
+      return { kind: 'object', members: memberAt(schema, 'shape'), allowsOtherKeys };
+    }
+    case 'ZodPipeline':
+      return shapeOf(at(side === 'input' ? 'in' : 'out'), side);
+    case 'ZodEffects':
+      return at('effect', 'type') === (side === 'input' ? 'preprocess' : 'transform')
+        ? UNKNOWN
+        : shapeOf(at('schema'), side);
+    default:
+      return shapeOf(at('innerType'), side);
+  }
+}
+
+function valibotShape(schema: unknown, side: Side): Shape {
+  const at = (name: string): unknown => memberAt(schema, name);
+  const pipe = at('pipe');
+  if (side === 'output' && Array.isArray(pipe)) {
+    return shapeOf(
+      pipe.findLast(({ kind }) => kind === 'schema' || kind === 'transformation'),
+      side,
+    );
+  }
+  switch (at('type')) {
+    case 'date':
+      return DATE;
+    case 'array':
+      return { kind: 'array', items: at('item') };
+    case 'object':
+    case 'strict_object':
+      return { kind: 'object', members: at('entries'), allowsOtherKeys: false };
+    case 'loose_object':
+    case 'object_with_rest':
+      return { kind: 'object', members: at('entries'), allowsOtherKeys: true };
+    default:
+      return shapeOf(at('wrapped'), side);
+  }
+}
