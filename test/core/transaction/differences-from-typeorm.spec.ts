@@ -266,6 +266,59 @@ describe('a statement beside a nested transaction that has changed the same sett
     expect(await notes()).toEqual({});
   });
 
+  it.each<[string, Work]>([
+    ['ends', async () => undefined],
+    ['switches back', north],
+  ])('is rejected if a subscriber delays it until the other has switched the tenant, which then %s', async (_, end) => {
+    const [isSet, isDelayed, hasSwitched, hasRun, hasEnded] = [gate(), gate(), gate(), gate(), gate()];
+    const pauseInsert = (reached: () => void, resumed: Promise<unknown>) => async (event: { query: string }) => {
+      if (!event.query.startsWith('insert into notes')) return;
+      reached();
+      await resumed;
+    };
+    subscribe({
+      beforeQuery: pauseInsert(isDelayed.open, hasSwitched.opened),
+      afterQuery: pauseInsert(hasRun.open, hasEnded.opened),
+    });
+    const inner: Work = async () => {
+      await north().then(isSet.open);
+      await isDelayed.opened.then(south).then(hasSwitched.open);
+      await hasRun.opened.then(end).finally(hasEnded.open);
+    };
+    const beside: Work = () => isSet.opened.then(() => note('beside'));
+    const outer = call(() => north().then(() => Promise.allSettled([dataSource.transaction(inner), beside()])));
+    await expect(outer).rejects.toThrow('had replaced the setting');
+    expect(await notes()).toEqual({});
+  });
+
+  it('keeps its tenant if it started before that change and a subscriber is slow', async () => {
+    const [hasStarted, isDelayed] = [gate(), gate()];
+    subscribe({
+      async beforeQuery({ query }) {
+        if (!query.startsWith('insert into notes')) return;
+        isDelayed.open();
+        await database.query('select pg_sleep(0.1)');
+      },
+    });
+    await call(async () => {
+      await north();
+      const beside = hasStarted.opened.then(() => note('beside'));
+      await dataSource.transaction(async () => {
+        hasStarted.open();
+        await isDelayed.opened.then(south);
+        await beside;
+      });
+    });
+    expect(await notes()).toEqual({ beside: 'north' });
+  });
+
+  it('is not sent if it would change the tenant of the other', async () => {
+    const sent: unknown[] = [];
+    subscribe({ beforeQuery: ({ parameters }) => void sent.push(parameters) });
+    await expect(runBeside(north, north, south)).rejects.toThrow('had replaced the setting');
+    expect(sent).not.toContainEqual(['south']);
+  });
+
   it('may set the same value again', async () => {
     await runBeside(north, north, north);
     expect(await notes()).toEqual({ after: 'north' });
@@ -284,6 +337,7 @@ describe('a statement beside a nested transaction that has changed the same sett
     ['an outer change by a function', () => north().then(sql("select switch_tenant('south')")), north],
     ['an inner change by a function', north, () => north().then(sql("select switch_tenant('south')"))],
     ['a change back by the statement itself', north, south, north],
+    ['another inner setting', north, () => north().then(sql('set local app.admin = yes'))],
     ['a later inner value', north, () => north().then(south)],
     ['an outer change that was rolled back', () => north().then(undone(south)), south],
     [

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+import { whenSettled } from '../../support/timing.js';
 import type { Savepoint } from './savepoint-stack.js';
 
 const SET_LOCAL = /\bset\s+local\s+(time\s+zone|session\s+authorization|[\w."]+)/gi;
@@ -7,6 +9,7 @@ const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*fals
 const READ_ONLY = 'transaction_read_only';
 /** The condition skips text that only looked like a setting, whose name PostgreSQL would reject. */
 const RESTORE_SQL = 'select set_config($1, $2, true) where current_setting($1, true) is distinct from $2';
+const READ_SQL = 'select current_setting(name, true) as value from unnest($1::text[]) as name';
 const ALIASES = new Map([
   ['time zone', 'timezone'],
   ['session authorization', 'session_authorization'],
@@ -34,11 +37,17 @@ interface Change {
   readonly owner: Savepoint;
   /** The value to restore. Absent for the root savepoint, because PostgreSQL resets settings when the transaction ends. */
   readonly previous?: Promise<Rows>;
+  /** The text and parameters of the latest statement that set it. */
+  source: unknown;
+  /** The value of `switches` when that statement last differed from the one before, or 0. */
+  switchedAt: number;
 }
 
-interface Comparison {
-  readonly name: string;
-  readonly value: 'same' | 'different' | 'unreadable';
+export interface SettingStatement {
+  /** The settings that it changes. */
+  readonly names: readonly string[];
+  /** Its text and parameters. */
+  readonly source: unknown;
 }
 
 /**
@@ -48,17 +57,28 @@ interface Comparison {
 export class LocalSettings {
   /** Oldest first. */
   private changes: Change[] = [];
+  /** How often a transaction has set one of its settings again with another statement. */
+  private switches = 0;
+  /** Running statements that needed no comparison, each with the savepoint of its code. */
+  private readonly uncompared = new Map<Promise<unknown>, Savepoint>();
 
   /** @param query sends a statement in the transaction, whatever the state of its scopes. */
   constructor(private readonly query: (sql: string, values: unknown[]) => Promise<Rows>) {}
 
   /** Saves the current values of these settings. Await it before sending the statement that changes them. */
-  async note(names: readonly string[], owner: Savepoint): Promise<void> {
+  async note(names: readonly string[], owner: Savepoint, source: unknown = Symbol('unknown')): Promise<void> {
     for (const name of names) {
-      if (this.changes.some((change) => change.name === name && change.owner === owner)) continue;
-      const previous = owner.parent && this.read(name);
-      this.changes.push({ name, owner, previous });
+      const known = this.changes.find((change) => change.name === name && change.owner === owner);
+      if (known !== undefined) {
+        if (!isDeepStrictEqual(known.source, source)) known.switchedAt = ++this.switches;
+        known.source = source;
+        continue;
+      }
+      const previous = owner.parent && this.query('select current_setting($1, true) as value', [name]);
+      this.changes.push({ name, owner, previous, source, switchedAt: 0 });
       await previous;
+      const earlier = [...this.uncompared].filter(([, savepoint]) => !owner.contains(savepoint));
+      if (earlier.length > 0) await Promise.allSettled(earlier.map(([statement]) => statement));
     }
   }
 
@@ -72,48 +92,55 @@ export class LocalSettings {
 
   /** A setting that this savepoint has changed, or is about to, and that a concurrent nested transaction has also set. */
   replacedFor(savepoint: Savepoint, names: readonly string[]): string | undefined {
-    return this.concurrentChanges(savepoint, names)[0]?.name;
+    const own = this.changes.filter(({ owner }) => owner.contains(savepoint));
+    const isShared = ({ name }: Change): boolean => names.includes(name) || own.some((change) => change.name === name);
+    return this.concurrentChanges(savepoint).find(isShared)?.name;
+  }
+
+  /** Sends a statement that a later change of a concurrent transaction waits for, because a subscriber can delay it. */
+  sendUncompared<T>(savepoint: Savepoint, send: () => Promise<T>): Promise<T> {
+    const result = send();
+    if (this.changes.length === 0) return result;
+    this.uncompared.set(result, savepoint);
+    return whenSettled(result, () => this.uncompared.delete(result));
   }
 
   /**
-   * Sends a statement between two readings of those settings, because only the server knows their values. Each must still
-   * have the value from before the concurrent transaction. All are sent at once, so that no other statement comes between.
+   * Sends a statement only if the concurrent transactions have left every setting at the value that it had before them.
+   * Only the server knows the values. It is asked again afterwards, because a change can overtake the statement.
    *
-   * @param refuse is called with a setting that differed. The statement has run, so it must prevent the commit.
+   * @param refuse is called with a setting that differs. The statement may have run, so it must prevent the commit.
    */
   async sendCompared<T>(
     savepoint: Savepoint,
-    names: readonly string[],
+    { names, source }: SettingStatement,
     send: () => Promise<T>,
     refuse: (name: string) => never,
   ): Promise<T> {
-    const changes = this.concurrentChanges(savepoint, names);
-    const compare = (): Promise<Comparison>[] => changes.map((change) => this.compare(change));
-    const [before, result, after] = [compare(), send(), compare()];
-    const [{ status }] = await Promise.allSettled([result]);
-    for (const { name, value } of await Promise.all([...before, ...after])) {
-      // After an SQL error nothing can be read, and that error says more.
-      if (value === 'different' || (value === 'unreadable' && status === 'fulfilled')) refuse(name);
-    }
+    const { switches } = this;
+    const concurrent = this.concurrentChanges(savepoint);
+    // The statement may repeat what the other transaction has sent. Anything else could change that one's tenant.
+    const overwritten = concurrent.find(
+      (change) => names.includes(change.name) && !isDeepStrictEqual(change.source, source),
+    );
+    const before = overwritten ?? (await this.findDifferent(concurrent));
+    if (before !== undefined) refuse(before.name);
+
+    const result = await send();
+    const changes = [...new Set([...concurrent, ...this.concurrentChanges(savepoint)])];
+    // A setting that has been switched meanwhile may be back at its value by now.
+    const after = (await this.findDifferent(changes)) ?? changes.find(({ switchedAt }) => switchedAt > switches);
+    if (after !== undefined) refuse(after.name);
     return result;
   }
 
-  private concurrentChanges(savepoint: Savepoint, names: readonly string[]): Change[] {
-    const own = this.changes.filter(({ owner }) => owner.contains(savepoint));
-    const concurrent = this.changes.filter((change) => !own.includes(change) && change.owner.undone === undefined);
-    return concurrent.filter(({ name }) => names.includes(name) || own.some((change) => change.name === name));
+  private concurrentChanges(savepoint: Savepoint): Change[] {
+    return this.changes.filter(({ owner }) => !owner.contains(savepoint) && owner.undone === undefined);
   }
 
-  private async compare({ name, previous }: Change): Promise<Comparison> {
-    try {
-      const [current, expected] = await Promise.all([this.read(name), previous]);
-      return { name, value: current[0]?.value === expected?.[0]?.value ? 'same' : 'different' };
-    } catch {
-      return { name, value: 'unreadable' };
-    }
-  }
-
-  private read(name: string): Promise<Rows> {
-    return this.query('select current_setting($1, true) as value', [name]);
+  private async findDifferent(changes: readonly Change[]): Promise<Change | undefined> {
+    const current = await this.query(READ_SQL, [changes.map(({ name }) => name)]);
+    const previous = await Promise.all(changes.map((change) => change.previous));
+    return changes.find((_, index) => current[index]?.value !== previous[index]?.[0]?.value);
   }
 }

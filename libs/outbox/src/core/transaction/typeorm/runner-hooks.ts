@@ -5,7 +5,7 @@ import { withWatchdog } from '../connection/connection-watchdog.js';
 import { depthOf, destroyConnection, hasState, IN_FAILED_TRANSACTION, setDepth } from '../connection/pg-client.js';
 import { processWide } from '../process-state.js';
 import { queryOnItsOwn, readOnItsOwn } from '../scope/late-statements.js';
-import { settingsIn } from '../scope/local-settings.js';
+import { type SettingStatement, settingsIn } from '../scope/local-settings.js';
 import type { Savepoint } from '../scope/savepoint-stack.js';
 import { ambientScope, currentScopes, Scope } from '../scope/scope.js';
 import { TrackedTransaction } from '../tracked-transaction.js';
@@ -199,14 +199,15 @@ export async function sendStatement(
   const { transaction } = scope;
   const { settings } = transaction.savepoints;
   const names = settingsIn(sql, parameters);
-  const send = guardSettings(scope, savepoint, names, sendUnguarded);
+  const source = [sql, parameters];
+  const send = guardSettings(scope, savepoint, { names, source }, sendUnguarded);
   const isWrite = !/^\s*select\b/i.test(sql);
   try {
     if (isPlainRead(sql)) return await transaction.order.sendStatement(send);
     if (isWrite) countAtomicWrite();
     if (needsIsolation(sql)) savepoint.noteNeedsIsolation();
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(savepoint);
-    const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner).then(send);
+    const noteAndSend = (): Promise<unknown> => settings.note(names, scope.settingsOwner, source).then(send);
     return await transaction.sendWrite(savepoint, names.length === 0 ? send : noteAndSend);
   } catch (error) {
     // On SQLite a failed write does not count, because only it is undone. PostgreSQL aborts the whole transaction.
@@ -223,18 +224,18 @@ export async function sendStatement(
 function guardSettings(
   scope: Scope,
   savepoint: Savepoint,
-  names: readonly string[],
+  statement: SettingStatement,
   send: () => Promise<unknown>,
 ): () => Promise<unknown> {
   const { settings } = scope.transaction.savepoints;
-  const replaced = settings.replacedFor(savepoint, names);
-  if (replaced === undefined) return send;
+  const replaced = settings.replacedFor(savepoint, statement.names);
   const refuse = (name: string): never => {
     const error = replacedSettingError(name);
     scope.fail(error, savepoint);
     throw error;
   };
   // A transaction that a copy of version 0.3.0 has opened cannot compare values.
-  if (settings.sendCompared === undefined) refuse(replaced);
-  return () => settings.sendCompared(savepoint, names, send, refuse);
+  if (settings.sendCompared === undefined) return replaced === undefined ? send : refuse(replaced);
+  if (replaced === undefined) return () => settings.sendUncompared(savepoint, send);
+  return () => settings.sendCompared(savepoint, statement, send, refuse);
 }
