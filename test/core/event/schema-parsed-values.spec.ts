@@ -59,8 +59,8 @@ describe('the warning about a repeated transform', () => {
     expect(warnings()).toEqual([expect.stringContaining('property="lines.*.amount"')]);
   });
 
-  it('does not give an asynchronous transform its own output', async () => {
-    const findId = vi.fn(async (_name: string) => 'c-1');
+  it('does not give a transform its own output', async () => {
+    const findId = vi.fn((_name: string) => 'c-1');
     const schema = z.object({ id: z.string().transform((name) => findId(name)) });
     const { emit, warnings } = await listen(eventWith(createZodDto(schema)));
     expect(await emit({ id: 'Ann' })).toEqual({ id: 'c-1' });
@@ -90,11 +90,12 @@ describe('the warning about a repeated transform', () => {
     const schema = z.object({
       id: z.string().toLowerCase(),
       at: z.coerce.date(),
+      count: z.number().transform(Math.round),
       size: z.string().transform(BigInt),
       token: z.number().default(Math.random),
     });
     const { emit, warnings } = await listen(eventWith(eventSchema(schema)));
-    await emit({ id: 'A', at: '2026-03-01', size: '1' });
+    await emit({ id: 'A', at: '2026-03-01', count: 1.5, size: '1' });
     expect(warnings()).toEqual([]);
   });
 });
@@ -112,9 +113,10 @@ describe('an event with "parsed: true"', () => {
       z3
         .object({ users: z3.array(z3.object({ at: z3.date() })).optional() })
         .passthrough()
-        .refine(Boolean),
+        .refine(Boolean)
+        .brand(),
     ],
-    ['valibot', v.looseObject({ users: v.optional(v.array(v.object({ at: v.date() }))) })],
+    ['valibot', v.looseObject({ users: v.optional(v.array(v.pipe(v.object({ at: v.date() }), v.readonly()))) })],
   ])('keeps a nested date, and is refused for a nested stray key: %s', async (_, schema) => {
     const { emit } = await listen(eventWith(eventSchema(schema), true));
     const body = { id: '7', tags: ['a'], users: [{ at: new Date(0) }] };

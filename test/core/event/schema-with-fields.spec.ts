@@ -58,7 +58,7 @@ describe('a field of a class with a schema', () => {
 
   it('is converted by its decorators if the schema only passes it on', async () => {
     @OutboxEvent(TYPE, { aggregate: 'user' })
-    class UserCreated extends createZodDto(user.loose()) {
+    class UserCreated extends eventSchema(user.loose()) {
       @AggregateId() userId: string;
       @Type(() => Date) at: Date;
     }

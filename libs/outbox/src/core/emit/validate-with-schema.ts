@@ -36,7 +36,7 @@ export async function validateWithSchema(
   const isOfSchema = (path: string): boolean => !added.includes(path);
   rejectStrayKeys(definition, [...unread].filter(isOfSchema));
   DROPPED_KEY.logOnce(definition, droppedKeys(input, output).filter(isOfSchema));
-  await warnAboutRepeatedTransform(schema, definition, payload, applied);
+  warnAboutRepeatedTransform(definition, payload, output);
   return added;
 }
 

@@ -12,7 +12,7 @@ interface TrackedInput {
   readonly unread: ReadonlySet<string>;
 }
 
-export interface AppliedSchema extends TrackedInput, Pick<SchemaRun, 'isAsync'> {
+export interface AppliedSchema extends TrackedInput {
   readonly output: object;
   /** A line for each issue, without sensitive values. Undefined if the payload is valid. */
   readonly problems: readonly string[] | undefined;
@@ -47,7 +47,7 @@ export async function applySchema(
     return rejected.length > 0 ? validate(json) : { value, issues, input, unread, isAsync: 'then' in result };
   }
 
-  const { value, issues, input, unread, isAsync } = await validateWithDates(
+  const { value, issues, input, unread } = await validateWithDates(
     withDeclaredDates(schema, payload, 'input'),
     validate,
   );
@@ -60,7 +60,6 @@ export async function applySchema(
     added,
     input,
     unread,
-    isAsync,
     problems: issues ? describe(issues, payload, eventClass) : undefined,
   };
 }

@@ -7,7 +7,7 @@ import { type Side, shapeOf } from './schema-shape.js';
 type Path = readonly PropertyKey[];
 
 export interface SchemaRun extends SchemaResult {
-  /** Such a schema may query the database or call a service, so it must never be given a value on trial. */
+  /** Such a schema may query the database or call a service, so it gets a Date only where it has asked for one. */
   readonly isAsync: boolean;
 }
 
@@ -39,11 +39,15 @@ export async function validateWithDates<Run extends SchemaRun>(
   const result = await validate(json);
   if (!result.issues) return result;
   const expected = result.issues.flatMap((issue) => expectedDates(issue, json));
-  if (expected.length > 0) return validateWithDates(withDates(json, expected), validate);
+  // A transform that expects a string can throw on a Date. Any other error is the application's, and may be retried.
+  const keepResult = (error: unknown): Run => {
+    if (error instanceof TypeError) return result;
+    throw error;
+  };
+  if (expected.length > 0) return validateWithDates(withDates(json, expected), validate).catch(keepResult);
 
   const refused = result.issues.map(pathOf).filter((path) => timestampAt(json, path));
   if (refused.length === 0 || result.isAsync) return result;
-  // A transform that expects a string can throw on a Date.
   const trial = await validate(withDates(json, refused)).catch(() => result);
   return !trial.issues && refused.every((path) => types.isDate(valueAt(trial.value, path))) ? trial : result;
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { AppliedSchema } from './apply-schema.js';
 import { declaresField, isRemovedField, mayPredateSchemas } from './declared-fields.js';
-import type { EventClass, EventDefinition } from './definition.js';
+import { aggregateIdProperty, type EventClass, type EventDefinition } from './definition.js';
 import { blankFactoryOf, instantiate } from './instantiate.js';
 import type { JsonObject } from './json.js';
 import { droppedKeys, PropertyWarning } from './schema-warnings.js';
@@ -40,7 +40,9 @@ function fieldsOfClass(
   output: object,
   added: ReadonlySet<string>,
 ): JsonObject {
-  if (added.size === 0 && !mayPredateSchemas(eventClass)) return {};
+  const mayHaveType = (key: string): boolean =>
+    key !== aggregateIdProperty(eventClass) && declaresField(eventClass, key);
+  if (added.size === 0 && !Object.keys(payload).some(mayHaveType)) return {};
   const isKept = ([key, value]: [string, unknown]): boolean =>
     added.has(key) ||
     (key in output && declaresField(eventClass, key) && restoresType(value, payload[key], Reflect.get(output, key)));

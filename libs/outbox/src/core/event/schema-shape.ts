@@ -1,4 +1,4 @@
-import { isPlainObject, memberAt } from './json.js';
+import { isObject, isPlainObject, memberAt } from './json.js';
 
 /** What a schema takes or returns, as far as that can be seen without running it. Members and items are schemas. */
 export type Shape =
@@ -10,12 +10,24 @@ export type Side = 'input' | 'output';
 
 const DATE: Shape = { kind: 'date' };
 const UNKNOWN: Shape = { kind: 'unknown' };
+/** The transformations of valibot that change only the TypeScript type. */
+const TYPE_ONLY = ['brand', 'flavor', 'readonly'];
+const SHAPES: Record<Side, WeakMap<object, Shape>> = { input: new WeakMap(), output: new WeakMap() };
 
 /**
  * The Standard Schema interface has no structure, so this reads the definitions of zod and valibot. The shape is unknown for
  * other libraries, for a union, and on the far side of a transform.
  */
 export function shapeOf(schema: unknown, side: Side): Shape {
+  if (!isObject(schema)) return UNKNOWN;
+  const known = SHAPES[side].get(schema);
+  if (known !== undefined) return known;
+  const shape = readShape(schema, side);
+  SHAPES[side].set(schema, shape);
+  return shape;
+}
+
+function readShape(schema: object, side: Side): Shape {
   const zod4 = memberAt(schema, '_zod', 'def');
   if (zod4 !== undefined) return zod4Shape(zod4, side);
   const vendor = memberAt(schema, '~standard', 'vendor');
@@ -66,6 +78,8 @@ function zod3Shape(schema: unknown, side: Side): Shape {
       const allowsOtherKeys = at('unknownKeys') === 'passthrough' || at('catchall', '_def', 'typeName') !== 'ZodNever';
       return { kind: 'object', members: memberAt(schema, 'shape'), allowsOtherKeys };
     }
+    case 'ZodBranded':
+      return shapeOf(at('type'), side);
     case 'ZodPipeline':
       return shapeOf(at(side === 'input' ? 'in' : 'out'), side);
     case 'ZodEffects':
@@ -82,7 +96,7 @@ function valibotShape(schema: unknown, side: Side): Shape {
   const pipe = at('pipe');
   if (side === 'output' && Array.isArray(pipe)) {
     return shapeOf(
-      pipe.findLast(({ kind }) => kind === 'schema' || kind === 'transformation'),
+      pipe.findLast(({ kind, type }) => kind === 'schema' || (kind === 'transformation' && !TYPE_ONLY.includes(type))),
       side,
     );
   }

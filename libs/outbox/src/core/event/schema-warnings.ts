@@ -13,17 +13,13 @@ export class PropertyWarning {
   constructor(private readonly phrase: string) {}
 
   logOnce(definition: EventDefinition, paths: readonly string[]): void {
-    const fresh = this.notLogged(definition, paths);
-    if (fresh.length === 0) return;
-    this.logged.set(definition, [...(this.logged.get(definition) ?? []), ...fresh]);
-    new Logger('Outbox').warn(logLine(this.phrase, { event: definition.eventClass.name, property: fresh.join(', ') }));
-  }
-
-  notLogged(definition: EventDefinition, paths: readonly string[]): string[] {
     const logged = this.logged.get(definition) ?? [];
-    return [...new Set(paths.map((path) => shownPath(definition, path)))]
+    const fresh = [...new Set(paths.map((path) => shownPath(definition, path)))]
       .filter((path) => !logged.includes(path))
       .slice(0, MOST_PATHS - logged.length);
+    if (fresh.length === 0) return;
+    this.logged.set(definition, [...logged, ...fresh]);
+    new Logger('Outbox').warn(logLine(this.phrase, { event: definition.eventClass.name, property: fresh.join(', ') }));
   }
 }
 

@@ -95,7 +95,7 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
     const applied = await applySchema(schema, payload, eventClass);
     if (applied.problems !== undefined) throw invalid(applied.problems);
     // Version 0.2.0 ignored a static schema, so the emit of such an event may have given no warning.
-    if (!extendsEventSchema(eventClass)) await warnAboutRepeatedTransform(schema, definition, payload, applied);
+    if (!extendsEventSchema(eventClass)) warnAboutRepeatedTransform(definition, payload, applied.output);
     return converting(definition, () => instanceFromOutput(definition, payload, applied));
   }
   const fields: object = Object(withDeclaredDates(schema, payload, 'output'));
