@@ -70,6 +70,15 @@ describe('a schema that expects a Date', () => {
     expect(await (await listen(eventWith(zod(unset)))).emit({ value: TEXT })).toMatchObject({ value: null });
   });
 
+  it('passes on the error of a rule that calls a service, so that the event is not taken for invalid', async () => {
+    const schema = valibot(v.union([v.date(), v.null()]));
+    const checked = v.pipeAsync(
+      schema,
+      v.checkAsync(() => Promise.reject(new TypeError('fetch failed'))),
+    );
+    await expect((await listen(eventWith(checked))).emit({ value: AT })).rejects.toThrow('fetch failed');
+  });
+
   it('transforms once, even if it changes its input in place', async () => {
     const toCents = (price: { amount: number }) => Object.assign(price, { amount: price.amount * 100 });
     const { emit } = await listen(

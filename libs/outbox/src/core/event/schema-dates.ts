@@ -39,15 +39,11 @@ export async function validateWithDates<Run extends SchemaRun>(
   const result = await validate(json);
   if (!result.issues) return result;
   const expected = result.issues.flatMap((issue) => expectedDates(issue, json));
-  // A transform that expects a string can throw on a Date. Any other error is the application's, and may be retried.
-  const keepResult = (error: unknown): Run => {
-    if (error instanceof TypeError) return result;
-    throw error;
-  };
-  if (expected.length > 0) return validateWithDates(withDates(json, expected), validate).catch(keepResult);
+  if (expected.length > 0) return validateWithDates(withDates(json, expected), validate);
 
   const refused = result.issues.map(pathOf).filter((path) => timestampAt(json, path));
   if (refused.length === 0 || result.isAsync) return result;
+  // A transform that expects a string can throw on a Date.
   const trial = await validate(withDates(json, refused)).catch(() => result);
   return !trial.issues && refused.every((path) => types.isDate(valueAt(trial.value, path))) ? trial : result;
 }
