@@ -291,25 +291,24 @@ describe('a statement beside a nested transaction that has changed the same sett
     expect(await notes()).toEqual({});
   });
 
-  it('keeps its tenant if it started before that change and a subscriber is slow', async () => {
-    const [hasStarted, isDelayed] = [gate(), gate()];
+  it('does not get the settings of one that has returned while an earlier statement is still running', async () => {
+    const [isSet, mayFinish] = [gate(), gate()];
+    let isRestored = false;
     subscribe({
-      async beforeQuery({ query }) {
-        if (!query.startsWith('insert into notes')) return;
-        isDelayed.open();
-        await database.query('select pg_sleep(0.1)');
+      async afterQuery({ query }) {
+        isRestored ||= query.includes('is distinct from');
+        if (query === 'select 42') await mayFinish.opened;
       },
     });
     await call(async () => {
-      await north();
-      const beside = hasStarted.opened.then(() => note('beside'));
-      await dataSource.transaction(async () => {
-        hasStarted.open();
-        await isDelayed.opened.then(south);
-        await beside;
-      });
+      const slow = isSet.opened.then(sql('select 42'));
+      const nested = dataSource.transaction(() => south().then(isSet.open).then(sql('select 1')));
+      await eventually(() => expect(isRestored).toBe(true))
+        .then(() => note('later'))
+        .finally(mayFinish.open);
+      await Promise.all([slow, nested]);
     });
-    expect(await notes()).toEqual({ beside: 'north' });
+    expect(await notes()).toEqual({ later: null });
   });
 
   it('is not sent if it would change the tenant of the other', async () => {

@@ -59,8 +59,8 @@ export class LocalSettings {
   private changes: Change[] = [];
   /** How often a transaction has set one of its settings again with another statement. */
   private switches = 0;
-  /** Running statements that needed no comparison, each with the savepoint of its code. */
-  private readonly uncompared = new Map<Promise<unknown>, Savepoint>();
+  /** The running calls of `sendCompared()`. */
+  private readonly compared = new Set<Promise<unknown>>();
 
   /** @param query sends a statement in the transaction, whatever the state of its scopes. */
   constructor(private readonly query: (sql: string, values: unknown[]) => Promise<Rows>) {}
@@ -77,13 +77,13 @@ export class LocalSettings {
       const previous = owner.parent && this.query('select current_setting($1, true) as value', [name]);
       this.changes.push({ name, owner, previous, source, switchedAt: 0 });
       await previous;
-      const earlier = [...this.uncompared].filter(([, savepoint]) => !owner.contains(savepoint));
-      if (earlier.length > 0) await Promise.allSettled(earlier.map(([statement]) => statement));
     }
   }
 
   /** Call it before the savepoint is released. A rollback restores the settings by itself. */
   async restore(owner: Savepoint): Promise<void> {
+    // Restoring now would hide from these statements which values they have run with.
+    if (this.compared.size > 0) await Promise.allSettled(this.compared);
     for (const { name, previous } of this.changes.filter((change) => change.owner === owner).toReversed()) {
       await this.query(RESTORE_SQL, [name, (await previous)?.[0]?.value]);
     }
@@ -97,21 +97,24 @@ export class LocalSettings {
     return this.concurrentChanges(savepoint).find(isShared)?.name;
   }
 
-  /** Sends a statement that a later change of a concurrent transaction waits for, because a subscriber can delay it. */
-  sendUncompared<T>(savepoint: Savepoint, send: () => Promise<T>): Promise<T> {
-    const result = send();
-    if (this.changes.length === 0) return result;
-    this.uncompared.set(result, savepoint);
-    return whenSettled(result, () => this.uncompared.delete(result));
-  }
-
   /**
    * Sends a statement only if the concurrent transactions have left every setting at the value that it had before them.
    * Only the server knows the values. It is asked again afterwards, because a change can overtake the statement.
    *
    * @param refuse is called with a setting that differs. The statement may have run, so it must prevent the commit.
    */
-  async sendCompared<T>(
+  sendCompared<T>(
+    savepoint: Savepoint,
+    statement: SettingStatement,
+    send: () => Promise<T>,
+    refuse: (name: string) => never,
+  ): Promise<T> {
+    const result = this.compareAround(savepoint, statement, send, refuse);
+    this.compared.add(result);
+    return whenSettled(result, () => this.compared.delete(result));
+  }
+
+  private async compareAround<T>(
     savepoint: Savepoint,
     { names, source }: SettingStatement,
     send: () => Promise<T>,

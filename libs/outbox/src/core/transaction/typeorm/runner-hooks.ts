@@ -229,13 +229,13 @@ function guardSettings(
 ): () => Promise<unknown> {
   const { settings } = scope.transaction.savepoints;
   const replaced = settings.replacedFor(savepoint, statement.names);
+  if (replaced === undefined) return send;
   const refuse = (name: string): never => {
     const error = replacedSettingError(name);
     scope.fail(error, savepoint);
     throw error;
   };
   // A transaction that a copy of version 0.3.0 has opened cannot compare values.
-  if (settings.sendCompared === undefined) return replaced === undefined ? send : refuse(replaced);
-  if (replaced === undefined) return () => settings.sendUncompared(savepoint, send);
+  if (settings.sendCompared === undefined) refuse(replaced);
   return () => settings.sendCompared(savepoint, statement, send, refuse);
 }

@@ -90,8 +90,7 @@ export class SavepointCommands {
   private async releaseNow(savepoint: Savepoint): Promise<void> {
     const oldest = this.stack.releasableWith(savepoint);
     if (oldest !== undefined && this.stack.typeormDepthAt(savepoint) !== undefined) throw unfinishedWorkError();
-    // A concurrent statement may still be checking which settings it has run with.
-    await this.order.sendCommand(() => this.settings.restore(savepoint));
+    await this.settings.restore(savepoint);
     // Without a savepoint to release, `select 1` still reveals whether a swallowed error aborted the transaction.
     await this.send(oldest === undefined ? 'select 1' : `RELEASE SAVEPOINT ${oldest.name}`);
     savepoint.isFinished = true;
