@@ -127,6 +127,7 @@ function toReapedDelivery(row: TextRow): ReapedDelivery {
 /** An unreadable row is returned with a `problem`, so that it becomes a dead letter without failing its batch. */
 function toClaimedDelivery(row: TextRow): ClaimedDelivery {
   const { envelope, problem, sensitivePaths } = readEnvelope(row);
+  const timeouts = optionalNumber(row, 'timeouts') ?? 0;
   return {
     id: text(row, 'id'),
     attempts: Number(text(row, 'attempts')),
@@ -139,7 +140,7 @@ function toClaimedDelivery(row: TextRow): ClaimedDelivery {
     failedAtMs: optionalNumber(row, 'failedAtMs'),
     redriveAgeMs: optionalNumber(row, 'redriveAgeMs'),
     receiver: row[CLAIM_COLUMNS.receiver] || undefined,
-    timeouts: optionalNumber(row, 'timeouts') || undefined,
+    ...(timeouts > 0 && { timeouts }),
     ...(envelope === undefined && { eventId: text(row, 'eventId') }),
     ...(sensitivePaths && { sensitivePaths }),
     envelope,

@@ -225,11 +225,11 @@ async function callTransport(
   const onHardLimit = (): void => {
     log.callAbandoned(events[0]?.envelope.id, hardLimit.error);
     giveUp(hardLimit.error);
-    abandon(call.signal, new DOMException(hardLimit.error, 'TimeoutError'));
+    abandon(call.signal, timeoutError(hardLimit.error));
   };
   const onTimeout = (): void => {
     hasTimedOut = !call.signal.aborted;
-    call.abort(new DOMException(timeout.error, 'TimeoutError'));
+    call.abort(timeoutError(timeout.error));
     timers.push(setTimeout(onHardLimit, hardLimit.ms - timeout.ms));
   };
   const interrupted = (): string => `interrupted, outcome unknown: ${describeReason(lease.reason)}`;
@@ -271,6 +271,10 @@ async function publish(
     if (events.length === 1 && chosen.kind !== 'retry') return sameForAll(events, chosen, false);
     return sameForAll(events, { kind: 'retry', error: describeError(error), cause: error }, true);
   }
+}
+
+function timeoutError(message: string): DOMException {
+  return new DOMException(message, 'TimeoutError');
 }
 
 function timedOut(callOutcome: CallOutcome): CallOutcome {
