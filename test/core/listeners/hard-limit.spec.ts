@@ -97,7 +97,7 @@ describe('a listener without a chosen timeout', () => {
 
 describe('the retries of several events that have timed out', () => {
   /** Two listeners, each with events whose history has timeouts as version 0.3.0 wrote them. Their retries hang. */
-  async function startRetries({ events, timeouts }: { events: number; timeouts: number }) {
+  async function startRetries({ events, timeouts, age = '0' }: { events: number; timeouts: number; age?: string }) {
     const provider = gate();
     const listeners = [recordingListener('stock'), recordingListener('import')];
     for (const listener of listeners) listener.work = ({ number }) => (number > 1 ? provider.opened : undefined);
@@ -106,6 +106,7 @@ describe('the retries of several events that have timed out', () => {
     await sell(app, events);
     const history = Array(timeouts).fill({ at: new Date(), error: 'no response within 60000 ms' });
     await query('update outbox_delivery set attempts = $1, history = $2', timeouts, JSON.stringify(history));
+    await query('update outbox_delivery set created_at = created_at - $1::interval', age);
     const dispatch = () => app.get(OutboxDispatcher).dispatchOnce();
     const retryCalls = () => listeners.flatMap(({ calls }) => calls).filter(({ number }) => number > 1);
     return { app, query, provider, dispatch, retryCalls, retries: dispatch() };
@@ -115,6 +116,12 @@ describe('the retries of several events that have timed out', () => {
     const { provider, retries, retryCalls } = await startRetries({ events: 2, timeouts: 2 });
     await eventually(() => expect(retryCalls()).toHaveLength(4)).finally(provider.open);
     expect(await retries).toMatchObject({ delivered: 4 });
+  });
+
+  it('do not wait for a turn if a deferral would make them dead letters', async () => {
+    const { provider, retries, retryCalls } = await startRetries({ events: 2, timeouts: 3, age: '8 days' });
+    await eventually(() => expect(retryCalls()).toHaveLength(4)).finally(provider.open);
+    expect(await retries).toMatchObject({ delivered: 4, dead: 0 });
   });
 
   it('take turns at the longest limit, so that new events are delivered while one hangs', async () => {
