@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-parts.js';
+import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-log.js';
 import { RecordingLogger } from '../../support/bare-dispatcher.js';
 
 interface Question {

@@ -293,9 +293,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     inDispatcher: () => {
       const real = ReceiverMonitor.prototype.observe;
       return replace(ReceiverMonitor.prototype, 'observe', async function (this: ReceiverMonitor, call) {
-        const next = await real.call(this, call);
-        for (const result of call.results) result.failure &&= { ...result.failure, freeDelayMs: 10 };
-        return next;
+        const { results, next } = await real.call(this, call);
+        for (const { retry } of results) Object.assign(retry ?? {}, { spendsAttempt: false, delayMs: 10 });
+        return { results, next };
       });
     },
   },

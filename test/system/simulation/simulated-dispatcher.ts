@@ -1,9 +1,9 @@
 import { Logger } from '@nestjs/common';
 import type { ResolvedDestination } from '../../../libs/outbox/src/core/config/resolve-destination.js';
 import { MemoryBudget } from '../../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
-import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-parts.js';
+import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/destination-dispatch.js';
+import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-log.js';
 import type { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatch-run.js';
-import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
 import { CallLimiter } from '../../../libs/outbox/src/core/dispatch/publish/call-limits.js';
 import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type { ReceiverStore } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';

@@ -67,6 +67,16 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     expect(await sender.queue.deliveries()).toHaveLength(1 + followers.length);
   });
 
+  it('does not count an expired lease towards maxAttempts once the event has an outcome', async () => {
+    const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
+    const app = await sender.start({ url: receiver.url }, { maxAttempts: 2 });
+    await sender.emit('o');
+    await sender.queue.database.query("update outbox_delivery set attempts = 1, lease_until = now() - interval '1s'");
+    expect(await app.dispatcher.dispatchOnce()).toMatchObject({ retried: 1, dead: 0 });
+    await sender.queue.makeDue();
+    expect(await app.dispatcher.dispatchOnce()).toMatchObject({ retried: 0, dead: 1 });
+  });
+
   it('follows the default schedule of the manual', async () => {
     const [sender, receiver] = [await openSender(), await startReceiver(() => ({ status: 500 }))];
     const app = await sender.start({ url: receiver.url });

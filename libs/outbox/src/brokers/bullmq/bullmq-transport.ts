@@ -157,7 +157,7 @@ export class BullmqTransport implements Transport {
     await Promise.all(
       encoded.map(({ event, message: { name, data, options } }) =>
         connection.queue.add(name, data, options).catch((error: unknown) => {
-          outcomes.set(event, missingHashTag(error, this.#options) ?? failureOf(error, connection));
+          outcomes.set(event, missingHashTag(error, this.#options) ?? outcomeOfError(error, connection));
         }),
       ),
     );
@@ -190,7 +190,7 @@ export class BullmqTransport implements Transport {
   }
 }
 
-function failureOf(error: unknown, { client }: Connection): PublishOutcome {
+function outcomeOfError(error: unknown, { client }: Connection): PublishOutcome {
   const outcome = errorOutcome(error);
   if (outcome.kind === 'unreachable') return outcome;
   const kind = client.status === 'ready' ? 'retry' : 'unreachable';

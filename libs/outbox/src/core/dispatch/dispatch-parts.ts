@@ -1,14 +1,13 @@
-import type { Logger } from '@nestjs/common';
 import type { OutboxHooks } from '../config/module-options.js';
 import type { ResolvedDestination } from '../config/resolve-destination.js';
 import type { OnDead } from '../event/definition.js';
-import { describeError, logLine } from '../support/log-text.js';
-import { monotonicMs, type Random } from '../support/timing.js';
+import type { Random } from '../support/timing.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { MemoryBudget } from './claim/memory-budget.js';
+import type { DispatchLog } from './dispatch-log.js';
 import type { CallLimiter } from './publish/call-limits.js';
-import type { Claim, DispatchStore } from './queue/delivery-store.js';
-import type { Failure, Receiver, ReceiverStore } from './retry/receiver-store.js';
+import type { DispatchStore } from './queue/delivery-store.js';
+import type { ReceiverStore } from './retry/receiver-store.js';
 
 export interface DispatchParts {
   readonly destination: ResolvedDestination;
@@ -25,117 +24,4 @@ export interface DispatchParts {
   readonly owner: string;
   /** Called after each finalize with the number of delivered events. */
   readonly onDelivered: (count: number) => void;
-}
-
-/** Writes the log lines of one destination. An outage is logged once, however long it lasts. */
-export class DispatchLog {
-  /** Whether the most recent query failed. */
-  isDatabaseDown = false;
-  private isPausedByOperator = false;
-  private readonly givenAdvice = new Set<string>();
-  private respondedAt = Number.NEGATIVE_INFINITY;
-  private failedAt = Number.NEGATIVE_INFINITY;
-
-  constructor(
-    private readonly logger: Logger,
-    private readonly destination: string,
-  ) {}
-
-  /**
-   * Runs a query, and logs when the database becomes unavailable or available again. Connections fail and recover one
-   * by one, so a query is ignored if one with the opposite result has finished since it started.
-   *
-   * @throws the error of the query. The caller need not log it.
-   */
-  async withAvailability<T>(action: 'claim' | 'finalize' | 'breaker', query: () => Promise<T>): Promise<T> {
-    const requestedAt = monotonicMs();
-    try {
-      const result = await query();
-      this.databaseResponded(requestedAt);
-      return result;
-    } catch (error) {
-      this.databaseFailed(action, error, requestedAt);
-      throw error;
-    }
-  }
-
-  leaseLost(claim: Claim, count: number): void {
-    this.logger.warn(logLine('lease lost', { ...this.where(), token: claim.token, count }));
-  }
-
-  adviseOnce(advice: string): void {
-    if (this.givenAdvice.has(advice)) return;
-    this.givenAdvice.add(advice);
-    this.logger.warn(logLine(advice, this.where()));
-  }
-
-  callAbandoned(eventId: string | undefined, error: string): void {
-    this.logger.warn(logLine('call abandoned', { ...this.where(), eventId, error }));
-  }
-
-  unclassified(eventId: string, attempt: number, error: string): void {
-    this.logger.error(logLine('unclassified failure', { ...this.where(), eventId, attempt, error }));
-  }
-
-  duplicate(eventId: string | undefined): void {
-    this.logger.log(logLine('duplicate delivery acknowledged', { ...this.where(), eventId }));
-  }
-
-  dead(eventId: string | undefined, attempts: number, error: string): void {
-    this.logger.error(logLine('dead letter', { ...this.where(), eventId, attempts, error }));
-  }
-
-  unreachable(error: string, pauseMs: number): void {
-    this.logger.warn(
-      logLine('destination unreachable, circuit breaker open', {
-        ...this.where(),
-        pauseMs: Math.round(pauseMs),
-        error,
-      }),
-    );
-  }
-
-  receiverDown(receiver: Receiver, { isOutage, error }: Failure, pauseMs: number | undefined): void {
-    const state = isOutage === 'yes' ? 'unreachable' : 'accepts nothing';
-    const effect = pauseMs === undefined ? 'each failure spends an attempt' : 'circuit breaker open';
-    const fields = { ...this.where(receiver), pauseMs: pauseMs && Math.round(pauseMs), error };
-    this.logger.warn(logLine(`${receiver.kind} ${state}, ${effect}`, fields));
-  }
-
-  reachable(receiver: Receiver): void {
-    this.logger.log(logLine(`${receiver.kind} reachable again`, this.where(receiver)));
-  }
-
-  outcomeRejected(eventId: string | undefined, error: unknown): void {
-    const fields = { ...this.where(), eventId, error: describeError(error) };
-    this.logger.error(logLine('the database rejected an outcome, so the event is sent again after its lease', fields));
-  }
-
-  notePausedByOperator(isPaused: boolean): void {
-    if (isPaused === this.isPausedByOperator) return;
-    this.isPausedByOperator = isPaused;
-    this.logger.log(logLine(`destination ${isPaused ? 'paused' : 'resumed'} by an operator`, this.where()));
-  }
-
-  private databaseFailed(action: string, error: unknown, requestedAt: number): void {
-    if (requestedAt < this.respondedAt) return;
-    this.failedAt = monotonicMs();
-    if (this.isDatabaseDown) return;
-    this.isDatabaseDown = true;
-    this.logger.error(
-      logLine('outbox database unavailable, trying again', { ...this.where(), action, error: describeError(error) }),
-    );
-  }
-
-  private databaseResponded(requestedAt: number): void {
-    if (requestedAt < this.failedAt) return;
-    this.respondedAt = monotonicMs();
-    if (!this.isDatabaseDown) return;
-    this.isDatabaseDown = false;
-    this.logger.log(logLine('outbox database available again', this.where()));
-  }
-
-  private where(receiver?: Receiver): Record<string, string> {
-    return { destination: this.destination, ...(receiver && { [receiver.kind]: receiver.name }) };
-  }
 }

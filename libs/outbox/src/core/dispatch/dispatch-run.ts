@@ -10,7 +10,8 @@ import type { Published } from './finalize/settle-outcomes.js';
 import { publishChains, releaseChains } from './publish/publish-chains.js';
 import { type Job, PublishWindow } from './publish/publish-window.js';
 import type { Claim, ClaimAnswer } from './queue/delivery-store.js';
-import { destinationReceiver, failureOf } from './retry/receiver-store.js';
+import { destinationReceiver } from './retry/receiver-store.js';
+import { failureOf } from './retry/retry-rule.js';
 import type { RunOptions, RunParts } from './run-parts.js';
 
 const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };
@@ -26,6 +27,10 @@ const SPARE_CLAIM_EVERY_MS = 200;
  * 3. `finalize` writes the outcomes. It shares a round trip with the next claim when there is one.
  *
  * The steps of different deliveries overlap. After every change, `step` starts whatever has become possible.
+ *
+ * Three fields adjust when a claim starts, independently of each other. `slotWaits` stops claims while the transport has no
+ * slot for what was claimed. `spareClaimAt` spaces them out while one aggregate is the whole backlog. `wasFull` lets a batch
+ * listener with a backlog skip its wait for more events.
  */
 export class DispatchRun {
   private readonly state = new ClaimState();

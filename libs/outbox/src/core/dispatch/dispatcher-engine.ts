@@ -1,29 +1,23 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { capabilitiesOf } from '../config/resolve-destination.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { DispatcherPool } from '../database/dispatcher-pool.js';
-import type { OutboxNames, SqlClient } from '../database/sql.js';
+import type { OutboxNames } from '../database/sql.js';
 import type { OnDead } from '../event/definition.js';
-import { detachHooks, runIsolated, type UnfinishedWork } from '../support/background.js';
+import { detachHooks, type UnfinishedWork } from '../support/background.js';
 import { DeliveryError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
 import { monotonicMs, systemRandom } from '../support/timing.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
-import { ClaimPlanner } from './claim/claim-planner.js';
 import { MemoryBudget } from './claim/memory-budget.js';
-import { DispatchLog, type DispatchParts } from './dispatch-parts.js';
-import { DispatchRun } from './dispatch-run.js';
+import { DestinationDispatch } from './destination-dispatch.js';
+import { DispatchLog } from './dispatch-log.js';
+import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
+import { ProgressMeter } from './progress-meter.js';
 import { CallLimiter } from './publish/call-limits.js';
-import { TransportConnection } from './publish/transport-connection.js';
-import { noteProgressSql } from './queue/destinations.sql.js';
 import { PostgresDeliveryStore } from './queue/postgres-delivery-store.js';
-import { Breakers } from './retry/breakers.js';
-import { EndpointGate } from './retry/endpoint-gate.js';
 import { PostgresReceiverStore } from './retry/postgres-receiver-store.js';
-import { ReceiverMonitor } from './retry/receiver-monitor.js';
-import type { RunParts } from './run-parts.js';
 
 /** A transport that hangs while closing must not delay the shutdown for longer than this. */
 const CLOSE_TIMEOUT_MS = 2000;
@@ -207,112 +201,5 @@ export class DispatcherEngine {
 
   private reportFault(destination: string, error: unknown): void {
     this.logger.error(logLine('dispatcher fault, continuing', { destination, error: describeError(error) }));
-  }
-}
-
-/** Dispatches for one destination. Destinations share no window, so a slow one does not delay the others. */
-export class DestinationDispatch {
-  private readonly parts: RunParts;
-
-  constructor(parts: DispatchParts) {
-    const { destination } = parts;
-    const breakers = new Breakers(parts);
-    const hasEndpoints = destination.transport.locate !== undefined && !capabilitiesOf(destination).batch;
-    const endpoints = hasEndpoints ? new EndpointGate(parts, breakers) : undefined;
-    const planner = new ClaimPlanner(parts, breakers, endpoints);
-    this.parts = {
-      ...parts,
-      breakers,
-      endpoints,
-      planner,
-      monitor: new ReceiverMonitor(parts, breakers, planner),
-      calls: new Map(),
-      connection: new TransportConnection(parts, breakers),
-    };
-  }
-
-  get name(): string {
-    return this.parts.destination.name;
-  }
-
-  get log(): DispatchLog {
-    return this.parts.log;
-  }
-
-  get hasEndpoints(): boolean {
-    return this.parts.endpoints !== undefined;
-  }
-
-  /** Whether a poll must claim even if the queue is empty, to connect or to detect a recovery. */
-  get needsPoll(): boolean {
-    const { connection, breakers, log } = this.parts;
-    return !connection.isConnected || breakers.isDestinationReportedDown || log.isDatabaseDown;
-  }
-
-  /** Milliseconds until the next retry; undefined if unknown. */
-  dueInMs(): number | undefined {
-    const { dueAt } = this.parts.planner;
-    return Number.isFinite(dueAt) ? Math.max(0, dueAt - monotonicMs()) : undefined;
-  }
-
-  /** Claims and publishes one batch. Returns undefined if nothing was claimed. */
-  async dispatchOnce(draining: AbortSignal, cutOff: AbortSignal): Promise<DispatchSummary | undefined> {
-    const summary = await new DispatchRun(this.parts, { mode: 'once', draining, cutOff }).run();
-    return summary.claimed === 0 ? undefined : summary;
-  }
-
-  /** Dispatches until nothing is due. */
-  drain(draining: AbortSignal, cutOff: AbortSignal): Promise<DispatchSummary> {
-    return new DispatchRun(this.parts, { mode: 'drain', draining, cutOff }).run();
-  }
-
-  /** Returns a run that sleeps while nothing is due, and ends after `draining` aborts. */
-  loop(draining: AbortSignal, cutOff: AbortSignal, onFault: (error: unknown) => void): DispatchRun {
-    return new DispatchRun(this.parts, { mode: 'loop', draining, cutOff, onFault });
-  }
-
-  async close(): Promise<void> {
-    await runIsolated(() => this.parts.destination.transport.close?.());
-  }
-}
-
-const WRITE_PROGRESS_EVERY_MS = 1000;
-
-/**
- * Adds the number of delivered events to the destination's row once a second, for monitoring. A crash loses only the
- * count of the last second.
- */
-class ProgressMeter {
-  private delivered = 0;
-  private timer: NodeJS.Timeout | undefined;
-
-  constructor(
-    private readonly client: SqlClient,
-    private readonly names: OutboxNames,
-    private readonly destination: string,
-  ) {}
-
-  add(delivered: number): void {
-    if (delivered === 0) return;
-    this.delivered += delivered;
-    this.timer ??= setTimeout(() => void this.write(), WRITE_PROGRESS_EVERY_MS).unref();
-  }
-
-  async close(): Promise<void> {
-    clearTimeout(this.timer);
-    await this.write();
-  }
-
-  private async write(): Promise<void> {
-    this.timer = undefined;
-    const { delivered } = this;
-    if (delivered === 0) return;
-    this.delivered = 0;
-    try {
-      await this.client.query(noteProgressSql(this.names), [this.destination, delivered]);
-    } catch {
-      // The next claim logs the outage, and the next write includes this count.
-      this.delivered += delivered;
-    }
   }
 }

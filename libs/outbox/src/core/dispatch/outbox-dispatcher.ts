@@ -46,8 +46,10 @@ export interface OutboxDispatcherParts {
  * 4. claim/claim-planner.ts builds the claim request.
  * 5. queue/postgres-delivery-store.ts leases the delivery.
  * 6. publish/publish-chains.ts calls the transport.
- * 7. finalize/settle-outcomes.ts decides between delivered, retry and dead letter.
- * 8. finalize/outcome-writer.ts writes that outcome through the store.
+ * 7. finalize/settle-outcomes.ts turns the outcome into what is stored.
+ * 8. finalize/outcome-writer.ts writes that through the store.
+ *
+ * retry/retry-rule.ts has the same list for a call that fails.
  */
 export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDispatcher');

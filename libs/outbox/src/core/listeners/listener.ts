@@ -1,7 +1,4 @@
 import { createHash } from 'node:crypto';
-import { types } from 'node:util';
-import { Logger } from '@nestjs/common';
-import type { EntityManager } from 'typeorm';
 import type { ListenerForm } from '../config/module-options.js';
 import { isInaccessible } from '../database/sql-state.js';
 import type { ReceivedEvent } from '../event/envelope.js';
@@ -11,17 +8,11 @@ import { ContentionError, DatabaseOutageError, logFailure, maskReceived } from '
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
-import {
-  ConfigurationError,
-  DestinationUnavailableError,
-  InboxConflictError,
-  InboxRefusedError,
-  InboxUnavailableError,
-  RetryLaterError,
-} from '../support/errors.js';
-import { describeError, logLine } from '../support/log-text.js';
-import { monotonicMs, wallClockMs, whenSettled } from '../support/timing.js';
-import { statementActivityOf } from '../transaction/outer-transaction.js';
+import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from '../support/errors.js';
+import { describeError } from '../support/log-text.js';
+import { wallClockMs } from '../support/timing.js';
+import { IdleTransactionWatch } from './idle-transaction-watch.js';
+import { ListenerFailureLog } from './listener-failure-log.js';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
 export class Listener {
@@ -140,75 +131,4 @@ export function deferUnknownType(consumer: string, event: ReceivedEvent): RetryL
   );
   logFailure({ error, handler: { consumer, where: 'none' }, event });
   return error;
-}
-
-const QUIET_MS = 60_000;
-const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
-
-/** Logs the first failure of each listener with its stack, then at most one per minute. */
-class ListenerFailureLog {
-  private readonly logger = new Logger('OutboxListeners');
-  private readonly last = new Map<string, { readonly atMs: number; suppressed: number }>();
-
-  /** @param event undefined for a batch, in which the event at fault is not known yet. */
-  report(
-    phrase: string,
-    handler: string,
-    event: ReceivedEvent | undefined,
-    error: unknown,
-    mask: (text: string) => string,
-  ): void {
-    if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
-    const key = `${phrase} ${handler}`;
-    const last = this.last.get(key);
-    if (last !== undefined && monotonicMs() - last.atMs < QUIET_MS) {
-      last.suppressed += 1;
-      return;
-    }
-    this.last.set(key, { atMs: monotonicMs(), suppressed: 0 });
-    const fields = {
-      handler,
-      id: event?.id,
-      type: event?.type,
-      error: mask(describeError(error)),
-      suppressed: last?.suppressed,
-    };
-    const stack = stackOf(error);
-    this.logger.error(logLine(phrase, fields), stack && mask(stack));
-  }
-}
-
-function stackOf(error: unknown): string | undefined {
-  if (!types.isNativeError(error)) return undefined;
-  return types.isNativeError(error.cause) ? `${error.stack}\nCaused by: ${error.cause.stack}` : error.stack;
-}
-
-const CHECK_EVERY_MS = 1000;
-const IDLE_CHECKS = 3;
-
-/** Warns once about each listener that holds a transaction for seconds without using it. */
-class IdleTransactionWatch {
-  private readonly reported = new Set<string>();
-
-  /** @param manager undefined for a listener without a transaction. */
-  during<T>(listener: string, manager: EntityManager | undefined, call: () => Promise<T>): Promise<T> {
-    const activity = manager && !this.reported.has(listener) ? statementActivityOf(manager) : undefined;
-    if (activity === undefined) return call();
-    let seen = activity.sent;
-    let idleChecks = 0;
-    const timer = setInterval(() => {
-      idleChecks = activity.isBusy || activity.sent !== seen ? 0 : idleChecks + 1;
-      seen = activity.sent;
-      if (idleChecks === IDLE_CHECKS) this.report(listener);
-    }, CHECK_EVERY_MS).unref();
-    return whenSettled(call(), () => clearInterval(timer));
-  }
-
-  private report(listener: string): void {
-    if (this.reported.has(listener)) return;
-    this.reported.add(listener);
-    new Logger('OutboxListeners').warn(
-      `${listener} has kept its transaction idle for ${IDLE_CHECKS} seconds, and holds a connection meanwhile. If it calls another service, set "transaction: false" in its options.`,
-    );
-  }
 }

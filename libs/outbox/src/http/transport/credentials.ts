@@ -50,7 +50,7 @@ export async function loadCredentials(
   } catch (error) {
     if (running === undefined && error instanceof ConfigurationError) return { kind: 'retry', error: error.message };
     const problem = waiting.signal.aborted ? 'did not finish in time' : `failed (${codeOf(error)})`;
-    return withCause(failureOf(error, `the "${running ?? 'headers'}" function ${problem}.`), error);
+    return withCause(outcomeOfError(error, `the "${running ?? 'headers'}" function ${problem}.`), error);
   } finally {
     clearTimeout(timer);
     for (const signal of signals) signal.removeEventListener('abort', abort);
@@ -58,7 +58,7 @@ export async function loadCredentials(
 }
 
 /** Treats an unexpected error as a possible outage, because a token service that is down fails every event. */
-function failureOf(thrown: unknown, text: string): PublishOutcome {
+function outcomeOfError(thrown: unknown, text: string): PublishOutcome {
   if (thrown instanceof NonRetryableError) return { kind: 'dead', error: text };
   if (thrown instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: thrown.delayMs };
   return { kind: 'unreachable', error: text, mayBeEvent: true };

@@ -2,10 +2,11 @@ import { DEFAULT_ATTEMPT_TIMES_MS } from '../../config/resolve-destination.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../queue/delivery-store.js';
-import { type Breakers, rateOf } from '../retry/breakers.js';
+import type { Breakers } from '../retry/breakers.js';
 import type { EndpointGate } from '../retry/endpoint-gate.js';
 import { destinationReceiver } from '../retry/receiver-store.js';
 import { type NextClaim, nextClaim, WHEN_WOKEN } from './claim-state.js';
+import { rateOf } from './rate-limit.js';
 
 /** A claim that meets the locks of another dispatcher is tried this many times in a row. */
 const CONTENTION_ROUNDS = 20;

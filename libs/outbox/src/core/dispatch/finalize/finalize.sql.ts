@@ -52,8 +52,8 @@ export const FINALIZE_UNDELIVERED = namedParameters({
 
 /**
  * Writes retries, dead letters and releases. The row must still have a lease, even an expired one, so that a repeated
- * write does not refund an attempt twice. Attempts lost to expired leases are refunded too: this delivery did not stop
- * its process.
+ * write does not refund an attempt twice. A retry or a release also gets back the attempts of its expired leases, because
+ * it did not stop its process. A dead letter keeps them in its count.
  *
  * Uses the primary key. Returns one row, `changed`: how many deliveries carried the token.
  */

@@ -188,12 +188,12 @@ function reportOutcomes(
   let duplicates = 0;
   let unclassified = 0;
   for (const result of results) {
-    const { delivery, outcome, isUnclassified, failure } = result;
+    const { delivery, outcome, isUnclassified, retry } = result;
     const eventId = delivery.envelope?.id;
     const deadError = deadErrors.get(delivery.id);
     if (deadError !== undefined) log.dead(eventId, delivery.attempts, deadError);
     else if (outcome.kind === 'defer') telemetry.attempted('defer', 1);
-    else if ('error' in outcome) telemetry.attempted(failure?.freeDelayMs === undefined ? 'retry' : 'unreachable', 1);
+    else if ('error' in outcome) telemetry.attempted(retry?.spendsAttempt ? 'retry' : 'unreachable', 1);
     if (outcome.kind === 'delivered' && outcome.duplicate === true) {
       duplicates += 1;
       log.duplicate(eventId);

@@ -1,5 +1,5 @@
 import type { DeliveryReport, FailureReport } from '../../config/module-options.js';
-import { type ResolvedDestination, retryDelayMs } from '../../config/resolve-destination.js';
+import type { ResolvedDestination } from '../../config/resolve-destination.js';
 import type { OnDead } from '../../event/definition.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError, NonRetryableError } from '../../support/errors.js';
@@ -14,13 +14,11 @@ import {
   waitedMs,
 } from '../queue/delivery-store.js';
 import type { Postponement } from '../retry/endpoint-gate.js';
-import { deferralMs } from '../retry/receiver-store.js';
+import { deferralMs, type RetryDecision } from '../retry/retry-rule.js';
 
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 /** The delay of a postponed delivery. It only elapses if all dispatchers are of a release too old to resume it. */
 const POSTPONED_FALLBACK_MS = 3_600_000;
-/** Extra delay for an event that keeps failing, long enough for a sweep to pick another delivery as the probe. */
-const PROBE_HEAD_START_MS = 2000;
 
 /** An outcome, and whether the transport classified it or just threw. */
 export interface CallOutcome {
@@ -34,11 +32,16 @@ export interface Published extends CallOutcome {
   endpoint?: string;
   /** Set if the delivery was not sent because its endpoint is busy or down. The outcome is then `held`. */
   postponement?: Postponement;
-  failure?: {
-    readonly receiver: string;
-    /** Set if the failure spends no attempt: how long the delivery waits. */
-    readonly freeDelayMs: number | undefined;
-  };
+  /** Set if the call has failed. A rejection and the deferral of one event are not failures. */
+  readonly retry?: DecidedRetry | undefined;
+}
+
+export interface DecidedRetry extends RetryDecision {
+  readonly error: string;
+  /** The key of the receiver that has failed. */
+  readonly receiver: string;
+  /** For how long the call has opened the circuit breaker; 0 if it has not. */
+  readonly breakerOpenMs: number;
 }
 
 /** The attempts that count towards `maxAttempts`, including the current one. */
@@ -73,14 +76,14 @@ type Settlement =
   | { readonly kind: 'dead'; readonly error: string }
   | { readonly kind: 'retry' | 'wait'; readonly error: string; readonly delayMs: number };
 
-/** Decides what to write for each outcome. Attempt limits, age limits and `onDead` are applied only here. */
+/** Turns each outcome into what is written. A delivery whose last attempt has no outcome is left to a later claim. */
 export function settleOutcomes(results: readonly Published[], rules: SettlementRules): Finalization {
   const delivered: string[] = [];
   const rescheduled: Rescheduled[] = [];
   const dead: DeadLettered[] = [];
   const released: string[] = [];
   for (const result of results) {
-    const { delivery, endpoint, failure, postponement } = result;
+    const { delivery, endpoint, retry, postponement } = result;
     const { id } = delivery;
     const settlement = settle(result, rules);
     if (settlement.kind === 'delivered' || settlement.kind === 'released') {
@@ -98,55 +101,47 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
       endpoint,
       delayMs: settlement.delayMs,
       refundAttempt: settlement.kind === 'wait',
-      receiver: postponement?.receiver.key ?? failure?.receiver,
+      receiver: postponement?.receiver.key ?? retry?.receiver,
       isPostponed: postponement !== undefined,
     });
   }
   return { delivered, rescheduled, dead, released };
 }
 
-function settle(result: Published, rules: SettlementRules): Settlement {
-  const { delivery, outcome, failure, postponement } = result;
-  const { destination, random } = rules;
-  switch (outcome.kind) {
-    case 'delivered':
-    case 'dead':
-      return outcome;
-    case 'held':
-      if (postponement === undefined) return { kind: 'released' };
-      return { kind: 'wait', error: 'postponed', delayMs: halfJitterMs(POSTPONED_FALLBACK_MS, random) };
-    case 'defer': {
-      // Delay a repeatedly refused event beyond the pause, or it would be chosen for every probe of its endpoint.
-      const yieldsProbe =
-        outcome.scope === 'endpoint' && result.endpoint !== undefined && delivery.failedAtMs !== undefined;
-      const delayMs = deferralMs(outcome.delayMs, destination) + (yieldsProbe ? PROBE_HEAD_START_MS : 0);
-      const wait: Settlement = { kind: 'wait', error: `deferred: ${outcome.reason}`, delayMs };
-      // A pause of the whole receiver is an outage, so `maxOutageMs` limits it instead of the event's age.
-      if (failure !== undefined)
-        return failure.freeDelayMs === undefined ? charge(result, outcome.reason, rules) : wait;
-      if (waitedMs(delivery) < destination.maxDeferAgeMs) return wait;
+function settle(result: Published, { destination, random }: SettlementRules): Settlement {
+  const { delivery, outcome, retry, postponement } = result;
+  if (retry !== undefined) return settleFailure(result, retry, destination);
+  if (outcome.kind === 'delivered' || outcome.kind === 'dead') return outcome;
+  if (outcome.kind === 'defer') {
+    if (waitedMs(delivery) >= destination.maxDeferAgeMs) {
       return { kind: 'dead', error: `deferred for longer than ${destination.maxDeferAgeMs} ms: ${outcome.reason}` };
     }
-    case 'retry':
-    case 'unreachable': {
-      const isDestinationDown = outcome.kind === 'unreachable' && !outcome.mayBeEvent && result.endpoint === undefined;
-      const error = isDestinationDown ? `destination unreachable: ${outcome.error}` : outcome.error;
-      const delayMs = failure?.freeDelayMs;
-      return delayMs === undefined ? charge(result, error, rules) : { kind: 'wait', error, delayMs };
-    }
+    return { kind: 'wait', error: `deferred: ${outcome.reason}`, delayMs: deferralMs(outcome.delayMs, destination) };
   }
+  if (postponement === undefined) return { kind: 'released' };
+  return { kind: 'wait', error: 'postponed', delayMs: halfJitterMs(POSTPONED_FALLBACK_MS, random) };
 }
 
-function charge(result: Published, error: string, rules: SettlementRules): Settlement {
-  const attempts = attemptsSpent(result.delivery);
-  if (attempts < rules.destination.maxAttempts) return backOff(result, error, rules);
-  return { kind: 'dead', error: `retries exhausted after ${attempts}: ${error}` };
+function settleFailure(result: Published, retry: DecidedRetry, destination: ResolvedDestination): Settlement {
+  const error = describeFailure(result, retry);
+  if (!retry.spendsAttempt) return { kind: 'wait', error, delayMs: Math.max(retry.delayMs, retry.breakerOpenMs) };
+  if (!retry.isExhausted) return backOff(result, error, retry, destination);
+  return { kind: 'dead', error: `retries exhausted after ${attemptsSpent(result.delivery)}: ${error}` };
 }
 
-/** An unusable `backoff` function gets the default delay, and its problem is stored with the error. */
-function backOff(result: Published, error: string, { destination, random }: SettlementRules): Settlement {
-  const { name, backoff } = destination;
-  const delayMs = retryDelayMs(attemptsSpent(result.delivery), destination, random());
+function describeFailure({ outcome, endpoint }: Published, { error, spendsAttempt }: DecidedRetry): string {
+  if (outcome.kind === 'defer' && !spendsAttempt) return `deferred: ${error}`;
+  const isDestinationDown = outcome.kind === 'unreachable' && !outcome.mayBeEvent && endpoint === undefined;
+  return isDestinationDown ? `destination unreachable: ${error}` : error;
+}
+
+/** Lets the `backoff` option choose the delay. If it is unusable, its problem is stored with the error. */
+function backOff(
+  result: Published,
+  error: string,
+  { delayMs }: RetryDecision,
+  { name, backoff }: ResolvedDestination,
+): Settlement {
   try {
     const chosen = runIsolated(() => backoff?.(failureReport(name, result, error))) ?? delayMs;
     if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) {

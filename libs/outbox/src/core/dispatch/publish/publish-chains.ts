@@ -73,7 +73,8 @@ export async function publishChains(
     const results = takeResults(chains, sendables, callOutcomes);
     if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
     const visits = [claim.visit, ...(admission?.visits ?? [])];
-    return { results, slotFreed, next: await parts.monitor.observe({ claim: claim.lease.claim, visits, results }) };
+    const observed = await parts.monitor.observe({ claim: claim.lease.claim, visits, results });
+    return { results: observed.results, next: observed.next, slotFreed };
   } finally {
     admission?.leave();
   }

@@ -103,7 +103,7 @@ export type ClaimAnswer =
   | { readonly kind: 'contended'; readonly madeProgress?: boolean }
   /** An operator has paused the destination. */
   | { readonly kind: 'paused-by-hand' }
-  /** The circuit breaker is open for `resumeMs`, or until a probe succeeds. */
+  /** The circuit breaker is open for `resumeMs`, or until a probe succeeds. The released store contract fixes this name. */
   | { readonly kind: 'paused'; readonly resumeMs: number };
 
 /** A delivery to retry later. */

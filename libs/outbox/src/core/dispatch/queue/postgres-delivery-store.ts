@@ -209,9 +209,10 @@ export class PostgresDeliveryStore implements DispatchStore {
     const rows = results.at(-1)?.rows ?? [];
     const [hasChanged, mayOvertake, areLeased] =
       (blocked && results.at(-2)?.rows[0]?.map((text) => text === 't')) ?? [];
-    // A head may be due before `fromUs`. The full scan that follows an empty claim will find it.
-    const isWayClear = mayOvertake && (areLeased || request.fromUs !== undefined);
-    const facts = isWayClear ? { ...factsOf(rows), blocked: null } : factsOf(rows);
+    // The other aggregates have been moved ahead of the waiting deliveries, so these hide nothing from a claim. Repeating
+    // it could only find their own heads. Those are in flight, or lie before `fromUs` and are left to the next full scan.
+    const isRepeatUseless = mayOvertake && (areLeased || request.fromUs !== undefined);
+    const facts = isRepeatUseless ? { ...factsOf(rows), blocked: null } : factsOf(rows);
     if (facts.token === undefined && this.prepared.has(destination) && !preparesAgain) {
       this.deleted.add(destination);
       return { results: results.slice(first.length), answer: { kind: 'contended', madeProgress: true } };

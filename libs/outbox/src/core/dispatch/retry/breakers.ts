@@ -1,12 +1,12 @@
 import type { EndpointReport } from '../../config/module-options.js';
-import type { ResolvedDestination } from '../../config/resolve-destination.js';
 import { DeliveryError } from '../../support/errors.js';
 import { storableText } from '../../support/log-text.js';
 import { halfJitterMs } from '../../support/timing.js';
 import type { Endpoint } from '../../transport/transport.js';
+import { rateOf } from '../claim/rate-limit.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import type { WindowRequest } from '../queue/delivery-store.js';
-import { deferralMs, destinationReceiver, type Failure, type TripRequest, type Visit } from './receiver-store.js';
+import { destinationReceiver, type TripRequest, type Visit } from './receiver-store.js';
+import { type CallFailure, deferralMs } from './retry-rule.js';
 
 const MOST_REPORTED = 10_000;
 
@@ -30,7 +30,7 @@ export class Breakers {
   }
 
   /** Returns the length of the pause in ms. */
-  async open(visit: Visit, failure: Failure, deliveryId: string): Promise<number> {
+  async open(visit: Visit, failure: CallFailure, deliveryId: string): Promise<number> {
     const { destination, receivers, log } = this.parts;
     const { receiver, isProbe } = visit;
     const pause = this.pauseAfter(visit, failure);
@@ -53,7 +53,7 @@ export class Breakers {
   }
 
   /** @param pauseMs undefined if calls to the receiver continue. */
-  reportDown(visit: Visit, failure: Failure, pauseMs: number | undefined): void {
+  reportDown(visit: Visit, failure: CallFailure, pauseMs: number | undefined): void {
     const { receiver, isProbe } = visit;
     const isFirstReport = this.announceDown(visit, failure.cause ?? new DeliveryError(storableText(failure.error)));
     const isStillDown = isProbe && receiver.kind === 'destination' && failure.isOutage === 'yes';
@@ -102,13 +102,13 @@ export class Breakers {
 
   private pauseAfter(
     { receiver }: Visit,
-    { requestedMs }: Failure,
+    { requestedPauseMs }: CallFailure,
   ): Pick<TripRequest, 'baseMs' | 'capMs' | 'jitter' | 'isRequested'> {
     const { destination, random } = this.parts;
     // A destination's probe bypasses the rate limit, so the pause must enforce it, even when jitter halves the pause.
     const spacingMs = receiver.kind === 'destination' ? (rateOf(destination)?.spacingMs ?? 0) : 0;
-    if (requestedMs !== undefined) {
-      const pauseMs = Math.max(spacingMs, deferralMs(requestedMs, destination));
+    if (requestedPauseMs !== undefined) {
+      const pauseMs = Math.max(spacingMs, deferralMs(requestedPauseMs, destination));
       return { baseMs: pauseMs, capMs: pauseMs, jitter: 1, isRequested: true };
     }
     const baseMs = Math.max(destination.pauseBaseMs, 2 * spacingMs);
@@ -130,14 +130,4 @@ export class Breakers {
 
 function reportOf(destination: string, { receiver }: Visit, { label, host }: Endpoint): EndpointReport {
   return { destination, endpoint: label, host, scope: receiver.kind === 'host' ? 'host' : 'endpoint' };
-}
-
-/** An unused rate limit accumulates for this long, so that claims at a high rate take several events. */
-const LONGEST_BURST_MS = 50;
-
-/** The spacing includes the burst, so that no interval holds more than `limit` events. */
-export function rateOf({ rateLimit }: ResolvedDestination): WindowRequest['rate'] {
-  if (rateLimit === undefined) return undefined;
-  const burstMs = Math.min(LONGEST_BURST_MS, rateLimit.intervalMs / 20);
-  return { spacingMs: (rateLimit.intervalMs + burstMs) / rateLimit.limit, burstMs };
 }

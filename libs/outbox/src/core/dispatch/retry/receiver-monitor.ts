@@ -1,13 +1,13 @@
 import { FAILURES_IN_A_ROW } from '../../database/sql-fragments.js';
 import { storableText } from '../../support/log-text.js';
-import { halfJitterMs } from '../../support/timing.js';
 import type { ClaimPlanner } from '../claim/claim-planner.js';
 import { type NextClaim, RESUME } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import { attemptsSpent, type Published } from '../finalize/settle-outcomes.js';
+import { attemptsSpent, type DecidedRetry, type Published } from '../finalize/settle-outcomes.js';
 import { type Claim, waitedMs } from '../queue/delivery-store.js';
 import type { Breakers } from './breakers.js';
-import { type Failure, type FailureStreak, failureOf, spendsAttempt, type Visit } from './receiver-store.js';
+import type { FailureStreak, Visit } from './receiver-store.js';
+import { type CallFailure, decideRetry, failureOf, type RetryDecision } from './retry-rule.js';
 
 /** Retries are brought forward only after an outage this long. After a shorter one, they are due soon anyway. */
 const SHORTEST_OUTAGE_MS = 60_000;
@@ -22,7 +22,20 @@ export interface Call {
 
 interface Failed {
   readonly result: Published;
-  readonly failure: Failure;
+  readonly failure: CallFailure;
+}
+
+export interface ObservedCall {
+  /** The results of the call. Each failure now has its `retry`. */
+  readonly results: Published[];
+  /** What the call means for the next claim. */
+  readonly next: NextClaim | undefined;
+}
+
+interface NotedFailures {
+  readonly retries: ReadonlyMap<Published, DecidedRetry>;
+  /** Set if the failures open the circuit breaker or keep it open: for how long. */
+  readonly pauseMs: number | undefined;
 }
 
 /**
@@ -31,7 +44,7 @@ interface Failed {
  *
  * Healthy: its last call delivered an event.
  * Failing: it has accepted nothing since a failure. Calls continue, each after the backoff of its event.
- * Paused:  its circuit breaker is open, because failures that spend no attempt have no backoff to limit them. It gets one
+ * Open:    its circuit breaker is open, because failures that spend no attempt have no backoff to limit them. It gets one
  *          probe at a time. A probe that gets any other response leads back to Failing.
  *
  * Only a delivery leads to Healthy. After an outage, it also makes the waiting retries due.
@@ -46,9 +59,9 @@ export class ReceiverMonitor {
     private readonly planner: ClaimPlanner,
   ) {}
 
-  /** Sets `failure` on each result that has failed. Returns what the call means for the next claim. */
-  async observe(call: Call): Promise<NextClaim | undefined> {
+  async observe(call: Call): Promise<ObservedCall> {
     const hasDelivered = call.results.some(isDelivered);
+    const retries = new Map<Published, DecidedRetry>();
     let next: NextClaim | undefined;
     for (const visit of call.visits) {
       const isDestination = visit.receiver.kind === 'destination';
@@ -57,9 +70,10 @@ export class ReceiverMonitor {
       const streak = recovers ? await this.noteDelivery(visit) : undefined;
       const failed = failuresAt(visit, call);
       const worst = failed.find(({ failure }) => failure.didNothing) ?? failed[0];
-      const pauseMs = worst && (await this.noteFailures(call, visit, failed, worst));
-      if (pauseMs !== undefined) {
-        if (isDestination) next = { kind: 'pause', ms: pauseMs };
+      const noted = worst && (await this.noteFailures(call, visit, failed, worst));
+      for (const [result, retry] of noted?.retries ?? []) retries.set(result, retry);
+      if (noted?.pauseMs !== undefined) {
+        if (isDestination) next = { kind: 'pause', ms: noted.pauseMs };
         continue;
       }
       if (visit.isProbe)
@@ -67,7 +81,10 @@ export class ReceiverMonitor {
       if (recovers && (visit.isProbe || streak?.isOpen === false)) this.breakers.reportUp(visit);
       if (visit.isProbe || streak !== undefined) next ??= RESUME;
     }
-    return next;
+    const results = call.results.map((result) =>
+      retries.has(result) ? { ...result, retry: retries.get(result) } : result,
+    );
+    return { results, next };
   }
 
   /** Records a successful delivery. Returns the failure streak that it has ended, if any. */
@@ -84,44 +101,53 @@ export class ReceiverMonitor {
     return streak;
   }
 
-  /** Returns the length of the pause in ms, if the failures open the circuit breaker or keep it open. */
-  private async noteFailures(call: Call, visit: Visit, failed: Failed[], worst: Failed): Promise<number | undefined> {
-    const { destination, random } = this.parts;
+  /** Records the failures at one receiver, and decides about each. The worst of them decides about the circuit breaker. */
+  private async noteFailures(call: Call, visit: Visit, failed: Failed[], worst: Failed): Promise<NotedFailures> {
     const streak = await this.recordFailures(call, visit, failed, worst);
-    const eventFailingMs = ({ delivery }: Published): number =>
-      delivery.failedAtMs === undefined ? 0 : (call.claim.atMs ?? 0) - delivery.failedAtMs;
-    const isFree = ({ failure, result }: Failed): boolean =>
-      !spendsAttempt(failure, Math.max(streak.failingMs, eventFailingMs(result)), destination);
+    const decisions = new Map(failed.map((one) => [one, this.decide(call, visit, streak, one)]));
+    const breaker = decisions.get(worst)?.breaker;
+    const pauseMs =
+      breaker === 'open' ? await this.breakers.open(visit, worst.failure, worst.result.delivery.id) : undefined;
+    if (breaker !== 'leave') this.breakers.reportDown(visit, worst.failure, pauseMs);
 
-    const { failure, result } = worst;
-    const isRepeated = streak.failedCount >= FAILURES_IN_A_ROW || (visit.isProbe && failure.didNothing);
-    const isDown = failure.isOutage === 'yes' || (failure.isOutage === 'maybe' && isRepeated);
-    // Pause a failing endpoint under a rate limit: even with backoff, its retries use up other endpoints' share.
-    const sharesRateLimit = visit.endpoint !== undefined && destination.rateLimit !== undefined;
-    const pauses = isDown && (isFree(worst) || sharesRateLimit || failure.requestedMs !== undefined);
-    const pauseMs = pauses ? await this.breakers.open(visit, failure, result.delivery.id) : undefined;
-    if (isDown) this.breakers.reportDown(visit, failure, pauseMs);
-
-    for (const one of failed) {
-      // The delay grows while an event fails, so that one refused event does not keep pausing a healthy receiver.
-      const ownDelayMs = halfJitterMs(Math.min(eventFailingMs(one.result), destination.pauseCapMs), random);
-      const delayMs = Math.max(ownDelayMs, pauseMs ?? halfJitterMs(destination.pauseBaseMs, random));
-      one.result.failure = { receiver: visit.receiver.key, freeDelayMs: isFree(one) ? delayMs : undefined };
-      this.adviseOnChosenAttempts(one);
+    const retries = new Map<Published, DecidedRetry>();
+    for (const [{ result, failure }, decision] of decisions) {
+      retries.set(result, {
+        ...decision,
+        error: failure.error,
+        receiver: visit.receiver.key,
+        breakerOpenMs: pauseMs ?? 0,
+      });
+      this.adviseOnChosenAttempts(failure, decision);
     }
-    return pauseMs;
+    return { retries, pauseMs };
+  }
+
+  private decide({ claim }: Call, visit: Visit, streak: FailureStreak, { failure, result }: Failed): RetryDecision {
+    const { destination, random } = this.parts;
+    const { delivery } = result;
+    const eventFailingMs = delivery.failedAtMs === undefined ? undefined : (claim.atMs ?? 0) - delivery.failedAtMs;
+    const circumstances = {
+      attempt: attemptsSpent(delivery),
+      eventFailingMs,
+      streak,
+      isProbe: visit.isProbe,
+      hasEndpoint: visit.endpoint !== undefined,
+      jitter: random(),
+    };
+    return decideRetry(failure, circumstances, destination);
   }
 
   /** An application that chose `maxAttempts` for version 0.2.0 expects the opposite result in these two cases. */
-  private adviseOnChosenAttempts({ failure, result }: Failed): void {
+  private adviseOnChosenAttempts(failure: CallFailure, { isExhausted }: RetryDecision): void {
     const { destination, log } = this.parts;
-    const { isChosen, maxAttempts } = destination;
+    const { isChosen } = destination;
     if (!isChosen.maxAttempts || failure.isOutage !== 'maybe') return;
     if (failure.didNothing && !isChosen.maxOutageMs) {
       log.adviseOnce(
         'a refusal such as 429 or 503 does not count towards maxAttempts; set maxOutageMs to limit its retries',
       );
-    } else if (!failure.didNothing && attemptsSpent(result.delivery) >= maxAttempts) {
+    } else if (!failure.didNothing && isExhausted) {
       log.adviseOnce(
         'a failure that may be an outage has used up maxAttempts; raise or remove the option to outlast one',
       );

@@ -114,10 +114,10 @@ export class InProcessTransport implements Transport {
 function toPublishOutcome(outcome: BatchOutcome): PublishOutcome {
   if (outcome === 'processed') return delivered;
   if (outcome === 'duplicate') return { kind: 'delivered', duplicate: true };
-  return outcome === 'held' ? held : withCause(failureOf(outcome.error), outcome.error);
+  return outcome === 'held' ? held : withCause(outcomeOfError(outcome.error), outcome.error);
 }
 
-function failureOf(error: unknown): PublishOutcome {
+function outcomeOfError(error: unknown): PublishOutcome {
   const text = describeError(error);
   if (error instanceof InboxRefusedError || error instanceof InboxConflictError) return { kind: 'dead', error: text };
   if (error instanceof DestinationUnavailableError) return { kind: 'unreachable', error: text };

@@ -31,7 +31,7 @@ const AUDIT_INDEXES = {
 };
 
 /**
- * The evidence by which all dispatchers tell an outage from a bad event (docs/contributing/decisions/0004). A receiver is a destination,
+ * The failures and circuit breakers of receivers, which all dispatchers share (docs/contributing/decisions/0004). A receiver is a destination,
  * or one of its endpoints or hosts. The receiver table has a row only for an endpoint or host that has failed.
  *
  * A delivery names the `receiver` at which it last failed or for which it `is_postponed`; the empty text is the destination.
