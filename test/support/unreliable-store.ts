@@ -40,6 +40,8 @@ export function unreliable(
     refundFollowers: (destination, keys) => store.refundFollowers(destination, keys),
     findUntried: (destination) => store.findUntried(destination),
     retryEarly: (request) => store.retryEarly(request),
+    countWaitingRetries: (destination, times) => store.countWaitingRetries(destination, times),
+    markIsolated: (claim, id) => store.markIsolated(claim, id),
     refundRate: (destination, ms) => store.refundRate(destination, ms),
     async finalizeMany(groups, request) {
       if (random.chance(0.03)) await wait(leaseMs * 1.5);

@@ -125,14 +125,33 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     return newest && newest.availableAt * 1000;
   }
 
-  async retryEarly({ destination, attemptTimesMs }: EarlyRetries): Promise<undefined> {
+  async retryEarly({
+    destination,
+    attemptTimesMs,
+    afterId,
+    limit,
+    dueAtMs,
+  }: EarlyRetries): Promise<string | undefined> {
     const now = this.queue.clock();
-    for (const one of this.queue.deliveriesOf(destination)) {
-      const scheduledAt = (one.failedAt ?? Number.NaN) + (attemptTimesMs[one.attempts - 1] ?? Number.NaN);
-      const isWaiting = one.status === 'pending' && one.awaitsReceiver && one.leaseUntil === undefined;
-      if (isWaiting && scheduledAt <= now) one.availableAt = Math.min(one.availableAt, now);
-    }
-    return undefined;
+    const chosen = this.waitingRetries(destination)
+      .filter((one) => Number(one.id) > Number(afterId) && earliestRetry(one, attemptTimesMs) < one.availableAt)
+      .slice(0, limit);
+    for (const one of chosen) one.availableAt = Math.max(dueAtMs ?? now, earliestRetry(one, attemptTimesMs));
+    return chosen[limit - 1]?.id;
+  }
+
+  async countWaitingRetries(destination: string, attemptTimesMs: readonly number[]) {
+    const now = this.queue.clock();
+    const waiting = this.waitingRetries(destination).filter(({ attempts }) => attempts > 0);
+    const left = waiting.filter((one) => Math.min(one.availableAt, earliestRetry(one, attemptTimesMs)) > now + 60_000);
+    return { examined: waiting.length, hasMore: false, left: left.length };
+  }
+
+  private waitingRetries(destination: string): InMemoryDelivery[] {
+    return this.queue
+      .deliveriesOf(destination)
+      .filter((one) => one.status === 'pending' && one.awaitsReceiver && one.leaseUntil === undefined)
+      .filter((one) => one.availableAt > this.queue.clock());
   }
 
   async unblock(ids: readonly string[]): Promise<void> {
@@ -141,6 +160,10 @@ export class InMemoryDeliveryStore implements DeliveryStore {
       if (delivery?.status === 'dead') delivery.holdsKey = false;
     }
   }
+}
+
+function earliestRetry({ failedAt, attempts }: InMemoryDelivery, attemptTimesMs: readonly number[]) {
+  return (failedAt ?? Infinity) + (attemptTimesMs[attempts - 1] ?? Infinity);
 }
 
 function toClaimed(delivery: InMemoryDelivery, now: number): ClaimedDelivery {

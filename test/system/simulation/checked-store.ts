@@ -22,7 +22,10 @@ import type { Ledger } from './ledger.js';
 import { changedRows, snapshotOf } from './queue-snapshot.js';
 import type { Scenario } from './scenario.js';
 
-export type Store = Omit<DispatchStore, 'finalizeMany' | 'sweep' | 'retryEarly' | 'refundRate'> &
+export type Store = Omit<
+  DispatchStore,
+  'finalizeMany' | 'sweep' | 'retryEarly' | 'countWaitingRetries' | 'markIsolated' | 'refundRate'
+> &
   Pick<DeliveryStore, 'finalize'> &
   Omit<ReceiverStore, 'read' | 'takeProbe'>;
 
@@ -32,7 +35,9 @@ interface Watched<T> {
 }
 
 /** The database: every operation takes effect at once, and is compared with the ledger. */
-export class CheckedStore implements Omit<DispatchStore, 'retryEarly' | 'refundRate'>, ReceiverStore {
+export class CheckedStore
+  implements Omit<DispatchStore, 'retryEarly' | 'countWaitingRetries' | 'markIsolated' | 'refundRate'>, ReceiverStore
+{
   constructor(
     private readonly queue: InMemoryQueue,
     private readonly store: Store,

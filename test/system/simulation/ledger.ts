@@ -133,10 +133,10 @@ export class Ledger {
   /** Under this claim, or under an earlier one of its process whose lease expired during the call. */
   was(step: 'published' | 'acknowledged', id: string, record: ClaimRecord): boolean {
     if (record[step].has(id)) return true;
-    const hasExpired = (record.claim.deliveries.find((one) => one.id === id)?.expiries ?? 0) > 0;
-    return (
-      hasExpired && [...this.claims.values()].some((other) => other.process === record.process && other[step].has(id))
-    );
+    const ofProcess = [...this.claims.values()].filter((other) => other.process === record.process);
+    // A release resets `expiries`, so any claim of the process can be the one that found the lease expired.
+    const hasExpired = ofProcess.some(({ claim }) => claim.deliveries.some((one) => one.id === id && one.expiries));
+    return hasExpired && ofProcess.some((other) => other[step].has(id));
   }
 
   /** Events of the same aggregate that were committed before it and may still have to be delivered before it. */

@@ -1,5 +1,5 @@
-import { LowWater } from '../../../libs/outbox/src/core/dispatch/claim/claim-planner.js';
 import { LeaseKeeper } from '../../../libs/outbox/src/core/dispatch/claim/held-claim.js';
+import { LowWater } from '../../../libs/outbox/src/core/dispatch/claim/low-water.js';
 import { OutcomeWriter } from '../../../libs/outbox/src/core/dispatch/finalize/outcome-writer.js';
 import { PublishWindow } from '../../../libs/outbox/src/core/dispatch/publish/publish-window.js';
 import type { Finalization } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';

@@ -21,7 +21,7 @@ import type { Network } from './network.js';
 import type { SimulatedDispatcher } from './simulated-dispatcher.js';
 import type { Trace } from './trace.js';
 
-type Store = Omit<DispatchStore, 'retryEarly' | 'refundRate'> & ReceiverStore;
+type Store = Omit<DispatchStore, 'retryEarly' | 'countWaitingRetries' | 'markIsolated' | 'refundRate'> & ReceiverStore;
 
 /** Tells under which claim an event was handed over: each claim gives out its own copy of the envelope. */
 export type Handouts = WeakMap<EventEnvelope, { readonly record: ClaimRecord; readonly entry: LedgerEntry }>;
@@ -87,6 +87,14 @@ export class RemoteStore implements DispatchStore, ReceiverStore {
 
   retryEarly(): Promise<undefined> {
     throw new Error('every scenario sets its own backoff');
+  }
+
+  countWaitingRetries(): Promise<never> {
+    throw new Error('no scenario retries at startup');
+  }
+
+  markIsolated(): Promise<void> {
+    throw new Error('a simulated dispatcher has one destination');
   }
 
   refundRate(): Promise<void> {

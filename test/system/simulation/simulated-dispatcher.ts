@@ -25,6 +25,7 @@ export interface SimulatedDispatcherParts {
   readonly time: VirtualTime;
   readonly trace: Trace;
   readonly pollMs: number;
+  readonly retriesAtStartup?: boolean;
   readonly random: Random;
   readonly onDead: (type: string | undefined) => OnDead;
   readonly onFault: (error: unknown) => void;
@@ -102,7 +103,9 @@ export class SimulatedDispatcher implements Owner {
       owner: this.name,
       onDelivered: () => undefined,
     };
-    const loop = new DestinationDispatch(parts).loop(this.draining.signal, this.cutOff.signal, onFault);
+    const dispatch = new DestinationDispatch(parts);
+    if (this.parts.retriesAtStartup) dispatch.noteStartup();
+    const loop = dispatch.loop(this.draining.signal, this.cutOff.signal, onFault);
     this.loop = loop;
     const poll = setInterval(() => loop.poll(), pollMs);
     await loop.run();

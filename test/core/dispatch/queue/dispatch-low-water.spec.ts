@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { LowWater } from '../../../../libs/outbox/src/core/dispatch/claim/claim-planner.js';
+import { LowWater } from '../../../../libs/outbox/src/core/dispatch/claim/low-water.js';
 
 describe('the low-water mark of claims', () => {
   let low: LowWater;

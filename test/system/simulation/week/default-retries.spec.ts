@@ -1,8 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { DAY, type Fate, HOUR, MINUTE, simulateWeek, WEEK, type Week } from './simulate-week.js';
-
-const every = (stepMs: number, from: number, until: number) =>
-  Array.from({ length: Math.ceil((until - from) / stepMs) }, (_, index) => from + index * stepMs);
+import { DAY, every, type Fate, HOUR, inWords, MINUTE, simulateWeek, WEEK, type Week } from './simulate-week.js';
 
 /** A week at 100 a second would be 60 million events, so that rate lasts for three seconds on each of two days. */
 const TRAFFIC = {
@@ -21,12 +18,6 @@ const most = (values: number[]) => values.reduce((one, other) => Math.max(one, o
 const dead = (fates: Fate[]) => fates.filter(({ diedAt }) => diedAt !== undefined);
 const lifeOf = ({ emittedAt, diedAt, deliveredAt }: Fate) => (diedAt ?? deliveredAt ?? Infinity) - emittedAt;
 const mostCalls = (fates: Fate[]) => most(fates.map(({ calls }) => calls));
-
-function inWords(ms: number) {
-  if (!Number.isFinite(ms)) return 'over a week';
-  if (ms < 2 * MINUTE) return `${Math.round(ms / 1000)} s`;
-  return ms < 2 * HOUR ? `${Math.round(ms / MINUTE)} min` : `${Math.round(ms / HOUR)} h`;
-}
 
 const table: string[] = [];
 afterAll(() => {

@@ -35,6 +35,12 @@ export interface Week {
   readonly goodAt: readonly number[];
   /** When the simulation ends at the latest. Default: a week after the last event. */
   readonly endsAt?: number;
+  /** When a new process replaces the running one. */
+  readonly deploysAt?: readonly number[];
+  /** When an operator retries all events of the destination. */
+  readonly retriesAt?: readonly number[];
+  /** Receives what the last process has logged. */
+  readonly onLog?: (lines: readonly string[]) => void;
   readonly respond: (fate: Fate, now: number, random: SeededRandom) => Response;
 }
 
@@ -50,7 +56,8 @@ export async function simulateWeek(week: Week): Promise<Fate[]> {
   const fateOf = (id: string) => fates[Number(id)] as Fate;
   let open = fates.length;
   const transport: Transport = {
-    capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
+    capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: week.receiver === 'listener' },
+    attach: () => undefined,
     locate: week.receiver === 'endpoint' ? async () => ({ label: 'a', host: 'a', maxCallsToHost: 32 }) : undefined,
     async publish([event], signal) {
       const fate = fateOf(event?.envelope.id ?? '');
@@ -75,16 +82,34 @@ export async function simulateWeek(week: Week): Promise<Fate[]> {
     return missed;
   };
   const faults: unknown[] = [];
-  const dispatcher = new SimulatedDispatcher({
-    name: 'dispatcher',
-    time,
-    trace: new Trace(time),
-    pollMs: POLL_MS,
-    random: random.next,
-    onDead: () => 'skip',
-    onFault: (error) => faults.push(error),
-    connect: () => ({ destination, store, receivers: store }),
-  });
+  let trace = new Trace(time);
+  const newProcess = () =>
+    new SimulatedDispatcher({
+      name: 'dispatcher',
+      time,
+      trace,
+      retriesAtStartup: true,
+      pollMs: POLL_MS,
+      random: random.next,
+      onDead: () => 'skip',
+      onFault: (error) => faults.push(error),
+      connect: () => ({ destination, store, receivers: store }),
+    });
+  let dispatcher = newProcess();
+  for (const at of week.deploysAt ?? []) {
+    time.after(at, () => {
+      dispatcher.shutDown(10_000);
+      trace = new Trace(time);
+      dispatcher = newProcess();
+      dispatcher.start();
+    });
+  }
+  for (const at of week.retriesAt ?? []) {
+    time.after(at, () => {
+      store.retryNow();
+      dispatcher.wake();
+    });
+  }
   for (const [index, { isBad, emittedAt }] of [...fates.entries()]) {
     const aggregateId = isBad ? `bad ${index}` : String(Math.floor((index - week.bad) / 3));
     const sequence = week.isOrdered ? BigInt(index + 1) : undefined;
@@ -108,6 +133,7 @@ export async function simulateWeek(week: Week): Promise<Fate[]> {
     uninstall();
   }
   if (faults.length > 0) throw faults[0];
+  week.onLog?.(trace.lines);
   return fates;
 }
 
@@ -121,4 +147,13 @@ function outcomeOf(response: Response, receiver: Week['receiver']): PublishOutco
   if (response === 'refusal') return { kind: 'unreachable', error: 'no connection', scope: 'host' };
   if (response === 'error' && receiver === 'endpoint') return classifyResponse({ status: 500, headers: {} }, 'a', 0);
   return { kind: 'retry', error: response };
+}
+
+export const every = (stepMs: number, from: number, until: number) =>
+  Array.from({ length: Math.ceil((until - from) / stepMs) }, (_, index) => from + index * stepMs);
+
+export function inWords(ms: number) {
+  if (!Number.isFinite(ms)) return 'over a week';
+  if (ms < 2 * MINUTE) return `${Math.round(ms / 1000)} s`;
+  return ms < 2 * HOUR ? `${Math.round(ms / MINUTE)} min` : `${Math.round(ms / HOUR)} h`;
 }

@@ -63,6 +63,19 @@ export class WeekStore extends InMemoryDeliveryStore implements DispatchStore, R
     return new InMemoryDeliveryStore(this.viewOf(request.receiver)).retryEarly(request);
   }
 
+  /** Stands in for `EventLogService.retryNow()` with the whole destination as its filter. */
+  retryNow(): void {
+    const now = this.rows.clock();
+    for (const one of this.rows.deliveriesOf(DESTINATION)) {
+      if (one.awaitsReceiver) one.availableAt = Math.min(one.availableAt, now);
+    }
+    for (const state of this.rows.destinations.values()) state.resumeAt = Math.min(state.resumeAt, now);
+  }
+
+  markIsolated(): Promise<void> {
+    throw new Error('a simulated dispatcher has one destination');
+  }
+
   refundRate(): Promise<void> {
     throw new Error('the defaults have no rate limit');
   }

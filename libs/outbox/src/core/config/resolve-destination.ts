@@ -143,6 +143,11 @@ export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination
     : { ...transport.capabilities, batch: true, keepsOrderPerKey: true };
 }
 
+/** Recognizes InProcessTransport also inside a transport that wraps it. */
+export function isListener({ transport }: ResolvedDestination): boolean {
+  return transport.attach !== undefined && transport.capabilities.deduplicates;
+}
+
 type WhereOf = (...keys: (keyof DestinationOptions)[]) => string;
 type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff' | 'externalEndpoints'>;
 

@@ -57,6 +57,11 @@ export class DestinationDispatch {
     return Number.isFinite(dueAt) ? Math.max(0, dueAt - monotonicMs()) : undefined;
   }
 
+  /** Lets the first claims retry the events that a deployment may have repaired. */
+  noteStartup(): void {
+    this.parts.planner.earlyRetrier.noteStartup();
+  }
+
   /** Claims and publishes one batch. Returns undefined if nothing was claimed. */
   async dispatchOnce(draining: AbortSignal, cutOff: AbortSignal): Promise<DispatchSummary | undefined> {
     const summary = await new DispatchRun(this.parts, { mode: 'once', draining, cutOff }).run();

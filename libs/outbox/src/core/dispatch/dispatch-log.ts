@@ -1,7 +1,7 @@
 import type { Logger } from '@nestjs/common';
 import { describeError, logLine } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
-import type { Claim } from './queue/delivery-store.js';
+import type { Claim, WaitingRetries } from './queue/delivery-store.js';
 import type { Receiver } from './retry/receiver-store.js';
 import type { CallFailure } from './retry/retry-rule.js';
 
@@ -45,6 +45,15 @@ export class DispatchLog {
     if (this.givenAdvice.has(advice)) return;
     this.givenAdvice.add(advice);
     this.logger.warn(logLine(advice, this.where()));
+  }
+
+  retriesWait({ left, hasMore }: WaitingRetries): void {
+    const line = logLine('failed events wait for their next attempt', {
+      ...this.where(),
+      [hasMore ? 'atLeast' : 'count']: left,
+    });
+    const command = `outbox events retry --destination ${this.destination} --reason fixed`;
+    this.logger.warn(`${line}. If the cause is fixed, run \`${command}\`.`);
   }
 
   callAbandoned(eventId: string | undefined, error: string): void {

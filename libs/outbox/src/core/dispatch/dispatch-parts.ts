@@ -6,6 +6,7 @@ import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js
 import type { MemoryBudget } from './claim/memory-budget.js';
 import type { DispatchLog } from './dispatch-log.js';
 import type { CallLimiter } from './publish/call-limits.js';
+import type { CrashTurns } from './publish/crash-turns.js';
 import type { DispatchStore } from './queue/delivery-store.js';
 import type { ReceiverStore } from './retry/receiver-store.js';
 
@@ -15,6 +16,8 @@ export interface DispatchParts {
   readonly receivers: ReceiverStore;
   readonly memory: MemoryBudget;
   readonly limiter: CallLimiter;
+  /** Undefined if the dispatcher has one destination, whose claims already take one isolated delivery at a time. */
+  readonly crashTurns?: CrashTurns | undefined;
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
   readonly onDead: (type: string | undefined) => OnDead;

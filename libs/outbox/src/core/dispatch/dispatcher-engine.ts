@@ -16,6 +16,7 @@ import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { ProgressMeter } from './progress-meter.js';
 import { CallLimiter } from './publish/call-limits.js';
+import { CrashTurns } from './publish/crash-turns.js';
 import { PostgresDeliveryStore } from './queue/postgres-delivery-store.js';
 import { PostgresReceiverStore } from './retry/postgres-receiver-store.js';
 
@@ -63,6 +64,7 @@ export class DispatcherEngine {
     const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
     const memory = new MemoryBudget();
     const limiter = new CallLimiter();
+    const crashTurns = local.length > 1 ? new CrashTurns() : undefined;
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
       const owner = options.dispatcher.instanceName;
@@ -74,6 +76,7 @@ export class DispatcherEngine {
         receivers: this.receivers,
         memory,
         limiter,
+        crashTurns,
         log,
         telemetry: telemetry.ofDestination(destination.name),
         hooks,
@@ -83,6 +86,7 @@ export class DispatcherEngine {
         onDelivered: (count) => meter.add(count),
       });
     });
+    for (const dispatch of this.dispatches) dispatch.noteStartup();
   }
 
   /** Aborts when the runs that are in progress now must end. */

@@ -22,6 +22,8 @@ export interface Retry {
    * receiver is reported as down.
    */
   readonly mayBeOutage?: boolean;
+  /** The event waits at least this long, even if its backoff is shorter. Other events do not wait. */
+  readonly retryAfterMs?: number;
 }
 
 /** Defers the event by `delayMs` of database time. It spends no attempt, but has an age limit. */

@@ -131,10 +131,11 @@ claimed as materialized (update "public"."outbox_delivery" d
     expiries = case when d.lease_until is not null and :isolatesSuspects then least(d.expiries + 1, d.attempts) else 0 end,
     is_isolated = (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
-    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))
+    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts)) and (not :defersBlame or d.attempts >= :maxAttempts + 10)
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
-    d.is_isolated, d.failed_at, d.redriven_at, d.receiver,
+    d.expiries > 0 and d.id in (select id from heads where is_suspect) as is_isolated,
+    d.failed_at, d.redriven_at, d.receiver,
     jsonb_array_length(jsonb_path_query_array(d.history, '$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?no response within")')) as timeouts)
 
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,

@@ -25,6 +25,8 @@ import {
 
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
 const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
+/** After this many crashes beyond `maxAttempts`, a suspect is blamed before its turn: reading it may be what crashes. */
+const MOST_UNBLAMED_CRASHES = 10;
 /** An error of a listener never matches, because it is stored with the name of its class in front. */
 const TIMEOUT_ERRORS = `'$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?${TIMEOUT_PHRASE}")'`;
 
@@ -95,10 +97,11 @@ function leaseOrReap(names: OutboxNames): string {
     last_error = case when ${IS_SPENT} then '${REAPED_ERROR}' else d.last_error end,
     history = case when d.lease_until is not null then ${withFailedAttempt(`'${REAPED_ERROR}'`)} else d.history end,
     expiries = case when d.lease_until is not null and ${p.isolatesSuspects} then least(d.expiries + 1, d.attempts) else 0 end,
-    is_isolated = ${IS_SUSPECT}
+    is_isolated = ${IS_SUSPECT} and (not ${p.defersBlame} or d.attempts >= ${p.maxAttempts} + ${MOST_UNBLAMED_CRASHES})
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
-    d.is_isolated, d.failed_at, d.redriven_at, d.receiver,
+    d.expiries > 0 and d.id in (select id from heads where is_suspect) as is_isolated,
+    d.failed_at, d.redriven_at, d.receiver,
     jsonb_array_length(jsonb_path_query_array(d.history, ${TIMEOUT_ERRORS})) as timeouts`;
 }
 

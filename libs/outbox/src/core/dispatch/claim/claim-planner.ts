@@ -1,11 +1,13 @@
-import { DEFAULT_ATTEMPT_TIMES_MS } from '../../config/resolve-destination.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../queue/delivery-store.js';
 import type { Breakers } from '../retry/breakers.js';
+import { EarlyRetrier } from '../retry/early-retrier.js';
 import type { EndpointGate } from '../retry/endpoint-gate.js';
 import { destinationReceiver } from '../retry/receiver-store.js';
+import { CatchUp } from './catch-up.js';
 import { type NextClaim, nextClaim, WHEN_WOKEN } from './claim-state.js';
+import { LowWater, type ScanStart } from './low-water.js';
 import { rateOf } from './rate-limit.js';
 
 /** A claim that meets the locks of another dispatcher is tried this many times in a row. */
@@ -21,7 +23,10 @@ export type ClaimCapacity = Pick<WindowRequest, 'maxChains' | 'maxFollowers' | '
 
 export interface PlannedClaim {
   readonly request: WindowRequest;
-  readonly scanStart: ScanStart;
+  /** Undefined for a claim that skips a backlog to take recent events. */
+  readonly scanStart: ScanStart | undefined;
+  /** Whether further early retries become due before the next claim. */
+  readonly hasMoreRetries: boolean;
   /** Monotonic time just before the claim was sent. */
   readonly requestedAt: number;
   /** `Breakers.openings` and `Breakers.closings` when the claim was planned, to detect an outdated result. */
@@ -35,11 +40,21 @@ export interface PlannedClaim {
  *
  * Some claims are preceded by a sweep, which resumes deliveries that a claim cannot see: postponed ones, and heads that
  * are wrongly marked as waiting. A sweep runs on each poll, and regularly while deliveries are postponed.
+ *
+ * A claim starts its scan of the queue at the first of these places that applies:
+ *
+ * Recent events:    on their turn, from the end of an incident until its backlog is gone (CatchUp).
+ * An untried event: for a probe, until a claim finds the circuit breaker closed (`expectsProbe`). Also once a second from a
+ *                   full claim of a failing destination until any other claim (`isBacklogFailing`).
+ * The last claim:   while claims are full, except once a second (LowWater).
+ * The front:        otherwise.
  */
 export class ClaimPlanner {
   /** How long the last claim took. */
   claimMs = 0;
+  readonly earlyRetrier: EarlyRetrier;
   private readonly lowWater = new LowWater();
+  private readonly catchUp = new CatchUp();
   /** Monotonic time of the next retry: Infinity if nothing waits, undefined if the database must be asked. */
   private nextDueAt: number | undefined;
   /** Monotonic time from which a sweep precedes the next claim. */
@@ -52,15 +67,15 @@ export class ClaimPlanner {
   /** Monotonic times. */
   private skippedAheadAt = Number.NEGATIVE_INFINITY;
   private refundedAt = Number.NEGATIVE_INFINITY;
-  /** By the key of a receiver that has recovered: the last delivery whose retry has been made due. */
-  private readonly earlyRetries = new Map<string, string>();
   private contentions = 0;
 
   constructor(
     private readonly parts: DispatchParts,
     private readonly breakers: Breakers,
     private readonly endpoints: EndpointGate | undefined,
-  ) {}
+  ) {
+    this.earlyRetrier = new EarlyRetrier(parts);
+  }
 
   /** Monotonic time of the next retry or sweep; infinite if none is known. */
   get dueAt(): number {
@@ -73,22 +88,26 @@ export class ClaimPlanner {
 
   /** Every plan must be followed by `recordResult`. */
   async plan(capacity: ClaimCapacity, batchBytes: number): Promise<PlannedClaim> {
-    const { destination, owner } = this.parts;
+    const { destination, owner, crashTurns } = this.parts;
     const { name, batchSize, leaseMs, maxAttempts } = destination;
     // Forget a retry time that has passed, or the loop would spin while PostgreSQL is unavailable.
     if ((this.nextDueAt ?? 0) <= monotonicMs()) this.nextDueAt = undefined;
+    if (this.earlyRetrier.hasWork) this.nextDueAt = undefined;
     if (this.sweepAt <= monotonicMs()) await this.sweep(capacity);
-    if (this.earlyRetries.size > 0) await this.makeRetriesDue();
+    const claimSize = Math.min(batchSize, capacity.maxChains ?? batchSize);
+    const hasMoreRetries = this.earlyRetrier.hasWork && (await this.earlyRetrier.makePass(claimSize));
     const mayIsolate = !this.isIsolating;
     this.isIsolating = true;
     if (this.expectsProbe) this.lowWater.reset();
-    const scanStart = this.lowWater.next();
+    const recentFromUs = this.expectsProbe ? undefined : this.catchUp.takeTurn();
+    const scanStart = recentFromUs === undefined ? this.lowWater.next() : undefined;
     const { openings, closings } = this.breakers;
-    const fromUs = (this.maySkipAhead() ? await this.skipAhead() : undefined) ?? scanStart.fromUs;
+    const fromUs = recentFromUs ?? (this.maySkipAhead() ? await this.skipAhead() : undefined) ?? scanStart?.fromUs;
     const limits = { batchSize, batchBytes, ...capacity, rate: rateOf(destination) };
+    const isolation = { mayIsolate, defersBlame: crashTurns !== undefined };
     const resumes = this.endpoints?.takeResumes();
-    const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, mayIsolate, resumes, ...limits };
-    return { request, scanStart, requestedAt: monotonicMs(), openings, closings };
+    const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, resumes, ...isolation, ...limits };
+    return { request, scanStart, hasMoreRetries, requestedAt: monotonicMs(), openings, closings };
   }
 
   /**
@@ -103,13 +122,15 @@ export class ClaimPlanner {
     if (result === undefined) return WHEN_WOKEN;
     this.remember(planned, result);
     if (hasUnusedProbe(result)) await this.giveProbeBack();
-    return nextClaim(result, {
+    const next = nextClaim(result, {
       wasFullScan: request.fromUs === undefined,
       knowsNextRetry: this.nextDueAt !== undefined,
       wasRateRefunded: planned.requestedAt <= this.refundedAt,
       hasProbeEnded: planned.closings !== this.breakers.closings,
       contentionJitter: this.contentions > 0 ? this.parts.random() : undefined,
     });
+    const leavesBacklog = planned.hasMoreRetries || planned.scanStart === undefined;
+    return leavesBacklog && (next.kind === 'when-woken' || next.kind === 'at-once') ? { kind: 'backlog' } : next;
   }
 
   /** Called when this process has opened the destination's circuit breaker. */
@@ -117,10 +138,10 @@ export class ClaimPlanner {
     this.expectsProbe = true;
   }
 
-  /** Brings retries forward after a receiver's outage, unless the application has configured its own backoff. */
-  retryEarly(receiver: string): void {
-    const { isExponential, backoff } = this.parts.destination;
-    if (!isExponential && backoff === undefined) this.earlyRetries.set(receiver, '0');
+  /** Called when a receiver has accepted an event after an outage. @param atMs by the database's clock. */
+  noteRecovery(receiver: string, atMs: number | undefined): void {
+    this.earlyRetrier.noteRecovery(receiver, atMs);
+    this.catchUp.begin(atMs);
   }
 
   /** Gives back the share of the rate limit that a claim took for deliveries that were not sent. */
@@ -152,16 +173,18 @@ export class ClaimPlanner {
     this.parts.log.notePausedByOperator(result.kind === 'paused-by-hand');
     const isStuck = result.kind === 'contended' && !result.madeProgress;
     this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
+    if (scanStart === undefined) this.catchUp.noteRecentClaim(result);
+    else this.catchUp.noteOrdinaryClaim(result, { wasFullScan: request.fromUs === undefined });
     if (result.kind === 'claimed') {
       const { isProbe, isFailing, lastUs } = result.claim;
-      const hasSkippedAhead = request.fromUs !== scanStart.fromUs;
-      this.lowWater.note(scanStart, isProbe || hasSkippedAhead ? undefined : lastUs);
+      const hasSkippedAhead = request.fromUs !== scanStart?.fromUs;
+      if (scanStart) this.lowWater.note(scanStart, isProbe || hasSkippedAhead ? undefined : lastUs);
       this.isBacklogFailing = isFailing === true && lastUs !== undefined;
       this.noteBreaker(planned, result.claim);
     } else if (result.kind === 'nothing') {
       this.noteBreaker(planned, result);
       if (result.throttledMs !== undefined) return;
-      this.lowWater.note(scanStart, undefined);
+      if (scanStart) this.lowWater.note(scanStart, undefined);
       this.expectWorkIn(result.nextDueMs ?? Number.POSITIVE_INFINITY);
     } else if (result.kind === 'paused' && planned.closings === this.breakers.closings) {
       this.expectsProbe = true;
@@ -186,18 +209,6 @@ export class ClaimPlanner {
   private planSweep(): void {
     const intervalMs = Math.min(LONGEST_SWEEP_MS, Math.max(SHORTEST_SWEEP_MS, this.parts.destination.pauseBaseMs));
     this.sweepAt = Math.min(this.sweepAt, monotonicMs() + intervalMs);
-  }
-
-  /** Makes one batch of early retries due before each claim. If the process stops, the rest wait for their backoff. */
-  private async makeRetriesDue(): Promise<void> {
-    const { store, destination, log } = this.parts;
-    const pending = [...this.earlyRetries];
-    this.earlyRetries.clear();
-    for (const [receiver, afterId] of pending) {
-      const request = { destination: destination.name, receiver, afterId, attemptTimesMs: DEFAULT_ATTEMPT_TIMES_MS };
-      const lastId = await log.withAvailability('claim', () => store.retryEarly(request)).catch(() => afterId);
-      if (lastId !== undefined) this.earlyRetries.set(receiver, lastId);
-    }
   }
 
   private maySkipAhead(): boolean {
@@ -232,49 +243,4 @@ export class ClaimPlanner {
 function hasUnusedProbe(result: ClaimAnswer): boolean {
   if (result.kind === 'claimed') return result.claim.isProbe && result.claim.deliveries.length === 0;
   return result.kind === 'nothing' && result.isProbe && result.throttledMs === undefined;
-}
-
-/** A full scan runs at least this often, to find late commits, expired leases and retries that became due. */
-const FULL_SCAN_INTERVAL_MS = 1000;
-
-/** Where one claim starts to scan the queue. */
-export interface ScanStart {
-  /** µs since 1970; undefined for a full scan. */
-  readonly fromUs: number | undefined;
-  /** Increases with each full scan and each reset. */
-  readonly generation: number;
-}
-
-/**
- * Lets a claim start where the previous one ended. The queue's index keeps delivered rows until it is vacuumed, which a
- * long transaction can delay for hours. The mark is only a hint: a full scan follows every claim that was not full, and
- * runs once a second.
- */
-export class LowWater {
-  private markUs: number | undefined;
-  private generation = 0;
-  private fullScanAt = Number.NEGATIVE_INFINITY;
-
-  /** Returns where the next claim starts. Several claims may be in flight. */
-  next(): ScanStart {
-    const isDue = monotonicMs() - this.fullScanAt >= FULL_SCAN_INTERVAL_MS;
-    if (this.markUs !== undefined && !isDue) return { fromUs: this.markUs, generation: this.generation };
-    this.fullScanAt = monotonicMs();
-    this.generation += 1;
-    return { fromUs: undefined, generation: this.generation };
-  }
-
-  /** Makes the next claim a full scan. */
-  reset(): void {
-    this.markUs = undefined;
-    this.generation += 1;
-  }
-
-  /** @param lastUs the due time that a full claim reached; undefined for any other claim. */
-  note({ fromUs, generation }: ScanStart, lastUs: number | undefined): void {
-    // Ignore a claim that started before the latest full scan or reset.
-    if (generation !== this.generation) return;
-    if (lastUs === undefined) this.markUs = undefined;
-    else this.markUs = fromUs === undefined ? lastUs : Math.max(this.markUs ?? lastUs, lastUs);
-  }
 }

@@ -18,6 +18,7 @@ const PARAMETERS = namedParameters({
   mayTakeSuspect: 'boolean',
   spacingMs: 'float8',
   burstMs: 'float8',
+  defersBlame: 'boolean',
 });
 
 /** The placeholders of the claim. WindowRequest explains them. */
@@ -37,6 +38,7 @@ export function claimValues(request: WindowRequest, commit: { readonly isAlone: 
     mayTakeSuspect: request.mayIsolate === true,
     spacingMs: request.rate?.spacingMs,
     burstMs: request.rate?.burstMs,
+    defersBlame: request.defersBlame === true,
   });
 }
 

@@ -23,6 +23,14 @@ where d.id = any (${p.ids}) and d.lease_version = ${p.token} and d.status = ${PE
 returning d.id`;
 }
 
+export const MARK_ISOLATED = namedParameters({ token: 'bigint', id: 'bigint' });
+
+/** Lets a later claim blame the delivery if its lease expires. Locks its row; zero rows mean that it was taken over. */
+export function markIsolatedSql(names: OutboxNames): string {
+  const p = MARK_ISOLATED.placeholders;
+  return `update ${names.delivery} set is_isolated = true where id = ${p.id} and lease_version = ${p.token}`;
+}
+
 export const SHARE_LANES = namedParameters({ destination: 'text', leaseMs: 'float8' });
 
 /**

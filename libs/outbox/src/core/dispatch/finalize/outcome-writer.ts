@@ -157,6 +157,7 @@ export class OutcomeWriter {
     if (held.state === 'writing') held.state = 'open';
     held.lease.resumeWithout(deliveries, missed);
     if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
+    for (const delivery of deliveries) this.parts.crashTurns?.leave(delivery);
     this.parts.planner.finalized(deliveries, outcomes);
     for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
     this.onWritten(reportOutcomes(this.parts, { claim, outcomes }, results, missed));

@@ -100,6 +100,7 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
       error,
       endpoint,
       delayMs: settlement.delayMs,
+      retryAfterMs: retry?.retryAfterMs,
       refundAttempt: settlement.kind === 'wait',
       receiver: postponement?.receiver.key ?? retry?.receiver,
       isPostponed: postponement !== undefined,
@@ -139,13 +140,13 @@ function describeFailure({ outcome, endpoint }: Published, { error, spendsAttemp
 function backOff(
   result: Published,
   error: string,
-  { delayMs }: RetryDecision,
+  { delayMs, retryAfterMs = 0 }: RetryDecision,
   { name, backoff }: ResolvedDestination,
 ): Settlement {
   try {
     const chosen = runIsolated(() => backoff?.(failureReport(name, result, error))) ?? delayMs;
     if (typeof chosen === 'number' && chosen >= 0 && chosen <= LONGEST_BACKOFF_MS) {
-      return { kind: 'retry', delayMs: chosen, error };
+      return { kind: 'retry', delayMs: Math.max(chosen, retryAfterMs), error };
     }
     // Prevent an unhandled rejection if `backoff` is an async function.
     Promise.resolve(chosen).catch(() => undefined);

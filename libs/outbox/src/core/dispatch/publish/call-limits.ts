@@ -1,4 +1,4 @@
-import { capabilitiesOf, type ResolvedDestination } from '../../config/resolve-destination.js';
+import { capabilitiesOf, isListener, type ResolvedDestination } from '../../config/resolve-destination.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
 import { type ClaimedDelivery, TIMEOUT_PHRASE, waitedMs } from '../queue/delivery-store.js';
@@ -73,11 +73,6 @@ function usualLimits(destination: ResolvedDestination): CallLimits {
 
 function hasGrowingLimit(destination: ResolvedDestination): boolean {
   return isListener(destination) && !destination.isChosen.publishTimeoutMs && !capabilitiesOf(destination).batch;
-}
-
-/** Recognizes InProcessTransport also inside a transport that wraps it. */
-function isListener({ transport }: ResolvedDestination): boolean {
-  return transport.attach !== undefined && transport.capabilities.deduplicates;
 }
 
 function limitOf(ms: number, origin: string): TimeLimit {

@@ -33,10 +33,10 @@ const LONGEST_HISTORY = 20;
 const LONGEST_ERROR = 500;
 
 /** An expression: the history of delivery `d` with the attempt that has just failed. Refunded attempts are not recorded. */
-export function withFailedAttempt(error: string): string {
-  return withEntry(
-    `jsonb_build_object('at', clock_timestamp(), 'attempt', d.attempts, 'error', left(${error}, ${LONGEST_ERROR}))`,
-  );
+export function withFailedAttempt(error: string, retryAfterMs?: string): string {
+  const fields = `'at', clock_timestamp(), 'attempt', d.attempts, 'error', left(${error}, ${LONGEST_ERROR})`;
+  if (retryAfterMs === undefined) return withEntry(`jsonb_build_object(${fields})`);
+  return withEntry(`jsonb_strip_nulls(jsonb_build_object(${fields}, 'retryAfterMs', ${retryAfterMs}))`);
 }
 
 /** An expression: the history of delivery `d` with an entry for a redrive. */

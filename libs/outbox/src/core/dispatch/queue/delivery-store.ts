@@ -43,7 +43,7 @@ export interface ClaimedDelivery {
   readonly payloadBytes?: number;
   /** Leases in a row that expired before this claim. Writing an outcome refunds their attempts. */
   readonly expiries?: number;
-  /** The delivery may have crashed a process. A dispatcher holds one such delivery at a time. */
+  /** The delivery may have crashed a process. A dispatcher holds one for each destination, and sends one at a time. */
   readonly isIsolated?: boolean;
   /** Undefined when the row in the log is missing or cannot be read; `problem` has the reason. */
   readonly envelope: EventEnvelope | undefined;
@@ -111,6 +111,8 @@ export interface Rescheduled {
   readonly id: string;
   /** From now, by the database's clock. */
   readonly delayMs: number;
+  /** The part of the delay that an early retry must not shorten. */
+  readonly retryAfterMs?: number | undefined;
   readonly refundAttempt: boolean;
   readonly error: string;
   /** The label of its endpoint. */
@@ -150,6 +152,8 @@ export interface WindowRequest extends ClaimRequest {
   readonly mayNarrow?: boolean;
   /** Whether the claim may take one delivery that is suspected of crashing a process. Undefined disables isolation. */
   readonly mayIsolate?: boolean | undefined;
+  /** Such a delivery may have to wait for its turn, so no crash is blamed on it before `markIsolated`. */
+  readonly defersBlame?: boolean;
   /** Shared by all claims: one delivery per `spacingMs`. Unused time accumulates up to `burstMs`. */
   readonly rate?: { readonly spacingMs: number; readonly burstMs: number } | undefined;
   /** Postponed deliveries to make due first. */
@@ -169,8 +173,20 @@ export interface EarlyRetries {
   readonly destination: string;
   readonly receiver: string;
   readonly afterId: string;
-  /** When each attempt is due, counted from the first. A delivery that is ahead of this schedule keeps its backoff. */
+  /** When each attempt is due, counted from the first. No delivery gets more than one attempt ahead of this. */
   readonly attemptTimesMs: readonly number[];
+  readonly limit: number;
+  /** Their earliest due time, in ms since 1970. Default: now. */
+  readonly dueAtMs?: number | undefined;
+}
+
+/** The deliveries of a destination that wait for their backoff. */
+export interface WaitingRetries {
+  readonly examined: number;
+  /** Whether there may be more than were examined. */
+  readonly hasMore: boolean;
+  /** Those of the examined ones that wait for over a minute, even with an early retry. */
+  readonly left: number;
 }
 
 /** Outcomes of some deliveries of one claim. The others stay leased. */
@@ -207,6 +223,9 @@ export interface DispatchStore {
   findUntried(destination: string): Promise<number | undefined>;
   /** Makes some retries due. Returns the `afterId` for the next ones, or undefined if there are no more. */
   retryEarly(request: EarlyRetries): Promise<string | undefined>;
+  countWaitingRetries(destination: string, attemptTimesMs: readonly number[]): Promise<WaitingRetries>;
+  /** Records that an isolated delivery is about to be sent, so that a crash is blamed on it. See `defersBlame`. */
+  markIsolated(claim: Claim, id: string): Promise<void>;
   refundRate(destination: string, ms: number): Promise<void>;
   /**
    * Resumes deliveries that a claim cannot see: the head of an aggregate that a trigger should have resumed, and up to

@@ -12,10 +12,18 @@ import { isInaccessible, withAsciiFallback } from '../../database/sql-state.js';
 import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
 import { type ClaimFacts, factsOf, toClaimResult } from '../claim/claim-rows.js';
 import { claimValues } from '../claim/claim-steps.js';
-import { RENEW_LEASES, renewLeasesSql, SHARE_LANES, shareLanesSql } from '../claim/leases.sql.js';
+import {
+  MARK_ISOLATED,
+  markIsolatedSql,
+  RENEW_LEASES,
+  renewLeasesSql,
+  SHARE_LANES,
+  shareLanesSql,
+} from '../claim/leases.sql.js';
 import { NarrowClaims } from '../claim/narrow-claims.js';
 import { SET_ASIDE, setAsideSql } from '../claim/set-aside.sql.js';
 import * as finalizeSql from '../finalize/finalize.sql.js';
+import * as earlySql from '../retry/early-retries.sql.js';
 import type {
   Claim,
   ClaimAnswer,
@@ -24,6 +32,7 @@ import type {
   EarlyRetries,
   Finalization,
   Finalized,
+  WaitingRetries,
   WindowRequest,
 } from './delivery-store.js';
 import { findBusySql, prepareDestinationSql, refundRateSql } from './destinations.sql.js';
@@ -50,7 +59,8 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     undelivered: statement('undelivered', finalizeSql.finalizeUndeliveredSql(names)),
     refundFollowers: statement('refund-followers', finalizeSql.refundFollowersSql(names)),
     findUntried: statement('find-untried', waitingSql.findUntriedSql(names)),
-    retryEarly: statement('retry-early', waitingSql.retryEarlySql(names)),
+    retryEarly: statement('retry-early', earlySql.retryEarlySql(names)),
+    countWaitingRetries: statement('count-waiting-retries', earlySql.countWaitingRetriesSql(names)),
     refundRate: statement('refund-rate', refundRateSql(names)),
     findBusy: statement('find-busy', findBusySql(names)),
     repairWaiting: statement('repair-waiting', waitingSql.repairWaitingSql(names)),
@@ -133,9 +143,20 @@ export class PostgresDeliveryStore implements DispatchStore {
   }
 
   async retryEarly(request: EarlyRetries): Promise<string | undefined> {
-    const values = waitingSql.RETRY_EARLY.values({ ...request, attemptTimesMs: `{${request.attemptTimesMs}}` });
+    const { attemptTimesMs, dueAtMs } = request;
+    const values = earlySql.RETRY_EARLY.values({ ...request, dueAtMs, attemptTimesMs: `{${attemptTimesMs}}` });
     const [result] = await this.client.execute([{ statement: this.sql.retryEarly, values }]);
     return result?.rows[0]?.[0] ?? undefined;
+  }
+
+  async countWaitingRetries(destination: string, attemptTimesMs: readonly number[]): Promise<WaitingRetries> {
+    const values = earlySql.COUNT_WAITING_RETRIES.values({ destination, attemptTimesMs: `{${attemptTimesMs}}` });
+    const [result] = await this.client.execute([{ statement: this.sql.countWaitingRetries, values }]);
+    return JSON.parse(String(result?.rows[0]?.[0]));
+  }
+
+  async markIsolated({ token }: Claim, id: string): Promise<void> {
+    await this.client.query(markIsolatedSql(this.names), MARK_ISOLATED.values({ token, id }));
   }
 
   async refundRate(destination: string, ms: number): Promise<void> {

@@ -1,5 +1,5 @@
 import { namedParameters, type OutboxNames } from '../../database/sql.js';
-import { FAILURES_IN_A_ROW, milliseconds, PENDING } from '../../database/sql-fragments.js';
+import { FAILURES_IN_A_ROW, PENDING } from '../../database/sql-fragments.js';
 import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
 
 export const RESUME_CHOSEN = namedParameters({ destination: 'text', resumes: 'json' });
@@ -85,35 +85,6 @@ export function repairWaitingSql(names: OutboxNames): string {
 update ${names.delivery} set is_waiting = false, has_waiters = true
 where id = any (array(
   select h.id from ${names.delivery} h where h.id = any (array(select id from heads)) and h.is_waiting for update skip locked))`;
-}
-
-export const RETRY_EARLY = namedParameters({
-  destination: 'text',
-  receiver: 'text',
-  afterId: 'bigint',
-  attemptTimesMs: 'float8[]',
-});
-
-const RETRIES_PER_PASS = 1000;
-
-/**
- * Makes the next retries of a receiver due, except those that are ahead of their schedule. A receiver that recovers and fails
- * again and again therefore cannot use up the attempts. Uses `…_by_receiver` and skips locked rows. Returns one row: the last
- * id, or null if there are no more.
- */
-export function retryEarlySql(names: OutboxNames): string {
-  const p = RETRY_EARLY.placeholders;
-  return `with made_due as (
-  update ${names.delivery} set available_at = now()
-  where id = any (array(select d.id from ${names.delivery} d
-    where d.destination = ${p.destination} and d.status = ${PENDING} and not d.is_postponed
-      and d.receiver >= ${p.receiver} and d.receiver <= ${p.receiver} and d.id > ${p.afterId}
-      and d.available_at > now() and d.lease_until is null
-      and d.failed_at + ${milliseconds(`(${p.attemptTimesMs})[d.attempts]`)} <= now()
-    order by d.receiver, d.id limit ${RETRIES_PER_PASS} for update skip locked))
-  returning id
-)
-select case when count(*) = ${RETRIES_PER_PASS} then max(id) end from made_due`;
 }
 
 /** The search examines at most this many deliveries of each kind. */

@@ -11,6 +11,7 @@ import { type CallFailure, decideRetry, failureOf, type RetryDecision } from './
 
 /** Retries are brought forward only after an outage this long. After a shorter one, they are due soon anyway. */
 const SHORTEST_OUTAGE_MS = 60_000;
+const MOST_SINGLED_OUT = 10_000;
 const UNKNOWN_STREAK: FailureStreak = { failingMs: 0, failedCount: 0, isOpen: false };
 
 export interface Call {
@@ -52,6 +53,8 @@ interface NotedFailures {
 export class ReceiverMonitor {
   /** This process has recorded a failure of the destination since it last recorded a delivery. */
   private isDestinationFailing = false;
+  /** By delivery: how long it had been failing when this process first saw it refused after another was accepted. */
+  private readonly singledOutAfterMs = new Map<string, number>();
 
   constructor(
     private readonly parts: DispatchParts,
@@ -67,7 +70,7 @@ export class ReceiverMonitor {
       const isDestination = visit.receiver.kind === 'destination';
       const wasFailing = visit.isProbe || visit.isFailing || (isDestination && this.isDestinationFailing);
       const recovers = hasDelivered && wasFailing;
-      const streak = recovers ? await this.noteDelivery(visit) : undefined;
+      const streak = recovers ? await this.noteDelivery(visit, call.claim) : undefined;
       const failed = failuresAt(visit, call);
       const worst = failed.find(({ failure }) => failure.didNothing) ?? failed[0];
       const noted = worst && (await this.noteFailures(call, visit, failed, worst));
@@ -88,7 +91,7 @@ export class ReceiverMonitor {
   }
 
   /** Records a successful delivery. Returns the failure streak that it has ended, if any. */
-  private async noteDelivery(visit: Visit): Promise<FailureStreak | undefined> {
+  private async noteDelivery(visit: Visit, { atMs }: Claim): Promise<FailureStreak | undefined> {
     const { destination, receivers, log } = this.parts;
     const { key, kind } = visit.receiver;
     visit.isFailing = false;
@@ -97,7 +100,7 @@ export class ReceiverMonitor {
       .withAvailability('breaker', () => receivers.noteDelivery(destination.name, key))
       .catch(() => undefined);
     const { failedCount, failingMs } = streak ?? UNKNOWN_STREAK;
-    if (failedCount >= FAILURES_IN_A_ROW && failingMs >= SHORTEST_OUTAGE_MS) this.planner.retryEarly(key);
+    if (failedCount >= FAILURES_IN_A_ROW && failingMs >= SHORTEST_OUTAGE_MS) this.planner.noteRecovery(key, atMs);
     return streak;
   }
 
@@ -130,12 +133,24 @@ export class ReceiverMonitor {
     const circumstances = {
       attempt: attemptsSpent(delivery),
       eventFailingMs,
+      singledOutMs: failure.didNothing ? this.measureSingledOut(delivery.id, eventFailingMs ?? 0, streak) : 0,
       streak,
       isProbe: visit.isProbe,
       hasEndpoint: visit.endpoint !== undefined,
       jitter: random(),
     };
     return decideRetry(failure, circumstances, destination);
+  }
+
+  /** The event's age would not do, because it includes any outage before the receiver began to accept other events. */
+  private measureSingledOut(deliveryId: string, eventFailingMs: number, streak: FailureStreak): number {
+    // The receiver accepted an event before its present streak began.
+    const beforeStreakMs = eventFailingMs - streak.failingMs;
+    if (beforeStreakMs <= 0) return 0;
+    const firstMs = Math.min(beforeStreakMs, this.singledOutAfterMs.get(deliveryId) ?? beforeStreakMs);
+    if (this.singledOutAfterMs.size >= MOST_SINGLED_OUT) this.singledOutAfterMs.clear();
+    this.singledOutAfterMs.set(deliveryId, firstMs);
+    return beforeStreakMs - firstMs;
   }
 
   /** An application that chose `maxAttempts` for version 0.2.0 expects the opposite result in these two cases. */

@@ -14,6 +14,8 @@ import type { PublishOutcome } from '../../transport/publish-outcome.js';
 
 /** Extra delay for an event that keeps failing, long enough for a sweep to pick another delivery as the probe. */
 const PROBE_HEAD_START_MS = 2000;
+/** The longest delay of an event that its receiver refuses while it accepts others. */
+const LONGEST_SINGLED_OUT_DELAY_MS = 15 * 60_000;
 
 /** The failure of a call, as the transport has classified it. */
 export interface CallFailure {
@@ -27,6 +29,8 @@ export interface CallFailure {
   readonly cause?: unknown;
   /** The receiver asked to get no event for this long. */
   readonly requestedPauseMs?: number;
+  /** The receiver asked not to get this event again for this long. */
+  readonly retryAfterMs?: number | undefined;
 }
 
 /** What is known about the event and its receiver when a call fails. */
@@ -35,6 +39,8 @@ export interface Circumstances {
   readonly attempt: number;
   /** The time since the event's first failure; undefined if this is the first. */
   readonly eventFailingMs: number | undefined;
+  /** For how long the receiver has been seen to refuse this event while it accepted others. */
+  readonly singledOutMs: number;
   /** The receiver's failures since it last accepted an event, including this one. */
   readonly streak: { readonly failingMs: number; readonly failedCount: number };
   readonly isProbe: boolean;
@@ -52,6 +58,8 @@ export interface RetryDecision {
   readonly breaker: 'leave' | 'report' | 'open';
   /** How long the event waits. After a spent attempt, the `backoff` option can replace this. */
   readonly delayMs: number;
+  /** The part of the delay that the receiver asked for. Neither `backoff` nor an early retry shortens it. */
+  readonly retryAfterMs?: number | undefined;
 }
 
 /**
@@ -82,14 +90,15 @@ export function decideRetry(
     const delayMs = refusalDelayMs(failure, circumstances, destination, breaker);
     return { spendsAttempt, isExhausted: false, breaker, delayMs };
   }
-  const delayMs = retryDelayMs(attempt, destination, jitter);
-  return { spendsAttempt, isExhausted: attempt >= destination.maxAttempts, breaker, delayMs };
+  const retryAfterMs = failure.retryAfterMs ? deferralMs(failure.retryAfterMs, destination) : undefined;
+  const delayMs = Math.max(retryDelayMs(attempt, destination, jitter), retryAfterMs ?? 0);
+  return { spendsAttempt, isExhausted: attempt >= destination.maxAttempts, breaker, delayMs, retryAfterMs };
 }
 
 /** The delay after a call that spends no attempt. The event also waits for as long as the circuit breaker is open. */
 function refusalDelayMs(
-  { requestedPauseMs, scope }: CallFailure,
-  { eventFailingMs, hasEndpoint, jitter }: Circumstances,
+  { requestedPauseMs, scope, isOutage }: CallFailure,
+  { eventFailingMs, singledOutMs, hasEndpoint, jitter }: Circumstances,
   destination: ResolvedDestination,
   breaker: RetryDecision['breaker'],
 ): number {
@@ -101,14 +110,16 @@ function refusalDelayMs(
   const shortestMs = breaker === 'open' ? 0 : destination.pauseBaseMs;
   // The delay grows while an event fails, so that one refused event does not keep a healthy receiver's breaker open.
   const grownMs = Math.min(eventFailingMs ?? 0, destination.pauseCapMs);
-  return (Math.max(shortestMs, grownMs) * (1 + jitter)) / 2;
+  // It grows further only if the event itself seems to be the cause. In an outage, the event is needed as a probe.
+  const singledOutDelayMs = isOutage === 'maybe' ? Math.min(singledOutMs / 2, LONGEST_SINGLED_OUT_DELAY_MS) : 0;
+  return (Math.max(shortestMs, grownMs, singledOutDelayMs) * (1 + jitter)) / 2;
 }
 
 /** Undefined for a delivery, a rejection, an event that was not sent, or the deferral of one event. */
 export function failureOf(outcome: PublishOutcome): CallFailure | undefined {
   if (outcome.kind === 'retry') {
-    const { error, cause, mayBeOutage } = outcome;
-    return { didNothing: false, isOutage: mayBeOutage ? 'maybe' : 'no', scope: 'endpoint', error, cause };
+    const { error, cause, mayBeOutage, retryAfterMs } = outcome;
+    return { didNothing: false, isOutage: mayBeOutage ? 'maybe' : 'no', scope: 'endpoint', error, cause, retryAfterMs };
   }
   const scope = 'scope' in outcome && outcome.scope === 'host' ? 'host' : 'endpoint';
   if (outcome.kind === 'unreachable') {

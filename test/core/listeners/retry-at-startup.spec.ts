@@ -1,0 +1,83 @@
+import { OutboxDispatcher, RetryLaterError } from 'nestjs-transactional-outbox';
+import { DataSource } from 'typeorm';
+import { describe, expect, it } from 'vitest';
+import { eventually } from '../../support/eventually.js';
+import { sell, useApplications } from './listener-app.js';
+import { automatic, recordingListener } from './recording-listener.js';
+
+const { start, logs } = useApplications();
+const COMMAND = 'outbox events retry --destination mail --reason';
+
+async function deploy(options = {}, error?: Error, outbox = {}) {
+  const listener = recordingListener('mail', { transaction: false, ...options });
+  listener.work = () => error && Promise.reject(error);
+  const app = await start({ providers: [listener.provider], outbox: { ...automatic(), ...outbox } });
+  const query = (sql: string) => app.get(DataSource).query(sql);
+  return { app, listener, query, dispatcher: app.get(OutboxDispatcher) };
+}
+
+/** Leaves the events as the default schedule has them at minute 9: six attempts, and the next at minute 23. */
+async function failForNineMinutes({ count = 1, options = {}, error = new Error('a bug') } = {}) {
+  const old = await deploy(options, error);
+  await sell(old.app, count);
+  await old.dispatcher.drain();
+  await old.query(`update outbox_delivery
+    set attempts = 6, failed_at = now() - interval '9 minutes', available_at = now() + interval '14 minutes'`);
+  return old;
+}
+
+describe('a dispatcher that starts', () => {
+  it('retries the failed events of a listener', async () => {
+    await failForNineMinutes({ count: 250 });
+    const { listener } = await deploy({}, undefined, { dispatcher: {} });
+    await eventually(() => expect(listener.calls).toHaveLength(250));
+    expect(logs.join()).not.toContain(COMMAND);
+  });
+
+  it('retries all of them in its first drain()', async () => {
+    await failForNineMinutes({ count: 250 });
+    expect(await (await deploy()).dispatcher.drain()).toMatchObject({ delivered: 250 });
+  });
+
+  it('leaves none of these retries to a process that still has the bug', async () => {
+    const old = await failForNineMinutes({ count: 100 });
+    const { listener, dispatcher } = await deploy();
+    const finish = listener.block();
+    const drained = dispatcher.drain();
+    await eventually(() => expect(listener.running).toBe(32));
+    expect(await old.dispatcher.drain()).toMatchObject({ claimed: 0 });
+    finish();
+    expect(await drained).toMatchObject({ delivered: 100 });
+  });
+
+  it('gets at most one attempt ahead of the schedule, and then logs the command that retries', async () => {
+    await failForNineMinutes();
+    expect(await (await deploy({}, new Error('a bug'))).dispatcher.drain()).toMatchObject({ retried: 1 });
+    expect(logs.join()).not.toContain(COMMAND);
+    expect(await (await deploy()).dispatcher.drain()).toMatchObject({ claimed: 0 });
+    expect(logs.filter((line) => line.includes(COMMAND))).toEqual([expect.stringContaining('count=1')]);
+  });
+
+  it('retries no later than the schedule would have, if an unrelated start has used the early attempt', async () => {
+    const { query } = await failForNineMinutes();
+    await (await deploy({}, new Error('a bug'))).dispatcher.drain();
+    await (await deploy()).dispatcher.drain();
+    const due = await query('select extract(epoch from available_at - failed_at)::int as seconds from outbox_delivery');
+    expect(due).toEqual([{ seconds: 2 + 10 + 30 + 120 + 300 + 900 }]);
+  });
+
+  it.each([{ backoff: () => 60_000 }, { retryCapMs: 3_600_000, retryBaseMs: 3_600_000 }, { maxAttempts: 7 }])(
+    'keeps the time of a retry, or of the last attempt, that was chosen with %o',
+    async (options) => {
+      await failForNineMinutes({ options });
+      expect(await (await deploy(options)).dispatcher.drain()).toMatchObject({ claimed: 0 });
+      expect(logs.join()).toContain(COMMAND);
+    },
+  );
+
+  it('leaves a deferred event alone, even if it has failed before', async () => {
+    await failForNineMinutes({ error: new RetryLaterError('not yet', 60_000) });
+    expect(await (await deploy()).dispatcher.drain()).toMatchObject({ claimed: 0 });
+    expect(logs.join()).not.toContain(COMMAND);
+  });
+});
