@@ -1,5 +1,5 @@
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { type RecordedAnswer, type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 
@@ -158,7 +158,7 @@ describe('HttpTransport', () => {
   });
 
   describe('Retry-After', () => {
-    it.each([408, 410, 425, 429, 500, 502, 503, 504])(
+    it.each([403, 408, 410, 425, 429, 503])(
       'status %i with a value in seconds defers the endpoint for exactly that long',
       async (status) => {
         answer(status, { 'retry-after': '2' });
@@ -170,6 +170,24 @@ describe('HttpTransport', () => {
         });
       },
     );
+
+    it.each([500, 502, 504, 524])('status %i remains a retry, which waits at least that long', async (status) => {
+      answer(status, { 'retry-after': '2' });
+      expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry', retryAfterMs: 2000 });
+    });
+
+    it.each([
+      ['Wed, 06 Nov 2030 08:50:00 GMT', 60_000],
+      ['Wednesday, 06-Nov-30 08:50:00 GMT', 60_000],
+      ['Wed Nov  6 08:50:00 2030', 60_000],
+      ['Saturday, 06-Nov-60 08:50:00 GMT', 3_600_000],
+      ['Sunday, 06-Nov-94 08:50:00 GMT', undefined],
+    ])('the date "%s" asks for a delay of %s ms', async (value, retryAfterMs) => {
+      const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.UTC(2030, 10, 6, 8, 49));
+      onTestFinished(() => clock.mockRestore());
+      answer(503, { 'retry-after': value });
+      expect(Object(await publishOne(createTransport())).delayMs).toBe(retryAfterMs);
+    });
 
     it('an HTTP date defers until then', async () => {
       answer(503, { 'retry-after': new Date(Date.now() + 90_000).toUTCString() });
@@ -204,7 +222,7 @@ describe('HttpTransport', () => {
       'Thu, 01 Jan 1970 00:00:00 GMT',
       new Date(Date.now() - 60_000).toUTCString(),
     ])('the value "%s" falls back to the normal back-off', async (value) => {
-      answer(500, { 'retry-after': value });
+      answer(408, { 'retry-after': value });
       expect(await publishOne(createTransport())).toMatchObject({ kind: 'retry' });
     });
 
@@ -215,7 +233,7 @@ describe('HttpTransport', () => {
           return undefined;
         },
       });
-      server.answerWith(() => ({ status: 500, headers: { 'retry-after': ['2', '3'] as unknown as string } })); // node:http sends a list as two headers
+      server.answerWith(() => ({ status: 408, headers: { 'retry-after': ['2', '3'] as unknown as string } })); // node:http sends a list as two headers
       expect(await publishOne(transport)).toMatchObject({ kind: 'retry' });
     });
 

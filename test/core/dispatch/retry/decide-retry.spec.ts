@@ -10,6 +10,7 @@ const [SECOND, MINUTE, HOUR, DAY] = [1000, 60_000, 3_600_000, 86_400_000];
 const FIRST = {
   attempt: 1,
   eventFailingMs: undefined,
+  singledOutMs: 0,
   streak: { failingMs: 0, failedCount: 1 },
   isProbe: false,
   hasEndpoint: false,
@@ -36,6 +37,7 @@ describe('decideRetry', () => {
     ['429 or 503', [response(429), response(503)], false, 'leave', 'open'],
     ['a timeout or reset', [TIMEOUT], true, 'leave', 'report'],
     ['another status', [401, 403, 404, 408, 410, 500, 502].map((status) => response(status)), true, 'leave', 'report'],
+    ['another 5xx with Retry-After', [500, 502, 504].map((status) => response(status, '60')), true, 'leave', 'report'],
     ['any other error', [outcomeOfThrown(new Error(), '')], true, 'leave', 'leave'],
   ])('follows the manual: %s', (_, outcomes, spendsAttempt, afterOne, afterFive) => {
     for (const outcome of outcomes) {
@@ -59,6 +61,11 @@ describe('decideRetry', () => {
   ])('waits after attempt %i for %i ms, or up to a tenth longer', (attempt, delayMs) => {
     expect(decide(TIMEOUT, { attempt })).toMatchObject({ delayMs, isExhausted: false });
     expect(decide(TIMEOUT, { attempt, jitter: 1 }).delayMs).toBeCloseTo(1.1 * delayMs);
+  });
+
+  it('waits for the longer of the schedule and the Retry-After of a 502', () => {
+    expect(decide(response(502, '60'), { attempt: 3 }).delayMs).toBe(MINUTE);
+    expect(decide(response(502, '60'), { attempt: 4 }).delayMs).toBe(2 * MINUTE);
   });
 
   it('gives up only when the last attempt is spent', () => {
@@ -88,6 +95,9 @@ describe('decideRetry', () => {
     ['at first', response(503), {}, SECOND],
     ['after ten seconds', response(503), { eventFailingMs: 10 * SECOND }, 10 * SECOND],
     ['in a long outage', response(503), { eventFailingMs: DAY }, 30 * SECOND],
+    ['while others are accepted', response(503), { singledOutMs: 10 * MINUTE }, 5 * MINUTE],
+    ['while others are accepted for a day', response(503), { singledOutMs: DAY }, 15 * MINUTE],
+    ['that cannot be the cause', NO_CONNECTION, { eventFailingMs: DAY, singledOutMs: DAY }, 30 * SECOND],
     ['with Retry-After', response(503, '60'), {}, MINUTE],
   ])('delays a refused event %s', (_, outcome, circumstances, delayMs) => {
     expect(decide(outcome, { ...circumstances, jitter: 1 }).delayMs).toBe(delayMs);

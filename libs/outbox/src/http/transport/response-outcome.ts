@@ -18,7 +18,8 @@ const REFUSALS: ReadonlySet<number> = new Set([429, 503]);
 
 /**
  * The default outcomes: 2xx delivered; 429 and 503 `unreachable`; 401, 403, 404, 408, 410, 425 and other 5xx `retry`;
- * any of these with a valid `Retry-After` a `defer` of the whole endpoint; 3xx and every other 4xx `dead`.
+ * 3xx and every other 4xx `dead`. A valid `Retry-After` turns 503 and the listed 4xx into a `defer` of the whole endpoint.
+ * Another 5xx remains a `retry`, because the header does not say that the request had no effect.
  * `inbox-outcome: duplicate` on a 2xx marks the delivery as a duplicate.
  */
 export function classifyResponse(response: HttpResponseHead, origin: string, maxRetryAfterMs: number): PublishOutcome {
@@ -39,13 +40,23 @@ export function classifyResponse(response: HttpResponseHead, origin: string, max
   if (status < 400) return { kind: 'dead', error: `${error}; redirects are not followed.` };
   if (status < 500 && !TRANSIENT_CLIENT_ERRORS.has(status)) return { kind: 'dead', error: `${error}.` };
   const delayMs = retryAfterMs(headers['retry-after'], maxRetryAfterMs);
+  if (delayMs !== undefined && status >= 500 && !REFUSALS.has(status)) {
+    return { kind: 'retry', error: `${error} with Retry-After.`, mayBeOutage: true, retryAfterMs: delayMs };
+  }
   if (delayMs !== undefined) return { kind: 'defer', reason: `${error} with Retry-After.`, delayMs, scope: 'endpoint' };
   if (REFUSALS.has(status)) return { kind: 'unreachable', error: `${error}.`, mayBeEvent: true };
   return { kind: 'retry', error: `${error}.`, mayBeOutage: status !== 425 };
 }
 
-/** `Sun, 06 Nov 1994 08:49:37 GMT`, the only form that RFC 9110 lets a server send. */
-const HTTP_DATE = /^[A-Z][a-z]{2}, \d{2} [A-Z][a-z]{2} \d{4} \d{2}:\d{2}:\d{2} GMT$/;
+/** The three forms of a date that RFC 9110 requires a recipient to accept. All are in UTC. */
+const HTTP_DATES = [
+  // Sun, 06 Nov 1994 08:49:37 GMT
+  /^[A-Z][a-z]{2}, (?<day>\d\d) (?<month>[A-Z][a-z]{2}) (?<year>\d{4}) (?<time>\d\d:\d\d:\d\d) GMT$/,
+  // Sunday, 06-Nov-94 08:49:37 GMT
+  /^[A-Z][a-z]{2,5}day, (?<day>\d\d)-(?<month>[A-Z][a-z]{2})-(?<shortYear>\d\d) (?<time>\d\d:\d\d:\d\d) GMT$/,
+  // Sun Nov  6 08:49:37 1994
+  /^[A-Z][a-z]{2} (?<month>[A-Z][a-z]{2}) (?<day>[ \d]\d) (?<time>\d\d:\d\d:\d\d) (?<year>\d{4})$/,
+];
 
 /**
  * Milliseconds that a `Retry-After` asks for: from 1 to `maxMs`. Undefined when it is absent, malformed, given several
@@ -60,5 +71,14 @@ function retryAfterMs(value: string | readonly string[] | undefined, maxMs: numb
 
 function parseDelayMs(text: string): number {
   if (/^\d+$/.test(text)) return Number(text) * 1000;
-  return HTTP_DATE.test(text) ? Date.parse(text) - wallClockMs() : Number.NaN;
+  const date = HTTP_DATES.map((form) => form.exec(text)?.groups).find((groups) => groups !== undefined);
+  if (date === undefined) return Number.NaN;
+  const { day, month, time, year = withCentury(Number(date.shortYear)) } = date;
+  return Date.parse(`${day} ${month} ${year} ${time} GMT`) - wallClockMs();
+}
+
+/** Chooses the latest year with these last two digits that is at most 50 years ahead. */
+function withCentury(shortYear: number): number {
+  const latest = new Date(wallClockMs()).getUTCFullYear() + 50;
+  return latest - ((latest - shortYear) % 100);
 }
