@@ -1,6 +1,7 @@
 import { causeOf, patternOf } from '../../core/database/failure-cause.js';
 import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
 import { CANCELED_COLUMNS, CANCELLATION_DETAILS, DEAD, PENDING } from '../../core/database/sql-fragments.js';
+import { IS_READY, IS_UNORDERED } from '../../core/dispatch/queue/delivery-expressions.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
@@ -40,14 +41,19 @@ export function countRetryingSql(names: OutboxNames): string {
 }
 
 /**
- * Makes retrying deliveries due. Locks them, and skips
- * those that a dispatcher is claiming. One row for each destination; none if nothing is retrying.
+ * Makes retrying deliveries due. A single event moves to the front of its queue, ahead of a backlog and of other probes.
+ * Locks the deliveries, and skips those that a dispatcher is claiming.
+ * One row for each destination; none if nothing is retrying.
  */
 export function retryNowSql(names: OutboxNames): string {
+  const firstDue = (kind: string): string => `(select d.available_at from ${names.delivery} d
+    where d.destination = s.destination and ${kind} order by d.available_at, d.id limit 1)`;
+  const front = `case when ${RETRY_NOW.placeholders.eventId} is not null
+    then least(${firstDue(IS_UNORDERED)}, ${firstDue(IS_READY)}) - interval '1 microsecond' end`;
   return `with ${operationId(names)}, selected as materialized (
-  select d.id ${retrying(names)} for update of d skip locked
+  select d.id, d.destination ${retrying(names)} for update of d skip locked
 ), changed as (
-  update ${names.delivery} d set available_at = least(d.available_at, now()) from selected s where d.id = s.id
+  update ${names.delivery} d set available_at = least(d.available_at, now(), ${front}) from selected s where d.id = s.id
   returning d.destination
 ), ${recordOperation(names, 'retry', RETRY_NOW.placeholders)}
 select destination, count(*)::int as count from changed group by destination`;

@@ -28,6 +28,7 @@ import {
   type RetryFilter,
   type TimelineStep,
 } from './event-views.js';
+import { FIND_HOLDS, findHoldsSql, type Hold, PROBE_NOW, probeNowSql } from './held-deliveries.sql.js';
 import { InboxOutcomes } from './inbox-outcomes.js';
 import { countScheduledSql, readPayloadSql } from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
@@ -152,7 +153,8 @@ export class EventLogService {
   }
 
   /**
-   * Ends the backoff of retrying deliveries. Attempt counts, order, pauses and the circuit breaker still apply.
+   * Ends the backoff of retrying deliveries. An open circuit breaker that holds a selected delivery gets its probe at once,
+   * even during a `Retry-After`. Attempt counts, order and an operator's pause still apply.
    *
    * @returns how many are due now.
    * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
@@ -162,8 +164,21 @@ export class EventLogService {
     const checked = checkFilter('retryNow', filter, RETRY_FILTER);
     const values = sql.RETRY_NOW.values(checked, auditValues(change, checked));
     const { count, destinations } = changedIn((await this.client.query(sql.retryNowSql(this.names), values)).rows);
-    for (const destination of destinations) this.emitted.announce(destination);
+    const probed = await this.probeNow(checked, change, { isRecorded: count > 0 });
+    for (const destination of new Set([...destinations, ...probed])) this.emitted.announce(destination);
     return count;
+  }
+
+  /** @internal What keeps the selected pending deliveries from being sent, even if they are due. */
+  findHolds(filter: RetryFilter): Promise<readonly Hold[]> {
+    return queryRows(this.client, findHoldsSql(this.names), FIND_HOLDS.values(filter, {}));
+  }
+
+  /** Returns the destinations whose probes are due now. */
+  private async probeNow(filter: RetryFilter, change: ManualChange, audit: { isRecorded: boolean }): Promise<string[]> {
+    const values = PROBE_NOW.values(filter, { ...auditValues(change, filter), ...audit });
+    const { rows } = await this.client.query(probeNowSql(this.names), values);
+    return rows.map(({ destination }) => String(destination));
   }
 
   /** How many deliveries `discardPending` would discard, and how many it would skip. */
