@@ -1,10 +1,21 @@
 import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
+import { resolvesWithin } from '../../support/timing.js';
+import { cancelAndClose, requestCancel } from './cancel-request.js';
 import { ConnectionState, discardIfReadOnly } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { DEFAULT_TYPES } from './default-types.js';
-import { clientOf, dataSourceOf, type PgClient, type PgPool, type PgResult, poolOf } from './pg-client.js';
+import {
+  clientBeside,
+  clientOf,
+  dataSourceOf,
+  type PgClient,
+  type PgPool,
+  type PgResult,
+  poolOf,
+  type SeparateClient,
+} from './pg-client.js';
 
 const CHECKS_PER_TIMEOUT = 3;
 /** A statement whose backend cannot be inspected may take this multiple of its lock limit. */
@@ -91,7 +102,9 @@ class Watchdog {
       if (!this.isSilentSince(bytes)) return;
       if (state === 'locked' && this.silentMs >= this.lockLimitMs) await probe.cancelLockWait();
       if (state === 'unreachable' && this.silentMs >= this.timeoutMs) this.disconnect();
-      if (state === 'unknown' && this.silentMs >= this.lockLimitMs * UNKNOWN_STATE_FACTOR) this.disconnect();
+      if (state === 'unknown' && this.silentMs >= this.lockLimitMs * UNKNOWN_STATE_FACTOR) {
+        await cancelAndClose(pool, client, this.silenceError());
+      }
       if (state !== 'stranded') return;
       this.disconnect();
       await probe.endTransaction();
@@ -111,10 +124,12 @@ class Watchdog {
 
   /** node-postgres fails all pending statements with this error, and TypeORM removes the connection from the pool. */
   private disconnect(): void {
-    this.watched.socket.destroy(
-      new DatabaseUnreachableError(
-        `PostgreSQL sent no response for ${this.silentMs} ms, so the connection was closed. A commit that was in progress may have succeeded. Check the server and the network.`,
-      ),
+    this.watched.socket.destroy(this.silenceError());
+  }
+
+  private silenceError(): DatabaseUnreachableError {
+    return new DatabaseUnreachableError(
+      `PostgreSQL sent no response for ${this.silentMs} ms, so the connection was closed. A commit that was in progress may have succeeded. Check the server and the network.`,
     );
   }
 }
@@ -124,11 +139,6 @@ class Watchdog {
  * `unknown`: a server responds but does not reveal the backend, as behind a pooler.
  */
 type BackendState = 'working' | 'locked' | 'stranded' | 'unreachable' | 'unknown';
-
-interface ProbeClient extends PgClient {
-  connect(): Promise<unknown>;
-  end(): Promise<void>;
-}
 
 const BACKEND = 'from pg_stat_activity where pid = $1 and datname = current_database() and usename = session_user';
 
@@ -144,28 +154,28 @@ const READ_STATE_SQL = `select pg_backend_pid() as own_pid, coalesce((select cas
  * Follows the chain of waiters, because another session may be ahead in the queue for the same lock. Behind a pooler, the
  * statement is recognized by its text, which the server may have truncated.
  */
-const CANCEL_WAIT_FOR_SQL = `with recursive
+const FIND_WAIT_SQL = `with recursive
     waiting as (select pid, query from pg_stat_activity where wait_event_type = 'Lock'),
     blocked as (
       select pid, query from waiting where pg_blocking_pids(pid) && $2
       union select waiting.pid, waiting.query from waiting join blocked on blocked.pid = any(pg_blocking_pids(waiting.pid)))
-  select pg_cancel_backend(pid) from blocked where coalesce(starts_with($3, query), pid = $1)`;
+  select pid from blocked where coalesce(starts_with($3, query), pid = $1)`;
+
+/** A text identifies a statement only if no other backend is running it. */
+const CANCEL_WAIT_SQL = `select pg_cancel_backend(pid) from (${FIND_WAIT_SQL}) found
+  where not exists (select from pg_stat_activity other where other.pid <> found.pid and datname = current_database()
+    and state = 'active' and query <> '' and starts_with($3, query))`;
 
 /** Inspects the backend of a silent connection through a temporary connection outside the pool. Never rejects. */
 export class BackendProbe {
-  private readonly client: ProbeClient;
+  private readonly client: SeparateClient;
 
   constructor(
-    pool: PgPool,
+    private readonly pool: PgPool,
     private readonly silent: PgClient,
-    timeoutMs: number,
+    private readonly timeoutMs: number,
   ) {
-    const Client = silent.constructor as new (options: object) => ProbeClient; // the class that the pool uses
-    // pg-pool makes password and ssl non-enumerable.
-    const { password, ssl } = pool.options;
-    const timeouts = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
-    this.client = new Client({ ...pool.options, password, ssl, ...timeouts, types: DEFAULT_TYPES });
-    this.client.on('error', () => undefined); // the pending call fails too
+    this.client = clientBeside(pool, silent, timeoutMs, { types: DEFAULT_TYPES });
   }
 
   async read(): Promise<BackendState> {
@@ -184,12 +194,11 @@ export class BackendProbe {
   }
 
   /** Cancels the silent connection's statement if it waits for a lock held by a transaction of `holders`. */
-  async cancelWaitFor(holders: readonly PgClient[], sql: string): Promise<boolean> {
+  async cancelWaitFor(holders: readonly PgClient[], sql: string, statement: Promise<unknown>): Promise<boolean> {
     const state = await this.read();
-    if (state !== 'locked' && state !== 'unknown') return false;
-    const pids =
-      state === 'locked' ? holders.map(({ processID }) => processID) : await Promise.all(holders.map(askForPid));
-    return (await this.query(CANCEL_WAIT_FOR_SQL, pids, state === 'locked' ? null : sql)).length > 0;
+    if (state === 'unknown') return this.cancelPooledWait(await Promise.all(holders.map(askForPid)), sql, statement);
+    const pids = holders.map(({ processID }) => processID);
+    return state === 'locked' && (await this.query(CANCEL_WAIT_SQL, pids, null)).length > 0;
   }
 
   /** Frees the locks of a stranded backend, which cannot notice that its client is gone. */
@@ -201,11 +210,27 @@ export class BackendProbe {
   async terminate(): Promise<void> {
     const state = await this.read();
     if (state === 'working' || state === 'locked') await this.query(`select pg_terminate_backend(pid) ${BACKEND}`);
+    if (state === 'stranded') await this.endTransaction();
     this.close();
   }
 
   close(): void {
     this.client.end().catch(() => undefined); // already closed
+  }
+
+  private async cancelPooledWait(pids: unknown[], sql: string, statement: Promise<unknown>): Promise<boolean> {
+    const ended = Promise.allSettled([statement]);
+    if ((await this.query(FIND_WAIT_SQL, pids, sql)).length === 0 || (await resolvesWithin(0, ended))) return false;
+    await requestCancel(this.pool, this.silent);
+    if (await resolvesWithin(this.timeoutMs, ended)) return true;
+    // The pooler does not forward cancel requests, or this one reached another of its instances.
+    if ((await this.query(CANCEL_WAIT_SQL, pids, sql)).length > 0) return true;
+    this.silent.connection?.stream?.destroy(
+      new ConnectionError(
+        'a statement waited for a lock of its enclosing transaction, and the pooler did not cancel it. Its connection was closed, but it may still take effect.',
+      ),
+    );
+    return true;
   }
 
   private async query(text: string, ...values: unknown[]): Promise<PgResult['rows']> {
@@ -227,7 +252,8 @@ async function askForPid(client: PgClient): Promise<unknown> {
 
 /**
  * Closes the connection of a transaction that must be rolled back now, if a statement or an open stream would make the
- * rollback wait. A backend notices that only when its statement ends, so it is also terminated.
+ * rollback wait. A backend notices that only when its statement ends, so the statement is canceled. The backend is
+ * also terminated, because a function can catch a cancellation.
  */
 export function interruptStatement(manager: EntityManager): void {
   const client = manager.queryRunner?.isReleased === false ? clientOf(manager.queryRunner) : undefined;
@@ -235,10 +261,8 @@ export function interruptStatement(manager: EntityManager): void {
   const pool = dataSource && poolOf(dataSource);
   if (client?.readyForQuery !== false || dataSource === undefined || pool === undefined) return;
   ConnectionState.of(client).hasTimedOut = true;
-  client.connection?.stream?.destroy(
-    new ConnectionError('the listener exceeded its time limit, so its transaction was rolled back.'),
-  );
-  const terminate = async (): Promise<void> =>
-    new BackendProbe(pool, client, databaseTimeoutMs(dataSource)).terminate();
-  terminate().catch(() => undefined); // no client could be constructed, so the backend ends with its statement
+  const error = new ConnectionError('the listener exceeded its time limit, so its transaction was rolled back.');
+  cancelAndClose(pool, client, error)
+    .then(() => new BackendProbe(pool, client, databaseTimeoutMs(dataSource)).terminate())
+    .catch(() => undefined); // no client could be constructed, so the backend ends with its statement
 }

@@ -10,13 +10,18 @@ import { OutboxError } from '../../support/errors.js';
 export interface PgClient {
   query(...args: unknown[]): unknown;
   on(event: 'error', listener: () => void): unknown;
-  readonly connection?: EventEmitter & { readonly stream?: Socket };
+  readonly connection?: EventEmitter & {
+    readonly stream?: Socket;
+    startup?(): void;
+    cancel?(processID: unknown, secretKey: unknown): void;
+  };
   /** False while a statement is in progress. */
   readonly readyForQuery?: boolean;
   readonly pipeline?: boolean;
   readonly connectionParameters?: { readonly query_timeout?: number | false };
   /** The backend process id that the handshake reported. */
   readonly processID?: number | null;
+  readonly secretKey?: unknown;
   getTransactionStatus?(): string | null;
 }
 
@@ -103,6 +108,22 @@ export interface PgPool extends EventEmitter {
 /** The pool of the primary server; undefined for other databases and before initialization. */
 export function poolOf(dataSource: DataSource): PgPool | undefined {
   return (dataSource.driver as { master?: PgPool }).master;
+}
+
+export interface SeparateClient extends PgClient {
+  connect(): Promise<unknown>;
+  end(): Promise<void>;
+}
+
+/** A client outside the pool, with the class and options of one inside. It is not connected yet. */
+export function clientBeside(pool: PgPool, pooled: PgClient, timeoutMs: number, options: object = {}): SeparateClient {
+  const Client = pooled.constructor as new (options: object) => SeparateClient; // the class that the pool uses
+  // pg-pool makes password and ssl non-enumerable.
+  const { password, ssl } = pool.options;
+  const timeouts = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
+  const client = new Client({ ...pool.options, password, ssl, ...timeouts, ...options });
+  client.on('error', () => undefined); // the pending call fails too
+  return client;
 }
 
 /** Also true for a TypeORM error, which copies the fields of the driver's error. */

@@ -77,7 +77,7 @@ function limitLockWait<T>(dataSource: DataSource, runner: QueryRunner, sql: stri
     stalledBy(statement, 'a statement on a second connection', holders);
   const watch = async (): Promise<void> => {
     for (let stalled = await findStalled(); stalled.length > 0; ) {
-      cancellation = cancelIfBlocked(dataSource, runner, sql, stalled).catch(() => false); // no client for the probe
+      cancellation = cancelIfBlocked(dataSource, runner, sql, statement, stalled).catch(() => false); // no client for the probe
       stalled = (await cancellation) ? [] : await findStalled();
     }
   };
@@ -94,6 +94,7 @@ async function cancelIfBlocked(
   dataSource: DataSource,
   runner: QueryRunner,
   sql: string,
+  statement: Promise<unknown>,
   holders: readonly TrackedTransaction[],
 ): Promise<boolean> {
   const pool = poolOf(dataSource);
@@ -102,7 +103,7 @@ async function cancelIfBlocked(
   const probe = new BackendProbe(pool, client, databaseTimeoutMs(dataSource));
   try {
     const clients = holders.flatMap((holder) => clientOf(holder.runner) ?? []);
-    return await probe.cancelWaitFor(clients, sql);
+    return await probe.cancelWaitFor(clients, sql, statement);
   } finally {
     probe.close();
   }
