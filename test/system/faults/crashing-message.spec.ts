@@ -10,7 +10,7 @@ import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { closedAfterTest, SQS_ACCOUNT } from '../../brokers/shared/server-harness.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { nats, redis } from '../../support/brokers.js';
@@ -52,9 +52,9 @@ async function consume({ broker, transport, options }: Queue, { culprits = [1], 
       marks: failed.length - parked.length,
     };
   };
-  const isDone = async () => {
-    const { applied, parked, marks } = await read();
-    return applied.length + parked.length === EVENTS && marks === 0;
+  const readIfDone = async () => {
+    const state = await read();
+    return state.applied.length + state.parked.length === EVENTS && state.marks === 0 ? state : undefined;
   };
   for (let deaths = 0; deaths <= MAX_DEATHS; deaths += 1) {
     const env = { BROKER: broker, DATABASE: database.url, OPTIONS: JSON.stringify(options) };
@@ -64,10 +64,11 @@ async function consume({ broker, transport, options }: Queue, { culprits = [1], 
     void child.exited.then(() => {
       hasDied = true;
     });
-    await expect.poll(async () => hasDied || (await isDone()), { timeout: 45_000 }).toBe(true);
-    if (hasDied) expect(await child.exited, child.lines.join('\n')).toBeUndefined();
+    const outcome = await vi.waitUntil(async () => (hasDied ? 'died' : readIfDone()), { timeout: 45_000 });
     await child.kill('SIGKILL');
-    if (await isDone()) return { ...(await read()), deaths, log: child.lines.join('\n') };
+    // Do not read again: this kill can leave a mark on a message that is applied but not yet acknowledged.
+    if (outcome !== 'died') return { ...outcome, deaths, log: child.lines.join('\n') };
+    expect(await child.exited, child.lines.join('\n')).toBeUndefined();
   }
   return { ...(await read()), deaths: MAX_DEATHS, log: '' };
 }
