@@ -5,6 +5,8 @@ import { monotonicMs } from '../support/timing.js';
 /** An outage is forgotten if no further message fails within this time after the retry was due. */
 const OUTAGE_EXPIRY_MS = 120_000;
 
+const MAX_LISTED_EVENTS = 10;
+
 export interface ServerState {
   readonly state: 'up' | 'down';
   readonly reason?: string;
@@ -32,6 +34,7 @@ export class ConsumerHealth {
   private readonly outages = new Map<string, Outage>();
   private readonly refusals = new Map<string, Refusal>();
   private readonly stalls = new Set<{ readonly handler: string }>();
+  private readonly lostCommits = new Set<{ readonly consumer: string; readonly eventId: string }>();
   private ignoredByInbox = 0;
 
   constructor(private readonly stalledAfterMs: number) {}
@@ -76,6 +79,13 @@ export class ConsumerHealth {
     this.refusals.delete(consumer);
   }
 
+  /** Reports an event that was acknowledged but not committed, until the returned function is called. */
+  commitLost(consumer: string, eventId: string): () => void {
+    const loss = { consumer, eventId };
+    this.lostCommits.add(loss);
+    return () => this.lostCommits.delete(loss);
+  }
+
   countIgnored(): void {
     this.ignoredByInbox += 1;
   }
@@ -103,9 +113,18 @@ export class ConsumerHealth {
     return [...servers, ...outages, ...new Set(stalls)];
   }
 
-  /** Consumers whose last event met a database outage. The process itself keeps receiving. */
+  /** Consumers whose last event met a database outage, and lost commits. The process itself keeps receiving. */
   get warnings(): readonly string[] {
-    return [...withoutExpired(this.refusals)].map(([consumer, { reason }]) => describeOutage(consumer, reason));
+    const refusals = [...withoutExpired(this.refusals)].map(([consumer, { reason }]) =>
+      describeOutage(consumer, reason),
+    );
+    const losses = [...this.lostCommits]
+      .slice(0, MAX_LISTED_EVENTS)
+      .map(
+        ({ consumer, eventId }) =>
+          `consumer "${consumer}" acknowledged event ${eventId}, but its commit failed. Redrive the parked message`,
+      );
+    return [...refusals, ...losses];
   }
 
   private currentOutages(): ReadonlyMap<string, Outage> {

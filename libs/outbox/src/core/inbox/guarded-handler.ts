@@ -1,5 +1,6 @@
 import type { ListenerForm } from '../config/module-options.js';
 import type { EventDefinition } from '../event/definition.js';
+import type { ReceivedEvent } from '../event/envelope.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import type { InboxService } from './inbox.service.js';
@@ -13,6 +14,16 @@ export interface InboxServices {
   readonly health: ConsumerHealth;
   readonly shutdown: InboxShutdown;
   readonly telemetry: InboxTelemetry;
+  /** Absent in OutboxTestingModule. */
+  readonly failures?: Parking;
+}
+
+interface Parking {
+  /** Parks an event that its sender will not deliver again, as soon as the database is available. */
+  parkAcknowledged(
+    failure: { readonly error: unknown; readonly handler: GuardedHandler; readonly event: ReceivedEvent },
+    message: { readonly source: string; readonly body: Buffer },
+  ): void;
 }
 
 /** A method that InboxGuard guards, as its decorators describe it. It is built once, at startup. */

@@ -57,7 +57,10 @@ export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent
 
 export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
   const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
-  const { stablePath, ...stored }: StoredPayload = 'json' in outer ? JSON.parse(outer.json) : outer;
+  return fromStoredPayload('json' in outer ? JSON.parse(outer.json) : outer);
+}
+
+export function fromStoredPayload({ stablePath, ...stored }: StoredPayload): ReceivedEvent {
   return {
     ...stored,
     ...(stablePath && { stableContent: copyJson(memberAt(stored.payload, ...stablePath)) }),

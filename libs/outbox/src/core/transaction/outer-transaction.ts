@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { clientOf, poolOf } from './connection/pg-client.js';
+import { RESTORE_SQL } from './scope/local-settings.js';
 import { scopeOn } from './typeorm/runner-hooks.js';
 
 // What the inbox needs to know about the transaction around a handler.
@@ -20,6 +21,18 @@ export function isReplaceable({ queryRunner }: EntityManager): boolean {
 /** Rejects now if a deferred constraint would make the commit fail. */
 export async function checkDeferredConstraints(manager: EntityManager): Promise<void> {
   if (manager.queryRunner && clientOf(manager.queryRunner)) await manager.query('set constraints all immediate');
+}
+
+export type SettingValues = Readonly<Record<string, string | null>>;
+
+/** Undefined unless this version of the library opened the transaction, and has therefore seen all of its statements. */
+export async function localSettingsOf({ queryRunner }: EntityManager): Promise<SettingValues | undefined> {
+  const transaction = queryRunner && scopeOn(queryRunner)?.transaction;
+  return transaction?.isOwned ? transaction.savepoints.settings.values?.() : undefined;
+}
+
+export async function applyLocalSettings(manager: EntityManager, settings: SettingValues): Promise<void> {
+  for (const setting of Object.entries(settings)) await manager.query(RESTORE_SQL, setting);
 }
 
 /** Whether a test has wrapped the running code in the transaction, to roll it back. */

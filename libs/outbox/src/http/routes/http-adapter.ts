@@ -2,10 +2,9 @@ import type { Writable } from 'node:stream';
 import { type CanActivate, type ExecutionContext, HttpException, Logger } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import type { AbstractHttpAdapter, ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
-import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
-import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
+import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import { concernsEveryEvent, DatabaseOutageError, type Failure } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
@@ -24,15 +23,9 @@ import {
   RetryLaterError,
 } from '../../core/support/errors.js';
 import type { PlatformResponse } from '../../core/support/rewrite-status.js';
-import { outsideTransaction } from '../../core/transaction/ambient-context.js';
-import {
-  checkDeferredConstraints,
-  isReplaceable,
-  isTestTransaction,
-  rollbackOf,
-} from '../../core/transaction/outer-transaction.js';
 import { WebhookVerifier } from '../../formats/webhook-verifier.js';
 import { allowAcknowledgement, noteFailureStatus, withholdAcknowledgement } from './acknowledgement.js';
+import { applyBehindMiddleware } from './behind-middleware.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { headerOf, type InboundRequest, type ReadSettings, readRequest } from './inbound-request.js';
 
@@ -146,57 +139,6 @@ function unsupportedContext(context: ExecutionContext, where: string): Configura
   return new ConfigurationError(
     `InboxGuard does not support the context ${context.switchToRpc().getContext()?.constructor.name} of ${where}. The guide "Consuming from brokers" lists the supported servers. OutboxTestingModule does not consume from brokers.`,
   );
-}
-
-const ADVICE = 'Exclude the route from that middleware, and use "aroundHandler" for its settings.';
-
-/**
- * What a route's middleware did after the 503 of `applyBehindMiddleware`: `commits`, or the ids of the events that it
- * rolled back. If it always rolls back after a 503, an event can commit only with a 2xx response.
- */
-const after503 = new WeakMap<GuardedHandler, 'commits' | readonly string[]>();
-/** After this many rollbacks, a route stops responding 503. Fewer rollbacks may be coincidence. */
-const CONCLUSIVE_ROLLBACKS = 3;
-
-/**
- * Applies an event when middleware has opened a transaction that commits only after the response. The route uses its
- * own transaction, unless the handler may depend on what the middleware did, such as setting a tenant. In that case the
- * route joins and responds 503. If the commit succeeds, the next delivery is acknowledged as a duplicate.
- */
-function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
-  return async (handler, event, call) => {
-    const apply = () => applyInTransaction(handler, event, call);
-    if (!outer.queryRunner?.isTransactionActive || isTestTransaction(outer)) return apply();
-    if (isReplaceable(outer)) return outsideTransaction(apply);
-    const applied = await applyInTransaction(handler, event, async (input) => {
-      const result = await call(input);
-      await checkDeferredConstraints(outer);
-      return result;
-    });
-    if (applied.outcome === 'duplicate') return applied;
-    const seen = after503.get(handler) ?? [];
-    if (seen !== 'commits' && (seen.includes(event.id) || seen.length >= CONCLUSIVE_ROLLBACKS)) {
-      new Logger('Inbox').warn(
-        `${handler.where} acknowledges event ${event.id} before the commit, because middleware rolls its transaction back after any other response. The event is lost if that commit fails. ${ADVICE}`,
-      );
-      void rollbackOf(outer).then((rollback) => {
-        if (rollback === undefined) return;
-        // The status did not cause the earlier rollbacks either.
-        if (!rollback.hasTriedCommit && after503.get(handler) !== 'commits') after503.delete(handler);
-        new Logger('Inbox').error(`event ${event.id} was acknowledged and then rolled back. Send it again. ${ADVICE}`);
-      });
-      return applied;
-    }
-    void rollbackOf(outer).then((rollback) => {
-      const earlier = after503.get(handler) ?? [];
-      const commits = earlier === 'commits' || (rollback?.hasTriedCommit ?? true);
-      after503.set(handler, commits ? 'commits' : [...earlier, event.id]);
-    });
-    throw new InboxUnavailableError(
-      `${handler.where} ran in a transaction that middleware commits after the response, so event ${event.id} cannot be acknowledged yet. ${ADVICE}`,
-      handler.inbox.options.retryAfterSeconds,
-    );
-  };
 }
 
 /** Tells the sender that the handler did not run, and why. */

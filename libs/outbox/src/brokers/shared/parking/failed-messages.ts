@@ -3,9 +3,10 @@ import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type Failure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
-import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
+import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
+import type { UncommittedMessage } from '../../../core/inbox/uncommitted-event.js';
 import { detachHooks, type UnfinishedWork } from '../../../core/support/background.js';
 import {
   ConfigurationError,
@@ -19,6 +20,7 @@ import { fullJitterMs, monotonicMs, type Random } from '../../../core/support/ti
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
 import { canBeHeld, type RawMessage } from '../../../formats/message.js';
 import type { CrashGuard } from '../crash-guard.js';
+import { AcknowledgedMessages } from './acknowledged-messages.js';
 import type { FailedMessageStore, MessageFailure } from './failed-message-store.js';
 
 interface RedeliveryLimits {
@@ -37,6 +39,7 @@ interface RedeliveryLimits {
 export class FailedMessages {
   private readonly logger = new Logger('Inbox');
   private readonly hooks: InboxHooks;
+  private readonly acknowledged: AcknowledgedMessages;
 
   constructor(
     private readonly store: FailedMessageStore,
@@ -46,6 +49,7 @@ export class FailedMessages {
     private readonly health: ConsumerHealth,
     unfinished: UnfinishedWork,
   ) {
+    this.acknowledged = new AcknowledgedMessages(store);
     this.hooks = detachHooks(limits.hooks ?? {}, unfinished, (line) => this.logger.warn(line));
   }
 
@@ -66,11 +70,7 @@ export class FailedMessages {
     try {
       const retry = await (deferral ? this.defer(row, deferral) : this.count(row, error));
       if (redelivers && retry !== undefined && canBeHeld(message)) return retry;
-      await this.park(row, message);
-      this.health.databaseResponded(row.consumer);
-      this.telemetry.parked(row.consumer);
-      this.logger.error(logLine('message parked', { ...fieldsOf(row), source: message.source }));
-      this.hooks.onParked?.({ consumer: row.consumer, messageId: row.messageId, eventType: row.eventType, error });
+      await this.park(row, message, error);
       return undefined;
     } catch (databaseError) {
       const fields = { ...fieldsOf(row), source: message.source, reason: row.error };
@@ -83,6 +83,12 @@ export class FailedMessages {
       );
       return this.outage(row.consumer, databaseError);
     }
+  }
+
+  parkAcknowledged(failure: Failure & { readonly handler: GuardedHandler }, uncommitted: UncommittedMessage): void {
+    const message = { ...uncommitted, contentType: 'application/json', headers: {} };
+    const row = toRow(failure, message);
+    this.acknowledged.keep(row, () => this.park(row, message, failure.error), failure.handler.inbox);
   }
 
   async attemptNumber(manager: EntityManager, consumer: string, messageId: string): Promise<number> {
@@ -110,8 +116,16 @@ export class FailedMessages {
     return retryIn(Math.min(delayMs, remainingMs), 'deferral');
   }
 
+  private async park(row: MessageFailure, message: RawMessage, error: unknown): Promise<void> {
+    await this.storeParked(row, message);
+    this.health.databaseResponded(row.consumer);
+    this.telemetry.parked(row.consumer);
+    this.logger.error(logLine('message parked', { ...fieldsOf(row), source: message.source }));
+    this.hooks.onParked?.({ consumer: row.consumer, messageId: row.messageId, eventType: row.eventType, error });
+  }
+
   /** When another body is already parked under this id, both are kept. */
-  private async park(row: MessageFailure, message: RawMessage): Promise<void> {
+  private async storeParked(row: MessageFailure, message: RawMessage): Promise<void> {
     const storable = storableMessage(message);
     if (await this.store.park(row, storable)) return;
     if (await this.store.park({ ...row, messageId: contentId(message) }, storable)) return;
@@ -193,7 +207,7 @@ export interface BrokerServices extends InboxServices {
 
 /** @throws ConfigurationError for the inbox of OutboxTestingModule, which has no broker services. */
 export function brokerServicesOf(inbox: InboxServices | BrokerServices): BrokerServices {
-  if ('failures' in inbox) return inbox;
+  if ('crashGuard' in inbox) return inbox;
   throw new ConfigurationError(
     'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
   );

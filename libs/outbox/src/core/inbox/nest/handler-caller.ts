@@ -74,7 +74,7 @@ export class HandlerCaller {
   /**
    * Resolves the enhancers and parameters of a handler once. The returned function serves all of its messages.
    *
-   * @param options.skipsEnhancers for a background route, whose guards and interceptors have seen its request.
+   * @param options.skipsEnhancers for a route, whose guards and interceptors have seen its request.
    */
   prepare(instance: object, handler: HandlerMethod, { skipsEnhancers = false } = {}): HandlerCall {
     let method: unknown = Reflect.get(instance, handler.name);

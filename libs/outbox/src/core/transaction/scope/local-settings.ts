@@ -8,7 +8,7 @@ const SET_CONFIG = /\bset_config\s*\(\s*(?:'([\w.]+)'|\$(\d+))(?![^;()]*,\s*fals
 /** PostgreSQL restores this setting itself at RELEASE, and rejects restoring it earlier. */
 const READ_ONLY = 'transaction_read_only';
 /** The condition skips text that only looked like a setting, whose name PostgreSQL would reject. */
-const RESTORE_SQL = 'select set_config($1, $2, true) where current_setting($1, true) is distinct from $2';
+export const RESTORE_SQL = 'select set_config($1, $2, true) where current_setting($1, true) is distinct from $2';
 const READ_SQL = 'select current_setting(name, true) as value from unnest($1::text[]) as name';
 const ALIASES = new Map([
   ['time zone', 'timezone'],
@@ -78,6 +78,14 @@ export class LocalSettings {
       this.changes.push({ name, owner, previous, source, switchedAt: 0 });
       await previous;
     }
+  }
+
+  /** The current values of the settings that the transaction has changed, in the order of the changes. */
+  async values(): Promise<Record<string, string | null>> {
+    // A transaction's characteristics cannot be set again after its first statement.
+    const names = this.changes.map(({ name }) => name).filter((name) => !name.startsWith('transaction'));
+    const rows = names.length === 0 ? [] : await this.query(READ_SQL, [names]);
+    return Object.fromEntries(names.map((name, index) => [name, rows[index]?.value ?? null]));
   }
 
   /** Call it before the savepoint is released. A rollback restores the settings by itself. */
