@@ -1,10 +1,18 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
-import { Controller, Post } from '@nestjs/common';
+import { Controller, Headers, Post, type Type } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Inbox, InboxTransaction, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import {
+  Inbox,
+  InboxHealthService,
+  InboxTransaction,
+  OutboxModule,
+  OutboxService,
+  ParkedMessageService,
+} from 'nestjs-transactional-outbox';
 import { rollBackAfter } from 'nestjs-transactional-outbox/testing';
-import { EntityManager } from 'typeorm';
+import { DataSource, EntityManager } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { cloudEventHeaders, orderPlaced, signature, startInboxApp, structured } from '../../core/inbox/inbox-app.js';
 
@@ -26,24 +34,31 @@ const FAILING_COMMIT = `alter table shipments add unique ("orderId") deferrable 
 const outboxModule = () => OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { enabled: false } });
 
 /** @param statement what the middleware runs in its transaction before it calls the route. */
-async function start(statement?: string, { rollsBackOn5xx = false, poolSize = 10 } = {}) {
+async function start(
+  statement?: string,
+  { rollsBackOn5xx = false, poolSize = 10, controller = Orders as Type, isPlain = false } = {},
+) {
   let transaction: Promise<unknown> | undefined;
+  const ambient = new AsyncLocalStorage<EntityManager>();
   const afterResponse = vi.fn();
   const app = await startInboxApp({
-    controllers: [Orders],
+    controllers: [controller],
     imports: [outboxModule()],
     poolSize,
-    inbox: { databaseTimeoutMs: 5000 },
+    inbox: { databaseTimeoutMs: 5000, ...(isPlain && { currentManager: () => ambient.getStore() }) },
     prepare(application) {
       application.use((_request: unknown, response: ServerResponse, next: () => void) => {
         const work = async (manager: EntityManager): Promise<void> => {
           if (statement !== undefined) await manager.query(statement);
-          next();
+          ambient.run(manager, next);
           await once(response, 'finish');
-          await afterResponse();
+          await afterResponse(manager);
           if (rollsBackOn5xx && response.statusCode >= 500) throw new Error('the request failed');
         };
-        transaction = application.get(OutboxService).transaction(work).catch(String);
+        const opened = isPlain
+          ? application.get(DataSource).transaction(work)
+          : application.get(OutboxService).transaction(work);
+        transaction = opened.catch(String);
       });
     },
   });
@@ -131,6 +146,68 @@ describe('an inbox route behind middleware that commits after the response', () 
       await deliver(orderPlaced());
     }
     expect((await deliver()).status).toBe(503);
+  });
+});
+
+describe('an event that was acknowledged before a commit that is lost', () => {
+  const PATIENT = { timeout: 20_000 };
+
+  async function startEarly(options: Parameters<typeof start>[1] = {}) {
+    const { app, deliver, afterResponse } = await start(TENANT, { rollsBackOn5xx: true, ...options });
+    for (let count = 0; count < 3; count += 1) await deliver(orderPlaced());
+    afterResponse.mockImplementationOnce((manager: EntityManager) =>
+      manager.query('select pg_terminate_backend(pg_backend_pid())').catch(String),
+    );
+    const parked = app.app.get(ParkedMessageService);
+    const untilParked = () => vi.waitUntil(async () => (await parked.list())[0], PATIENT);
+    return { app, deliver, parked, untilParked, health: () => app.app.get(InboxHealthService).check() };
+  }
+
+  it("is parked, degrades health, and is redriven with the middleware's settings", async () => {
+    const { app, deliver, parked, untilParked, health } = await startEarly();
+    const lost = orderPlaced();
+    expect((await deliver(lost)).status).toBe(201);
+    const message = await untilParked();
+    expect(message).toMatchObject({ consumer: 'shipping', messageId: lost.id });
+    expect(parked.maskedBody(message)).not.toContain('north');
+    expect((await deliver()).status).toBe(201);
+    expect(health()).toMatchObject({ status: 'degraded', reasons: [expect.stringContaining(lost.id)] });
+
+    expect(await parked.redrive()).toEqual({ processed: [message.id], failed: [] });
+    expect((await deliver(lost)).status).toBe(200);
+    expect(await app.database.query('select consumer from shipments')).toEqual(Array(2).fill({ consumer: 'north' }));
+    await expect.poll(() => health().status, PATIENT).toBe('up');
+  });
+
+  it('is kept until the database can store it', async () => {
+    const { app, deliver, untilParked, health } = await startEarly();
+    await app.database.query(`create sequence tries;
+      alter table processed_events_failed add check (nextval('tries') > 1)`);
+    await deliver();
+    await untilParked();
+    expect(health().status).toBe('degraded');
+  });
+
+  @Controller()
+  class NeedsRequest {
+    @Post('events')
+    @Inbox('shipping')
+    onEvent(@Headers('host') host: string): string {
+      return host;
+    }
+  }
+
+  it.each([
+    ['needs the request', { controller: NeedsRequest }],
+    ['settings are unknown', { isPlain: true }],
+  ])('stays parked with the reason "%s" until it is sent again', async (reason, options) => {
+    const { deliver, parked, untilParked } = await startEarly(options);
+    await deliver();
+    const { id } = await untilParked();
+    expect((await parked.redrive()).failed).toEqual([id]);
+    expect((await untilParked()).error).toContain(reason);
+    await deliver();
+    expect((await parked.redrive()).processed).toEqual([id]);
   });
 });
 

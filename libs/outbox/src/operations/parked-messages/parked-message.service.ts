@@ -15,6 +15,7 @@ import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import { isRealType } from '../../core/inbox/inbox-source.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
+import { applyWithoutRequest, readUncommitted, sourceOfRoute } from '../../core/inbox/uncommitted-event.js';
 import { checkFilter, PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';
@@ -116,6 +117,12 @@ export class ParkedMessageService {
  */
 function maskedBody(message: ParkedMessage, all: readonly GuardedHandler[]): string {
   const handlers = all.filter(({ consumer }) => consumer === message.consumer);
+  const ofRoute = readUncommitted(message)?.event;
+  if (ofRoute !== undefined) {
+    // Omit the transaction's settings, which can be confidential.
+    const sensitive = handlers.flatMap((handler) => receivedPaths(handler, ofRoute));
+    return JSON.stringify(maskFields(ofRoute.payload ?? null, sensitive));
+  }
   // Treat the message as unreadable if a handler has a source, because only the source can locate the payload.
   const event = handlers.some(({ source }) => source?.() !== undefined) ? undefined : peekMessage(message);
   const paths = event === undefined ? [] : handlers.flatMap((handler) => receivedPaths(handler, event));
@@ -140,15 +147,21 @@ export class ParkedMessageContext {
  * @throws ConfigurationError if the application has no handler for it; the error of a guard or interceptor.
  */
 async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, caller: HandlerCaller): Promise<boolean> {
-  const candidates = candidatesFor(parked, handlers);
+  const uncommitted = readUncommitted(parked);
+  const candidates = uncommitted ? routesFor(parked, handlers) : candidatesFor(parked, handlers);
   if (candidates.length === 0) throw noHandlerError(parked);
   let isIgnoredByAll = true;
   for (const { method, handler } of candidates) {
     const instance = handlers.instanceOf(method.controller);
     if (instance === undefined) throw noHandlerError(parked);
-    const message = new InboundMessage(handler, parkedAsSender(parked, handler, caller));
+    const asRoute = uncommitted && {
+      read: () => uncommitted.event,
+      apply: applyWithoutRequest({ method, handler }, uncommitted),
+    };
+    const message = new InboundMessage(handler, { ...parkedAsSender(parked, handler, caller), ...asRoute });
     try {
-      await caller.prepare(instance, method)(message, payloadOf(parked), new ParkedMessageContext(parked));
+      const call = caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined });
+      await call(message, payloadOf(parked), new ParkedMessageContext(parked));
     } catch (error) {
       throw caller.watch.explain(error, handler.where) ?? error;
     }
@@ -165,6 +178,18 @@ function candidatesFor({ consumer, eventType }: ParkedMessage, handlers: InboxHa
   const takers = own.filter(({ handler }) => handler.types?.has(eventType ?? '') ?? true);
   if (takers.length > 0 || isRealType(eventType)) return takers;
   return own.filter(({ method }) => !method.subscription?.isRequest);
+}
+
+/** The route that acknowledged the event or, if it has been renamed, the consumer's only route for the type. */
+function routesFor(
+  { consumer, source, eventType }: ParkedMessage,
+  handlers: InboxHandlers,
+): readonly RegisteredHandler[] {
+  const takers = handlers.all.filter(
+    ({ method, handler }) =>
+      method.isRoute && handler.consumer === consumer && (handler.types?.has(eventType ?? '') ?? true),
+  );
+  return takers.length === 1 ? takers : takers.filter(({ handler }) => sourceOfRoute(handler.where) === source);
 }
 
 function noHandlerError({ id, source, consumer, eventType }: ParkedMessage): ConfigurationError {
