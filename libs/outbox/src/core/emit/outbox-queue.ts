@@ -1,8 +1,10 @@
+import { context } from '@opentelemetry/api';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { newEventId, orderingKey } from '../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../event/handlers.js';
 import { withMarks } from '../event/sensitive.js';
 import type { CheckedErasure } from '../manual-changes/erasure.js';
+import { traceHeadersOf } from '../telemetry/instrumentation.js';
 import type { OutboxService } from './outbox.service.js';
 
 /** Stores received events like emitted ones. They have no class and no route, and their size was checked on arrival. */
@@ -24,7 +26,7 @@ export class OutboxQueue implements EventQueue {
         ...event,
         id,
         payloadBytes: Buffer.byteLength(event.payload),
-        headers: withMarks('{}', sensitivePaths),
+        headers: withMarks(JSON.stringify(traceHeadersOf(context.active()) ?? {}), sensitivePaths),
         version: 1,
         orderingKey: isOrdered ? orderingKey(event.aggregateType, event.aggregateId) : undefined,
         destinations: [destination],

@@ -4,6 +4,7 @@ import type { EventQueue, QueuedEvent } from '../event/handlers.js';
 import { copyJson, isNestedWithin, isPlainObject, memberAt } from '../event/json.js';
 import { MAX_DEPTH } from '../event/payload-json.js';
 import { type FieldPath } from '../event/sensitive.js';
+import { traceThrough } from '../telemetry/inbox-telemetry.js';
 import type { ApplyEvent } from './apply-event.js';
 import { receivedPaths, toUnavailableError } from './failure.js';
 import { placeholderOf, toProcessedEntry } from './inbox-message.js';
@@ -55,9 +56,11 @@ export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent
   return aggregateType === aggregateTypeOf(consumer);
 }
 
-export function fromStoredEvent({ payload }: ReceivedEvent): ReceivedEvent {
+export function fromStoredEvent({ payload, headers, createdAt }: ReceivedEvent): ReceivedEvent {
   const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
-  return fromStoredPayload('json' in outer ? JSON.parse(outer.json) : outer);
+  const received = fromStoredPayload('json' in outer ? JSON.parse(outer.json) : outer);
+  traceThrough(received, { headers, createdAt });
+  return received;
 }
 
 export function fromStoredPayload({ stablePath, ...stored }: StoredPayload): ReceivedEvent {

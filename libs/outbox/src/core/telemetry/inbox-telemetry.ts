@@ -182,9 +182,19 @@ interface Processing {
   };
 }
 
+type Origin = Pick<Processing['event'], 'headers' | 'createdAt'>;
+
+/** Kept beside the events, so that a handler gets the headers that the sender sent. */
+const origins = new WeakMap<object, Origin>();
+
+/** Gives an event without a trace of its own that of `origin`, such as the request that stored it. */
+export function traceThrough(event: Processing['event'], origin: Origin): void {
+  if (emitSpanOf(event.headers) === undefined) origins.set(event, origin);
+}
+
 /** A recent message is processed in the trace in which its event was emitted; an older one is linked with it. */
 function startProcessSpan({ consumer, event }: Processing, operation: Attributes): Span {
-  const { parent, links } = relationOf(event);
+  const { parent, links } = relationOf(origins.get(event) ?? event);
   const attributes = { ...operation, [ATTRIBUTES.messageId]: event.id, [ATTRIBUTES.eventType]: event.type };
   return startSpan(`process ${consumer}`, { kind: SpanKind.CONSUMER, attributes, links }, parent);
 }
@@ -196,7 +206,7 @@ function startBatchSpan(consumer: string, events: readonly Processing['event'][]
 }
 
 /** Chooses the parent and links. A span may already be active, such as that of the request that brought the message. */
-function relationOf({ headers, createdAt }: Processing['event']): { readonly parent: Context; readonly links: Link[] } {
+function relationOf({ headers, createdAt }: Origin): { readonly parent: Context; readonly links: Link[] } {
   const surrounding = context.active();
   const emitSpan = emitSpanOf(headers);
   if (emitSpan === undefined) return { parent: surrounding, links: [] };
