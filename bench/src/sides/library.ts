@@ -39,8 +39,21 @@ export interface Library {
 
 /** A Nest application with the library in it, built and driven as a user's would be. */
 export async function startLibrary(database: Pick<BenchDatabase, 'url'>, options: LibraryOptions): Promise<Library> {
+  const app = await NestFactory.createApplicationContext(libraryModule(database, options), {
+    logger: ['error', 'warn'],
+  });
+  return {
+    app,
+    dataSource: app.get(DataSource),
+    outbox: app.get(OutboxService),
+    dispatcher: app.get(OutboxDispatcher),
+    close: () => app.close(),
+  };
+}
+
+export function libraryModule(database: Pick<BenchDatabase, 'url'>, options: LibraryOptions): DynamicModule {
   const entities = [...(options.entities ?? [])];
-  const module = {
+  return {
     module: class BenchModule {},
     imports: [
       TypeOrmModule.forRoot({
@@ -60,13 +73,5 @@ export async function startLibrary(database: Pick<BenchDatabase, 'url'>, options
       ...(options.imports ?? []),
     ],
     providers: [...(options.providers ?? [])],
-  };
-  const app = await NestFactory.createApplicationContext(module, { logger: ['error', 'warn'] });
-  return {
-    app,
-    dataSource: app.get(DataSource),
-    outbox: app.get(OutboxService),
-    dispatcher: app.get(OutboxDispatcher),
-    close: () => app.close(),
   };
 }

@@ -4,6 +4,7 @@ import { endpoints } from './endpoints.js';
 import { eventSearch } from './event-search.js';
 import { heldBack } from './held-back.js';
 import { largeBody } from './large-body.js';
+import { longOutage } from './long-outage.js';
 import { rawLoop } from './p1-raw-loop.js';
 import { peers } from './p2-peers.js';
 import { flat } from './p3-flat.js';
@@ -44,6 +45,7 @@ export const targets: readonly Target[] = [
   emitOverhead,
   scheduled,
   eventSearch,
+  longOutage,
   wakeUpThroughput,
   ordered,
   redisStream,
