@@ -9,11 +9,13 @@ import { withDefaultTypes } from '../../core/transaction/connection/default-type
 import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
 import { type EventFilter, type EventPage, FoundEvent } from './event-views.js';
 import { InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
-import { SEARCH_EVENTS, SearchStart, searchEventsSql } from './search-events.sql.js';
+import { readRecentStartSql, SEARCH_EVENTS, SearchStart, searchEventsSql } from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
 
 /** The minimum timeout for searching canceled events, so that a small audit log is read even with a tiny budget. */
 const SHORTEST_AUDIT_TIMEOUT_MS = 1000;
+
+const RECENT_DELIVERIES = 2000;
 
 const TIMES: ReadonlySet<string> = new Set(['at', 'emittedAt', 'dueAt', 'nextAttemptAt', 'finishedAt']);
 
@@ -109,6 +111,7 @@ export class EventSearch {
   private async logged(filter: EventFilter, request: SearchRequest, timeBudgetMs?: number): Promise<Matches> {
     const start = startOf(filter);
     if (start === 'scheduled' || start === 'canceled') return { rows: [] };
+    if (start === 'queue') return { rows: await this.queued(filter, request) };
     const isScan = start === 'log' && filter.eventId === undefined && !(hasKey(filter) && (await this.index.exists()));
     if (!isScan || timeBudgetMs === undefined) return { rows: await this.read(start, filter, request) };
 
@@ -125,6 +128,14 @@ export class EventSearch {
         });
       },
     });
+  }
+
+  /** In a long queue, the recent events often fill the page, which saves finding the state and cause of all others. */
+  private async queued(filter: EventFilter, request: SearchRequest): Promise<FoundRow[]> {
+    const { rows } = await withoutJit(this.dataSource).query(readRecentStartSql(this.names), [RECENT_DELIVERIES]);
+    const from = rows[0]?.created_at;
+    const recent = from instanceof Date ? await this.read('queue', filter, { ...request, from }) : [];
+    return recent.length === request.limit ? recent : this.read('queue', filter, request);
   }
 
   private async read(start: SearchStart, filter: EventFilter, request: SearchRequest): Promise<FoundRow[]> {

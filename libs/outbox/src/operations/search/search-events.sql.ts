@@ -3,6 +3,7 @@ import type { OutboxNames } from '../../core/database/sql.js';
 import {
   CANCELED_AGGREGATE_ID,
   CANCELED_EVENT_ID,
+  DEAD,
   DONE,
   isUnread,
   PENDING,
@@ -67,6 +68,11 @@ select to_char(e.created_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z_"'
 from found e order by e.created_at desc, e.id desc`;
 }
 
+/** When the newest $1 deliveries began to be queued, by primary key. Locks nothing. No row if the queue is shorter. */
+export function readRecentStartSql(names: OutboxNames): string {
+  return `select created_at from ${names.delivery} order by id desc offset $1 limit 1`;
+}
+
 /** Counts scheduled events, and stops at $1. Locks nothing. One row. */
 export function countScheduledSql(names: OutboxNames): string {
   return `select count(*)::int as total from (select from ${names.scheduled} limit $1) scheduled`;
@@ -89,6 +95,7 @@ function candidates(names: OutboxNames, start: SearchStart): string {
     archive: `${logged} where e.id in (select event_id from ${names.archive} where outcome = 'discarded') and ${inState}`,
     queue: `${logged} where e.id in (select d.event_id from ${names.delivery} d
       where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
+        and (${p.state} is distinct from 'dead' or d.status = ${DEAD})
         and (${p.endpoint} is null or d.endpoint = ${p.endpoint})
         and (${p.state} is null or ${queueState(names)} = ${p.state}) and ${hasCause(p.cause)})`,
     parked: `${logged} where ${p.state} = 'parked'`,
