@@ -63,11 +63,16 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
 function formatErasure({ outbox, inbox }: Erased, verb: string): string {
   const lines: string[] = [];
   if (outbox !== undefined) {
-    const { events, scheduled, caused, causedLeft, inFlight } = outbox;
+    const { events, scheduled, caused, causedLeft, untraced, inFlight } = outbox;
     lines.push(`Outbox: ${verb} ${pluralize(events, 'event')} and ${pluralize(scheduled, 'scheduled event')}.`);
     if (caused) lines.push(`This includes ${pluralize(caused, 'caused event')} of other aggregates.`);
     if (causedLeft)
       lines.push(`Without --include-caused, this leaves ${pluralize(causedLeft, 'caused event')} of other aggregates.`);
+    if (untraced) {
+      lines.push(
+        `Copies may remain in ${pluralize(untraced, 'caused event')} of unknown origin: from a batch, another service or an earlier release.`,
+      );
+    }
     if (inFlight > 0) lines.push(`${pluralize(inFlight, 'event')} in flight may still arrive.`);
   }
   if (inbox !== undefined) {

@@ -9,7 +9,14 @@ import {
   type EventDefinition,
   requireEventDefinition,
 } from '../event/definition.js';
-import { causationHeaders, type EventHeaders, newEventId, newEventIdAt, orderingKey } from '../event/envelope.js';
+import {
+  causationHeaders,
+  currentOrigin,
+  type EventHeaders,
+  newEventId,
+  newEventIdAt,
+  orderingKey,
+} from '../event/envelope.js';
 import { toPayloadJson } from '../event/payload-json.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
@@ -164,7 +171,7 @@ export async function prepareEvent(
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const storable = {
       ...content,
-      headers: withMarks(headers, sensitivePaths(event, received)),
+      headers: withMarks(headers, sensitivePaths(event, received), currentOrigin(headers)),
       destinations: conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers)),
     };
     await validation;

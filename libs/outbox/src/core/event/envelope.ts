@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createHash } from 'node:crypto';
 import { v7 } from 'uuid';
+import { type HandledEvent, type Origin, originAfter, UNTRACED } from './origin.js';
 
 /** String metadata of an event, such as the trace context, tenant or correlation id. */
 export type EventHeaders = Readonly<Record<string, string>>;
@@ -62,29 +63,48 @@ const CAUSATION_ID = 'causation-id';
 /** A received correlation id is ignored unless it matches, so that an unstorable id cannot fail the handler's emits. */
 const USABLE_ID = /^[^\p{Cc}\p{Cs}]{1,255}$/u;
 
-const causes = new AsyncLocalStorage<{ headers: EventHeaders | undefined }>();
+/** What a handler is running for. Empty for a batch, which has no single cause. */
+interface Cause {
+  readonly event?: HandledEvent;
+  readonly headers?: EventHeaders;
+}
+
+const causes = new AsyncLocalStorage<{ cause: Cause | undefined }>();
 
 /** Runs the handler of a received event, which is the cause of every event that the handler emits. */
-export async function runCausedBy<T>(
-  { id, headers }: { readonly id: string; readonly headers?: EventHeaders },
-  handler: () => Promise<T>,
-): Promise<T> {
-  const received = headers?.[CORRELATION_ID];
-  const correlationId = typeof received === 'string' && USABLE_ID.test(received) ? received : id;
-  const cause: { headers: EventHeaders | undefined } = {
-    headers: { [CORRELATION_ID]: correlationId, [CAUSATION_ID]: id },
-  };
+export function runCausedBy<T>(event: HandledEvent, handler: () => Promise<T>): Promise<T> {
+  const received = event.headers?.[CORRELATION_ID];
+  const correlationId = typeof received === 'string' && USABLE_ID.test(received) ? received : event.id;
+  return runWithCause({ event, headers: { [CORRELATION_ID]: correlationId, [CAUSATION_ID]: event.id } }, handler);
+}
+
+/** Runs the handler of several events. What it emits is recorded as having an unknown origin. */
+export function runCausedByBatch<T>(handler: () => Promise<T>): Promise<T> {
+  return runWithCause({}, handler);
+}
+
+async function runWithCause<T>(cause: Cause | undefined, handler: () => Promise<T>): Promise<T> {
+  const store = { cause };
   try {
-    return await causes.run(cause, handler);
+    return await causes.run(store, handler);
   } finally {
     // Clear the cause, because timers and connections that the handler created keep its async context.
-    cause.headers = undefined;
+    store.cause = undefined;
   }
 }
 
 /** The correlation and causation ids for an event that is emitted now; undefined outside a handler. */
 export function causationHeaders(): EventHeaders | undefined {
-  return causes.getStore()?.headers;
+  return causes.getStore()?.cause?.headers;
+}
+
+/** The origin of an event that is emitted now; undefined outside a handler, or if its headers name another cause. */
+export function currentOrigin(headersJson: string): Origin | undefined {
+  const cause = causes.getStore()?.cause;
+  if (cause === undefined) return undefined;
+  const named: unknown = JSON.parse(headersJson)[CAUSATION_ID];
+  if (named !== undefined && named !== cause.event?.id) return undefined;
+  return cause.event === undefined ? [UNTRACED] : originAfter(cause.event);
 }
 
 /** Whether the library sets this header anew for each event, for its cause or its trace. */

@@ -2,6 +2,7 @@ import { ConfigurationError } from '../support/errors.js';
 import { MAX_ERROR_CHARACTERS } from '../support/log-text.js';
 import type { EventHeaders } from './envelope.js';
 import { isObject, parseLosslessJson, peekJson } from './json.js';
+import { type Origin, rememberOrigin } from './origin.js';
 
 const MARKS = Symbol('nestjs-transactional-outbox:sensitive');
 
@@ -153,21 +154,29 @@ function cutOccurrence(text: string, form: string): Range[] {
  * Holds the sensitive paths of a stored event, for processes that do not have its class. Unlike a column, a header
  * follows the event through scheduling and the WAL, and costs an unmarked event nothing. It is removed on reading.
  */
-const MARKS_HEADER = 'outbox-sensitive';
+export const MARKS_HEADER = 'outbox-sensitive';
 
-/** Adds the paths to the JSON text of an event's headers. */
-export function withMarks(headersJson: string, paths: readonly FieldPath[]): string {
-  if (paths.length === 0) return headersJson;
-  return JSON.stringify({ ...JSON.parse(headersJson), [MARKS_HEADER]: JSON.stringify(paths) });
+/**
+ * Starts the entry of that header that holds the event's origin. Dispatchers of version 0.3.0 would send a new header to
+ * receivers, but they remove this one, and take the entry for a path that matches nothing.
+ */
+export const ORIGIN_MARK = 'outbox:origin';
+
+/** Adds the paths and the origin to the JSON text of an event's headers. */
+export function withMarks(headersJson: string, paths: readonly FieldPath[], origin?: Origin): string {
+  const marks = origin === undefined ? paths : [...paths, [ORIGIN_MARK, ...origin]];
+  if (marks.length === 0) return headersJson;
+  return JSON.stringify({ ...JSON.parse(headersJson), [MARKS_HEADER]: JSON.stringify(marks) });
 }
 
-/** Separates the paths from the other headers of a stored event. */
+/** Separates the paths and the origin from the other headers of a stored event. */
 export function splitMarks(stored: EventHeaders): { headers: EventHeaders; paths?: readonly FieldPath[] } {
   const marks = stored?.[MARKS_HEADER];
   const paths = typeof marks === 'string' ? peekJson(marks) : undefined;
   if (!Array.isArray(paths) || !paths.every(Array.isArray)) return { headers: stored };
   const { [MARKS_HEADER]: _marks, ...headers } = stored;
-  return { headers, paths };
+  rememberOrigin(headers, paths.find(([first]) => first === ORIGIN_MARK)?.slice(1));
+  return { headers, paths: paths.filter(([first]) => first !== ORIGIN_MARK) };
 }
 
 /** A stored event as operators see it. `payload` is JSON text. */
@@ -176,5 +185,6 @@ export function maskStoredEvent<Stored extends { payload: string | undefined; he
 ): Stored {
   const { headers, paths } = splitMarks(stored.headers ?? {});
   if (paths === undefined || stored.payload === undefined) return stored;
+  if (paths.length === 0) return { ...stored, headers };
   return { ...stored, headers, payload: JSON.stringify(maskFields(parseLosslessJson(stored.payload), paths)) };
 }

@@ -50,6 +50,11 @@ export interface ErasedEvents {
   readonly caused?: number;
   /** Without `includeCaused`: events of other aggregates that were caused directly, and stay. Absent if there are none. */
   readonly causedLeft?: number;
+  /**
+   * With `includeCaused`: caused events that stay because their origin is unknown, and so may hold copies. These come from
+   * a batch, another service, or an earlier release if their cause is gone. Absent if there are none.
+   */
+  readonly untraced?: number;
   /** @internal Received events that name no aggregate. */
   readonly unattributed?: number;
 }

@@ -1,6 +1,8 @@
 import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
 import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID, DONE, isUnread } from '../../core/database/sql-fragments.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
+import { UNTRACED } from '../../core/event/origin.js';
+import { MARKS_HEADER, ORIGIN_MARK } from '../../core/event/sensitive.js';
 import { ERASED } from '../../core/manual-changes/erasure.js';
 import { AUDIT_TYPES } from '../audit/record-operation.js';
 
@@ -16,6 +18,27 @@ export function findEmittedSql(names: OutboxNames): string {
 /** Like `findEmittedSql`, for events that the events $1 caused directly. The condition matches the search index. */
 export function findCausedSql(names: OutboxNames): string {
   return scheduledOrLogged(names, "left(headers ->> 'causation-id', 255) = any ($1::text[])");
+}
+
+const MARKS = `coalesce(headers ->> '${MARKS_HEADER}', '')`;
+
+/** Like `findEmittedSql`, for events whose origin has the digest $1. Reads the whole log. */
+export function findByOriginSql(names: OutboxNames): string {
+  return scheduledOrLogged(names, `strpos(${MARKS}, $1) > 0`);
+}
+
+/**
+ * Counts the events, apart from $1, whose origin is incomplete, or that have no origin and whose cause is not in the log.
+ * Reads the whole log and locks no row. One row.
+ */
+export function countUntracedSql({ scheduled, event }: OutboxNames): string {
+  return `select count(*)::text as count
+from (select id, ${MARKS} as marks, headers ->> 'causation-id' as cause
+  from (select id, headers from ${scheduled} union all select id, headers from ${event}) stored) e
+where e.id <> all ($1::uuid[]) and case
+  when strpos(marks, '"${ORIGIN_MARK}"') > 0 then strpos(marks, '"${UNTRACED}"') > 0
+  when cause ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' then not exists (select from ${event} c where c.id = cause::uuid)
+  else cause is not null end`;
 }
 
 function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string): string {

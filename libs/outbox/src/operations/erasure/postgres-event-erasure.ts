@@ -2,6 +2,7 @@ import type { DataSource, EntityManager } from 'typeorm';
 import { type OutboxNames, rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql.js';
 import { orderingKey } from '../../core/event/envelope.js';
 import { memberAt, peekJson } from '../../core/event/json.js';
+import { originDigest } from '../../core/event/origin.js';
 import type { CheckedErasure, ErasedEvents, EventErasure, EventOrigin } from '../../core/manual-changes/erasure.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
@@ -75,7 +76,14 @@ export class PostgresEventErasure implements EventErasure {
 
 async function findEmitted(query: Query, request: CheckedErasure): Promise<Selection> {
   const own = columnOf(await query(queries.findEmittedSql, [request.aggregateType, request.aggregateId]), 'id');
-  return withCaused(request, own, async (ids) => columnOf(await query(queries.findCausedSql, [ids]), 'id'));
+  const causedBy = async (ids: readonly string[]): Promise<string[]> =>
+    columnOf(await query(queries.findCausedSql, [ids]), 'id');
+  // No index serves origins, so only an erasure that asks for caused events pays for reading them.
+  if (!request.includeCaused) return withCaused(request, own, causedBy);
+  const traced = columnOf(await query(queries.findByOriginSql, [originDigest(request)]), 'id');
+  const { ids, counts } = await withCaused(request, own, causedBy, traced);
+  const untraced = Number((await query(queries.countUntracedSql, [ids]))[0]?.count);
+  return { ids, counts: { ...counts, ...(untraced > 0 && { untraced }) } };
 }
 
 async function findReceived(query: Query, { aggregateType, aggregateId }: CheckedErasure): Promise<Selection> {
@@ -103,21 +111,23 @@ function columnOf(rows: readonly SqlRow[], column: string): string[] {
 
 interface Selection {
   readonly ids: string[];
-  readonly counts: Pick<ErasedEvents, 'caused' | 'causedLeft' | 'unattributed'>;
+  readonly counts: Pick<ErasedEvents, 'caused' | 'causedLeft' | 'untraced' | 'unattributed'>;
 }
 
 /**
  * Adds what the aggregate's `own` events caused, with `includeCaused`, and otherwise only counts it.
  *
  * @param causedBy returns the events whose causation id is one of the given ids.
+ * @param traced the events whose origin includes the aggregate.
  */
 export async function withCaused(
   { includeCaused }: CheckedErasure,
   own: string[],
   causedBy: (ids: readonly string[]) => Promise<string[]>,
+  traced: readonly string[] = [],
 ): Promise<Selection> {
-  const found = new Set(own);
-  for (let causes = own; causes.length > 0; ) {
+  const found = new Set([...own, ...traced]);
+  for (let causes = [...found]; causes.length > 0; ) {
     causes = (await causedBy(causes)).filter((id) => !found.has(id));
     for (const id of causes) found.add(id);
     if (!includeCaused) break;

@@ -1,5 +1,6 @@
 import type { CancelTarget, EventStore, StorableEvent, StoreOptions } from '../../core/emit/store/event-store.js';
-import { splitMarks } from '../../core/event/sensitive.js';
+import { originDigest } from '../../core/event/origin.js';
+import { MARKS_HEADER, splitMarks } from '../../core/event/sensitive.js';
 import type { CheckedErasure, ErasedEvents, EventErasure } from '../../core/manual-changes/erasure.js';
 import { wallClockMs } from '../../core/support/timing.js';
 import { withCaused } from '../../operations/erasure/postgres-event-erasure.js';
@@ -21,7 +22,10 @@ export class MemoryEventStore implements EventStore, EventErasure {
   /** By event id. */
   private readonly scheduled = new Map<string, ScheduledEntry>();
   /** The aggregate and cause of each event, by id. Unlike `events`, it includes the events of open transactions. */
-  private readonly origins = new Map<string, { readonly aggregate: string; readonly cause: string }>();
+  private readonly origins = new Map<
+    string,
+    { readonly aggregate: string; readonly cause: string; readonly marks?: string }
+  >();
   /** The last sequence of each aggregate, which outlives an erasure. */
   private readonly sequences = new Map<string, bigint>();
   private readonly dedupeKeys = new Map<string, DedupeEntry>();
@@ -41,8 +45,8 @@ export class MemoryEventStore implements EventStore, EventErasure {
     const entry = deliverAt && { cancelKey: schedule?.cancelKey, dueAtMs: deliverAt.getTime() };
     for (const event of events) {
       this.transactions.onCommit(() => this.append(event, deliverAt));
-      const cause = JSON.parse(event.headers)['causation-id'];
-      this.transactions.write(this.origins, event.id, { aggregate: aggregateOf(event), cause });
+      const { 'causation-id': cause, [MARKS_HEADER]: marks } = JSON.parse(event.headers);
+      this.transactions.write(this.origins, event.id, { aggregate: aggregateOf(event), cause, marks });
       if (entry !== undefined) this.transactions.write(this.scheduled, event.id, entry);
     }
     if (dedupe !== undefined) {
@@ -66,8 +70,12 @@ export class MemoryEventStore implements EventStore, EventErasure {
   async erase(_manager: unknown, request: CheckedErasure): Promise<ErasedEvents> {
     const origins = [...this.origins];
     const own = origins.filter(([, { aggregate }]) => aggregate === aggregateOf(request)).map(([id]) => id);
-    const { ids, counts } = await withCaused(request, own, async (causes) =>
-      origins.filter(([, { cause }]) => causes.includes(cause)).map(([id]) => id),
+    const traced = origins.filter(([, { marks }]) => marks?.includes(originDigest(request))).map(([id]) => id);
+    const { ids, counts } = await withCaused(
+      request,
+      own,
+      async (causes) => origins.filter(([, { cause }]) => causes.includes(cause)).map(([id]) => id),
+      request.includeCaused ? traced : [],
     );
     const scheduled = ids.filter((id) => this.scheduled.has(id));
     if (!request.dryRun) {
