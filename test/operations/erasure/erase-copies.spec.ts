@@ -74,6 +74,52 @@ describe('erasing an aggregate whose events caused others', () => {
     expect(await columnsWith(app.database, 'its own')).toEqual(['outbox_event.payload']);
   });
 
+  it('erases caused events whose causes retention has removed, and sends their origin to no receiver', async () => {
+    const app = await startWithCopies();
+    await app.database.query("update outbox_event set created_at = now() - interval '3 days'");
+    expect(await app.module.get(RetentionService).prune({ olderThanMs: DAY_MS })).toMatchObject({ events: 3 });
+    const nothing = { events: 0, scheduled: 0, undelivered: 0, inFlight: 0 };
+    expect(await app.outbox.erase({ ...customer('z'), includeCaused: true })).toEqual(nothing);
+    const erased = await app.outbox.erase({ ...customer('a'), includeCaused: true });
+    expect(erased).toEqual({ ...nothing, scheduled: 1, caused: 1 });
+    expect(await columnsWith(app.database, SECRET)).toEqual([]);
+    const sent = app.memory.received.flatMap(({ envelope }) => Object.keys(envelope.headers));
+    expect(sent.sort()).toEqual(['causation-id', 'correlation-id']);
+  });
+
+  it('reports a caused event of an earlier release once its cause is gone', async () => {
+    const app = await startWithCopies();
+    await app.database.query("update outbox_event set headers = headers - 'outbox-sensitive'");
+    const request = { ...customer('z'), includeCaused: true };
+    expect(await app.outbox.erase(request)).not.toHaveProperty('untraced');
+    await app.database.query("delete from outbox_event where aggregateid = 'a'");
+    expect(await app.outbox.erase(request)).toMatchObject({ untraced: 1 });
+    const args = 'erase --aggregate-type customer --aggregate-id a --include-caused --dry-run --url'.split(' ');
+    expect((await outboxHere([...args, app.database.url])).out).toContain('1 caused event of unknown origin');
+  });
+
+  it.each([
+    ['erases what batches of one event caused', ['a'], { caused: 1 }],
+    ['keeps and reports what a batch of several aggregates caused', ['a', 'z'], { events: 0, untraced: 1 }],
+  ])('%s', async (_, customerIds, result) => {
+    @Injectable()
+    class BatchCopier {
+      constructor(private readonly outbox: OutboxService) {}
+
+      @OnOutboxEvent('copier', CustomerChanged, { batch: {} })
+      async copy(events: CustomerChanged[]): Promise<void> {
+        if (events[0]?.customerId === 'b') await this.outbox.emit(changed('c'), { delayMs: 3_600_000 });
+        else await this.outbox.emit(changed('b'));
+      }
+    }
+    const app = await start(withListener(BatchCopier));
+    await emit(app, ...customerIds.map((id) => changed(id)));
+    await app.dispatcher.drain();
+    await app.dispatcher.drain();
+    await app.database.query('delete from outbox_event');
+    expect(await app.outbox.erase({ ...customer('a'), includeCaused: true })).toMatchObject(result);
+  });
+
   it('prints the counts before the CLI prompts for confirmation', async () => {
     const app = await startWithCopies();
     const args = ['erase', '--url', app.database.url, '--aggregate-type', 'customer', '--aggregate-id', 'a'];

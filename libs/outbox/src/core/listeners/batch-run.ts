@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EntityManager } from 'typeorm';
-import { type EventHeaders, isPerEventHeader, type ReceivedEvent } from '../event/envelope.js';
+import { type EventHeaders, isPerEventHeader, type ReceivedEvent, runCausedByBatch } from '../event/envelope.js';
 import type { BatchDelivery, BatchOutcome } from '../event/handlers.js';
 import { copyJson, isPlainObject } from '../event/json.js';
+import { copyHeaders } from '../event/origin.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { type AroundHandler, runAround, runInEventContext } from '../inbox/handler-context.js';
 import { positionOf } from '../inbox/stale-events.js';
@@ -180,7 +181,7 @@ function isInboxOutage(error: unknown): boolean {
 }
 
 function copyOf(event: ReceivedEvent): ReceivedEvent {
-  return { ...event, headers: { ...event.headers }, payload: copyJson(event.payload) };
+  return { ...event, headers: copyHeaders(event.headers), payload: copyJson(event.payload) };
 }
 
 function aggregateOf(event: ReceivedEvent): string | undefined {
@@ -232,7 +233,7 @@ async function runInBatchContext<T>(
   handler: () => Promise<T>,
 ): Promise<T> {
   if (events.length === 1) return runInEventContext({ event: events[0] }, around, handler);
-  if (around === undefined) return handler();
+  if (around === undefined) return runCausedByBatch(handler);
   let differing: string | undefined;
   const check = (): void => {
     if (differing !== undefined) throw notSharedError(differing);
@@ -245,7 +246,7 @@ async function runInBatchContext<T>(
   // The cast is safe, because the view has every member of an event.
   const result = await runAround(shared as ReceivedEvent, around, () => {
     check();
-    return handler();
+    return runCausedByBatch(handler);
   });
   check();
   return result;
