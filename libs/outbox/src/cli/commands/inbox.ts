@@ -1,5 +1,9 @@
 import type { INestApplicationContext } from '@nestjs/common';
-import type { ParkedMessage, ParkedMessageFilter } from '../../brokers/shared/parking/failed-message-store.js';
+import type {
+  ParkedKey,
+  ParkedMessage,
+  ParkedMessageFilter,
+} from '../../brokers/shared/parking/failed-message-store.js';
 import { outboxToken } from '../../core/config/tokens.js';
 import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
@@ -10,8 +14,6 @@ import { addCommand, type CommandContext, type CommandResult, type Invocation } 
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { filterOf, requireSelection, warnAboutAge, withFilter, withSelection } from '../selection.js';
 import { CliError, Failure, formatTime, pluralize, table, UsageError } from '../terminal.js';
-
-const MAX_SELECTED = 10_000;
 
 interface FilterOptions {
   readonly consumer?: string;
@@ -58,7 +60,7 @@ async function redrive(call: Invocation<InboxChange>): Promise<CommandResult> {
     try {
       const token = outboxToken(ParkedMessageService, undefined);
       const service = application.get<ParkedMessageService>(token, { strict: false });
-      const result = await service.redrive({ ...filter, limit: MAX_SELECTED }, changeOf(options));
+      const result = await service.redrive(filter, changeOf(options));
       const { processed, failed } = result;
       return {
         data: result,
@@ -89,12 +91,12 @@ async function discard(call: Invocation<InboxChange>): Promise<CommandResult> {
 /** @throws UsageError without a filter or --all; Failure if nothing matches. */
 async function selectForChange({ session, options, args }: Invocation<InboxChange>): Promise<{
   readonly filter: ParkedMessageFilter;
-  readonly messages: readonly ParkedMessage[];
+  readonly messages: readonly ParkedKey[];
 }> {
   const given = filterOf(PARKED_FILTER, options, args);
   requireSelection(given, options.all);
   const { failed } = await session.inbox();
-  const messages = await failed.list(given, MAX_SELECTED);
+  const messages = await failed.keys(given);
   if (messages.length === 0) throw new Failure('no parked message matches. Nothing was changed.');
   // Select by id, so that messages parked during the prompt are not changed.
   return { filter: { ids: messages.map(({ id }) => id) }, messages };

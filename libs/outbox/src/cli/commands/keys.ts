@@ -2,12 +2,11 @@ import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import type { BlockedKey, BlockedKeyFilter } from '../../operations/dead-letters/blocked-key.service.js';
 import { type Limit, withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
+import type { ConnectionOptions } from '../session.js';
 import { Failure, formatTime, pluralize, table } from '../terminal.js';
-
-/** The largest limit that `BlockedKeyService.list()` accepts. */
-const MAX_SELECTED = 10_000;
 
 export function addKeys(cli: CommandContext): void {
   const group = cli.program.command('keys').description('manage aggregates that are blocked by a failed event');
@@ -33,21 +32,32 @@ async function release({
   requireSelection(filter, options.all);
   const services = await session.outbox();
   await requireKnownDestination(filter.destination, session);
-  const keys = await services.blockedKeys.list(filter, { limit: MAX_SELECTED });
-  const dead = keys.filter(({ heldBy }) => heldBy.state === 'dead');
-  if (dead.length === 0) throw new Failure('no aggregate blocked by a dead letter matches. Nothing was changed.');
+  const dead = await services.blockedKeys.listReleasable(filter);
+  if (dead.length === 0) {
+    const retrying = await services.blockedKeys.findRetrying(filter);
+    const advice = retrying === undefined ? '' : `\n${adviseOnRetrying(retrying, change.reason, options)}`;
+    throw new Failure(`no aggregate blocked by a dead letter matches. Nothing was changed.${advice}`);
+  }
   const followers = dead.reduce((sum, key) => sum + key.followers, 0);
-  const atLeast = keys.length === MAX_SELECTED ? 'at least ' : '';
-  const summary = `Release ${atLeast}${pluralize(dead.length, 'aggregate')}: ${pluralize(followers, 'event')} will be delivered ahead of earlier dead letters.`;
+  const summary = `Release ${pluralize(dead.length, 'aggregate')}: ${pluralize(followers, 'event')} will be delivered ahead of earlier dead letters.`;
   const filters = options.all
     ? [...new Set(dead.map(({ destination }) => destination))].map((destination) => ({ destination }))
     : [filter];
-  const confirmedIds = keys.length === MAX_SELECTED ? undefined : dead.map(({ heldBy }) => heldBy.id);
+  const confirmedIds = dead.map(({ heldBy }) => heldBy.id);
   return runConfirmed({ summary, data: { selected: dead.length, followers } }, options, terminal, async () => {
     let released = 0;
     for (const each of filters) released += await services.blockedKeys.release(each, change, { confirmedIds });
     return { data: { released }, text: `${pluralize(released, 'aggregate')} released.` };
   });
+}
+
+function adviseOnRetrying({ destination, heldBy }: BlockedKey, reason: string, connection: ConnectionOptions): string {
+  return [
+    `An aggregate waits for event ${heldBy.eventId}, which is still retried. Retry it now, or discard it so that later events continue:`,
+    ...['retry', 'discard'].map((verb) =>
+      commandLine(['events', verb, heldBy.eventId], { destination, reason }, connection),
+    ),
+  ].join('\n  ');
 }
 
 function blockedKeyTable(keys: readonly BlockedKey[]): string {

@@ -52,9 +52,15 @@ export class InboxController extends ApiController {
     const fields = Fields.ofFilter(body, ['ids', 'consumer', 'cause']);
     const { parked, dedupeWindowMs } = this.inbox();
     const filter = { ids: parkedIds(fields), consumer: fields.text('consumer'), cause: fields.text('cause') };
-    const messages = await parked.list({ ...filter, limit: LARGEST_REDRIVE });
+    const messages = await parked.keys(filter);
     const times = messages.map(({ parkedAt }) => parkedAt);
-    this.replies.json(response, { ids: messages.map(({ id }) => id), warning: dedupeWarning(times, dedupeWindowMs) });
+    const ids = messages.map(({ id }) => id);
+    // `ids` fit in one request. The page sends `laterIds` in further requests of that size.
+    this.replies.json(response, {
+      ids: ids.slice(0, LARGEST_REDRIVE),
+      laterIds: ids.slice(LARGEST_REDRIVE),
+      warning: dedupeWarning(times, dedupeWindowMs),
+    });
   }
 
   @Post('redrive')

@@ -74,28 +74,35 @@ export function openCancel({ id, type }, onDone) {
 }
 
 /**
- * @param {{ consumer: string, cause: string, count: number }} group
+ * @param {{ consumer: string, cause: string }} group
  * @param {() => unknown} onDone
  */
-export function openParkedRedrive({ consumer, cause, count }, onDone) {
+export function openParkedRedrive({ consumer, cause }, onDone) {
   /** @type {string[]} */
   let ids = [];
+  let idsPerRequest = 0;
+  let [processed, failed] = [0, 0];
   openAction({
     title: 'Redrive parked messages',
     verb: 'Redrive',
     describe: async () => {
       const selected = await post('inbox/preview', { consumer, cause });
-      ids = selected.ids;
-      const rest = ids.length < count ? ' Repeat the redrive for the rest of the group.' : '';
+      ids = [...selected.ids, ...selected.laterIds];
+      idsPerRequest = selected.ids.length;
       return {
         isPossible: ids.length > 0,
         warning: selected.warning,
-        lines: [`"${consumer}" processes ${several(ids.length, 'message')} now, in this process.${rest}`],
+        lines: [`"${consumer}" processes ${several(ids.length, 'message')} now, in this process.`],
       };
     },
     perform: async (change) => {
-      const done = await post('inbox/redrive', { ids, ...change });
-      return `${done.count} processed, ${done.failed} failed again.`;
+      // After an error, confirming again continues with the request that failed.
+      for (; ids.length > 0; ids = ids.slice(idsPerRequest)) {
+        const done = await post('inbox/redrive', { ids: ids.slice(0, idsPerRequest), ...change });
+        processed += done.count;
+        failed += done.failed;
+      }
+      return `${processed} processed, ${failed} failed again.`;
     },
     onDone,
   });

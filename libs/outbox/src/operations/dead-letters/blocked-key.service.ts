@@ -1,4 +1,5 @@
 import { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
 import { BLOCKED_KEY_FILTER, checkFilter } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
@@ -51,9 +52,17 @@ export class BlockedKeyService {
    * @param options.limit 1 to 10,000, default 100.
    */
   list(filter: BlockedKeyFilter = {}, options: { readonly limit?: number } = {}): Promise<readonly BlockedKey[]> {
-    const values = LIST_BLOCKED.values(filter, { limit: wholeNumber('limit', options.limit, 100, 1, MAX_LISTED) });
-    const rows = queryRows<BlockedKeyRow>(this.client, listBlockedKeysSql(this.names), values);
-    return rows.then((found) => found.map(toBlockedKey));
+    return this.read(filter, { limit: wholeNumber('limit', options.limit, 100, 1, MAX_LISTED) });
+  }
+
+  /** @internal All aggregates that `release` would change. */
+  listReleasable(filter: BlockedKeyFilter): Promise<readonly BlockedKey[]> {
+    return this.read(filter, { status: DEAD });
+  }
+
+  /** @internal The oldest aggregate whose first event is still retried, even if it is due or in flight. */
+  async findRetrying(filter: BlockedKeyFilter): Promise<BlockedKey | undefined> {
+    return (await this.read(filter, { status: PENDING, limit: 1 }))[0];
   }
 
   /**
@@ -76,6 +85,14 @@ export class BlockedKeyService {
     const { count, destinations } = changedIn(rows);
     for (const destination of destinations) this.emitted.announce(destination);
     return count;
+  }
+
+  private async read(
+    filter: BlockedKeyFilter,
+    { status, limit }: { readonly status?: number; readonly limit?: number },
+  ): Promise<readonly BlockedKey[]> {
+    const values = LIST_BLOCKED.values(filter, { status, limit });
+    return (await queryRows<BlockedKeyRow>(this.client, listBlockedKeysSql(this.names), values)).map(toBlockedKey);
   }
 }
 

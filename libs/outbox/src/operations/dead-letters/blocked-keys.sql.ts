@@ -1,28 +1,29 @@
 import type { OutboxNames } from '../../core/database/sql.js';
 import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
+import { ofAggregate } from '../../core/dispatch/queue/delivery-expressions.js';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
 
-export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, { limit: 'bigint' });
+export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, { status: 'int', limit: 'bigint' });
 export const RELEASE = filterParameters(BLOCKED_KEY_FILTER, { ...AUDIT_TYPES, confirmedIds: 'bigint[]' });
 
 const SELECTED = `d.holds_key and ${LIST_BLOCKED.matches()}`;
 
 /**
  * The deliveries that block an aggregate, oldest first. A postponed delivery is only waiting for its turn, like any pending
- * one. Uses `…_holding` and `…_lane`. Locks nothing.
+ * one, and so is a retry that is due, unless `status` asks for it. Uses `…_holding` and `…_key`. Locks nothing.
  */
 export function listBlockedKeysSql(names: OutboxNames): string {
   const p = LIST_BLOCKED.placeholders;
   return `select d.destination, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, d.id::text, d.event_id, e.type,
   case d.status when ${DEAD} then 'dead' else 'waiting' end as state, d.available_at, d.last_error as error,
-  (select count(*) from ${names.delivery} f
-    where f.destination = d.destination and f.lane = d.lane and f.ordering_key = d.ordering_key
-      and f.status = ${PENDING} and f.id > d.id)::int as followers
+  (select count(*) ${ofAggregate(names, 'd.ordering_key', 'd.destination')}
+      and k.status = ${PENDING} and k.id > d.id)::int as followers
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}
-  and (d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and d.available_at > clock_timestamp()))
+  and coalesce(d.status = ${p.status},
+    d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and d.available_at > clock_timestamp()))
 order by d.id limit ${p.limit}`;
 }
 

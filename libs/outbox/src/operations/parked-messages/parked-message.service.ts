@@ -3,6 +3,7 @@ import { readBrokerMessage } from '../../brokers/shared/broker-message.js';
 import type {
   FailedMessageStore,
   ParkedGroup,
+  ParkedKey,
   ParkedMessage,
   ParkedMessageFilter,
 } from '../../brokers/shared/parking/failed-message-store.js';
@@ -56,6 +57,11 @@ export class ParkedMessageService {
     return this.store.list(filter, wholeNumber('limit', filter.limit, 100, 1, 10_000));
   }
 
+  /** @internal All matching messages without their content, oldest first. */
+  keys(filter: ParkedMessageFilter): Promise<readonly ParkedKey[]> {
+    return this.store.keys(filter);
+  }
+
   /** The body of a parked message as text, with the sensitive fields of its handler's class masked. */
   maskedBody(message: ParkedMessage): string {
     return maskedBody(
@@ -73,6 +79,7 @@ export class ParkedMessageService {
    * Processes parked messages in this process, with the handler's guards and pipes, once for each consumer, in the
    * order in which they were parked. Handlers do not see the caller's async context or transaction.
    *
+   * @param filter with an optional `limit` of 1 to 10,000; by default, all messages that match at the call.
    * @param change the operator and reason, for the audit log.
    * @throws ConfigurationError when this application has no handler for one of them; earlier messages stay processed.
    */
@@ -82,9 +89,13 @@ export class ParkedMessageService {
   ): Promise<RedriveResult> {
     const processed: string[] = [];
     const failed: string[] = [];
-    const messages = await this.list(checkFilter('redrive', filter, [...PARKED_FILTER, 'limit'], { mayBeEmpty: true }));
+    const checked = checkFilter('redrive', filter, [...PARKED_FILTER, 'limit'], { mayBeEmpty: true });
+    const messages = await (checked.limit === undefined ? this.keys(checked) : this.list(checked));
     const work = async (): Promise<number> => {
-      for (const message of messages) {
+      for (const { id } of messages) {
+        // Read each at its turn: the bodies may not fit in memory, and one may be discarded or erased meanwhile.
+        const [message] = await this.list({ ids: [id] });
+        if (message === undefined) continue;
         if (await runDetached(() => redriveMessage(message, this.handlers, this.caller))) {
           await this.store.remove({ ids: [message.id] });
           processed.push(message.id);

@@ -28,6 +28,8 @@ export interface ParkedMessage extends MessageFailure, RawMessage {
   readonly parkedAt: Date;
 }
 
+export type ParkedKey = Pick<ParkedMessage, 'id' | 'consumer' | 'messageId' | 'parkedAt'>;
+
 /** Selects parked messages. All given conditions must hold. */
 export interface ParkedMessageFilter {
   readonly consumer?: string | undefined;
@@ -141,12 +143,13 @@ export class FailedMessageStore {
     return rows.map(toParkedMessage);
   }
 
-  async keys(filter: ParkedMessageFilter): Promise<readonly (FailedMessageKey & { readonly id: string })[]> {
+  async keys(filter: ParkedMessageFilter): Promise<readonly ParkedKey[]> {
     const rows = await this.query(this.dialect.keys(this.names), await this.filterValues(filter));
     return rows.map((row) => ({
       id: String(row.id),
       consumer: String(row.consumer_name),
       messageId: String(row.message_id),
+      parkedAt: new Date(row.parked_at as string | Date), // text on SQLite
     }));
   }
 

@@ -86,11 +86,11 @@ export function listParkedOnSqliteSql({ failed }: InboxNames): string {
 
 /** The keys of parked messages. $1 consumer or null for all, $2 ids or null for all. Locks nothing. */
 export function listParkedKeysSql({ failed }: InboxNames): string {
-  return `select id, consumer_name, message_id from ${failed} where ${PARKED} order by id`;
+  return `select id, consumer_name, message_id, parked_at from ${failed} where ${PARKED} order by id`;
 }
 
 export function listParkedKeysOnSqliteSql({ failed }: InboxNames): string {
-  return `select id, consumer_name, message_id from ${failed} where ${PARKED_ON_SQLITE} order by id`;
+  return `select id, consumer_name, message_id, parked_at from ${failed} where ${PARKED_ON_SQLITE} order by id`;
 }
 
 /** The errors of the next 2,000 parked messages after id $1, by primary key. Locks nothing. No rows: the end. */

@@ -1,0 +1,26 @@
+import type { ConnectionOptions } from './session.js';
+import { printable } from './terminal.js';
+
+/** A command to paste into a shell. It selects the same tables as the running command, and omits undefined flags. */
+export function commandLine(
+  words: readonly string[],
+  flags: Readonly<Record<string, string | undefined>>,
+  { config, dotenv, url, schema }: ConnectionOptions,
+): string {
+  const all = Object.entries({ ...flags, config, dotenv, url: url && withoutPassword(url), schema });
+  const given = all.flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, value]));
+  return printable(['outbox', ...words, ...given].map(shellWord).join(' '));
+}
+
+/** Output ends up in logs and tickets. A URL that cannot be parsed may hide its password anywhere. */
+function withoutPassword(text: string): string {
+  if (!URL.canParse(text)) return '<url>';
+  const url = new URL(text);
+  url.password = '';
+  for (const name of ['password', 'sslpassword']) url.searchParams.delete(name);
+  return url.href;
+}
+
+function shellWord(text: string): string {
+  return /^[\w.:/@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
