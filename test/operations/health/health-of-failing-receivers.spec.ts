@@ -167,7 +167,7 @@ describe('failing endpoints and hosts', () => {
     expect(await health()).toMatchObject({ status: 'degraded', reasons: [reason] });
     const { code, out } = await status();
     expect(code).toBe(1);
-    expect(out).toContain(`shipping: ${reason}. Run "outbox endpoints" to list them.`);
+    expect(out).toContain(`shipping: ${reason}. Run "outbox endpoints --url `);
   });
 
   it('do not affect health if they have recovered, have failed only twice, or have no pending events', async () => {

@@ -6,17 +6,21 @@ import {
   assessDestination,
   DEFAULT_THRESHOLDS,
   type DestinationCondition,
+  describeRefusedEvent,
   worstOf,
 } from '../../operations/health/health.service.js';
 import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacles.js';
 import { type RelayHealth, type RelayState, relayHealthOf } from '../../wal/relay-state.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { commandLine } from '../command-line.js';
+import type { ConnectionOptions } from '../session.js';
 import { formatTime, printable, table } from '../terminal.js';
 
 interface StatusOptions {
   readonly maxAge?: number;
   readonly stalledAfter?: number;
+  readonly strict?: boolean;
 }
 
 interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<AssessedHealth, 'oldestMs'> {
@@ -46,7 +50,8 @@ export function addStatus(cli: CommandContext): void {
       '--stalled-after <duration>',
       'report due events without any delivery for this long as stopped (default: 1m, or a longer --max-age)',
       durationMs,
-    );
+    )
+    .option('--strict', 'also exit with 1 if a paused destination is lagging');
 }
 
 async function status({ session, options }: Invocation<StatusOptions>): Promise<CommandResult> {
@@ -66,7 +71,9 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
   const relayHealth = activeRelayHealth(await relay.status());
   const hasProblem =
     relayHealth?.status === 'down' ||
-    rows.some(({ state }) => state.some((word) => word !== 'ok' && word !== 'paused'));
+    rows.some(({ state }) => state.some((word) => word !== 'ok' && word !== 'paused')) ||
+    (options.strict === true && rows.some(isLaggingWhilePaused));
+  const text = formatStatus(rows, options);
   return {
     data: {
       isWrong: hasProblem,
@@ -74,7 +81,7 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
       destinations: rows,
       ...(relayHealth && { relay: relayHealth }),
     },
-    text: relayHealth === undefined ? formatStatus(rows) : `${formatStatus(rows)}\n\n${formatRelay(relayHealth)}`,
+    text: relayHealth === undefined ? text : `${text}\n\n${formatRelay(relayHealth)}`,
     hasProblem,
   };
 }
@@ -125,7 +132,11 @@ function stateOf(conditions: readonly DestinationCondition[]): readonly string[]
   return states.length > 0 ? states : reported;
 }
 
-function formatStatus(rows: readonly DestinationStatus[]): string {
+function isLaggingWhilePaused({ conditions }: DestinationStatus): boolean {
+  return conditions.includes('paused') && conditions.includes('lagging');
+}
+
+function formatStatus(rows: readonly DestinationStatus[], connection: ConnectionOptions): string {
   if (rows.length === 0) return 'No destinations yet: no dispatcher has run and the queue is empty.';
   const worstFirst = ['down', 'degraded', 'up'].flatMap((status) => rows.filter((row) => row.status === status));
   const shown = table(worstFirst, [
@@ -142,12 +153,13 @@ function formatStatus(rows: readonly DestinationStatus[]): string {
     ['delivered', ({ delivered }) => delivered],
     ['last delivery', ({ progressedAt }) => formatTime(progressedAt) ?? '-'],
   ]);
-  const remarks = [...new Set(rows.flatMap(remarksOn))];
+  const remarks = [...new Set(rows.flatMap((row) => remarksOn(row, connection)))];
   return remarks.length === 0 ? shown : `${shown}\n\n${remarks.map(printable).join('\n')}`;
 }
 
 /** The details that are printed below the table. */
-function remarksOn({ destination, pause, conditions, reasons, lastError }: DestinationStatus): string[] {
+function remarksOn(row: DestinationStatus, connection: ConnectionOptions): string[] {
+  const { destination, pause, conditions, reasons, lastError, refusedEvent } = row;
   const failing = reasons[conditions.indexOf('undecided')] ?? reasons[conditions.indexOf('failing')];
   const endpoints = reasons[conditions.indexOf('endpoints')];
   const unconfigured = reasons[conditions.indexOf('unconfigured')];
@@ -155,9 +167,15 @@ function remarksOn({ destination, pause, conditions, reasons, lastError }: Desti
   const remarks: string[] = database === undefined ? [] : [database];
   if (pause)
     remarks.push(`${destination} has been paused since ${formatTime(pause.at)} by ${pause.by}: ${pause.reason}`);
+  if (isLaggingWhilePaused(row)) {
+    const resume = commandLine(['resume', destination], { reason: 'the pause is over' }, connection);
+    remarks.push(`${destination}: ${reasons[conditions.indexOf('lagging')]}. To deliver it, run: ${resume}`);
+  }
+  if (refusedEvent) remarks.push(`${destination}: ${describeRefusedEvent(refusedEvent)}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
   if (unconfigured) remarks.push(`${destination}: ${unconfigured}`);
-  if (endpoints) remarks.push(`${destination}: ${endpoints}. Run "outbox endpoints" to list them.`);
+  if (endpoints)
+    remarks.push(`${destination}: ${endpoints}. Run "${commandLine(['endpoints'], {}, connection)}" to list them.`);
   if (lastError !== undefined && !failing) remarks.push(`Last error of ${destination}: ${lastError}`);
   return remarks;
 }

@@ -56,6 +56,11 @@ export interface DestinationHealth {
   readonly conditions?: readonly DestinationCondition[];
   /** The last error of a failing destination, or else the newest error of a retrying event or dead letter. */
   readonly lastError?: string | undefined;
+  /**
+   * The oldest event that has been failing for over a minute and spends no attempts, for example because it always gets
+   * 503. It does not affect the status. Absent if there is none, and with `externalEndpoints`.
+   */
+  readonly refusedEvent?: { readonly eventId: string; readonly failingMs: number; readonly error: string };
   /** Age of the oldest event that is not delivered, in ms; undefined when there is none. */
   readonly oldestMs: number | undefined;
   /** Number of its dead letters. */
@@ -83,7 +88,7 @@ export function assessDestination(
   backlog: readonly DestinationBacklog[],
   obstacles: readonly Obstacle[] = [],
 ): AssessedHealth {
-  const { destination, isPaused, mostAttempts } = signs;
+  const { destination, isPaused, mostAttempts, refusedEvent } = signs;
   const counted = backlog.find((entry) => entry.destination === destination);
   const { dead, expiredLeases } = counted ?? signs;
   const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
@@ -116,6 +121,7 @@ export function assessDestination(
     conditions: [...found.keys()],
     reasons: [...found.values()],
     lastError,
+    ...(refusedEvent && !signs.isExternal && { refusedEvent }),
     oldestMs,
     dead,
   };
@@ -154,10 +160,23 @@ function idleMsOf(signs: VitalSigns, oldestMs = 0): number {
   return signs.isInFlight ? 0 : Math.min(dueMs, progressMs, signs.failureMs ?? Number.POSITIVE_INFINITY);
 }
 
-/** The reasons, followed by the last error unless one of them quotes it. */
-export function explainHealth({ reasons, lastError }: Pick<DestinationHealth, 'reasons' | 'lastError'>): string {
+/** The reasons, followed by the last error unless one of them quotes it, and by the refused event. */
+export function explainHealth({
+  reasons,
+  lastError,
+  refusedEvent,
+}: Pick<DestinationHealth, 'reasons' | 'lastError' | 'refusedEvent'>): string {
   const isNew = lastError !== undefined && !reasons.some((reason) => reason.endsWith(`: ${lastError}`));
-  return [...reasons, ...(isNew ? [`last error: ${lastError}`] : [])].join('; ');
+  const refused = refusedEvent === undefined ? [] : [describeRefusedEvent(refusedEvent)];
+  return [...reasons, ...(isNew ? [`last error: ${lastError}`] : []), ...refused].join('; ');
+}
+
+export function describeRefusedEvent({
+  eventId,
+  failingMs,
+  error,
+}: NonNullable<DestinationHealth['refusedEvent']>): string {
+  return `event ${eventId} has been failing for ${inWords(failingMs)}, and spends no attempts: ${error}`;
 }
 
 export function worstOf(parts: readonly { readonly status: HealthStatus }[]): HealthStatus {

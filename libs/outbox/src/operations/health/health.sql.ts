@@ -1,5 +1,14 @@
 import type { InboxNames, OutboxNames } from '../../core/database/sql.js';
-import { DEAD, DONE, hasPendingDelivery, IS_FAILING, LANES, PENDING, POLL } from '../../core/database/sql-fragments.js';
+import {
+  DEAD,
+  DONE,
+  hasPendingDelivery,
+  IS_FAILING,
+  inMs,
+  LANES,
+  PENDING,
+  POLL,
+} from '../../core/database/sql-fragments.js';
 import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
 
 /** Fewer failures in a row than this are normal. */
@@ -8,7 +17,7 @@ export const FAILING_AFTER = 3;
 export const MOST_ENDPOINTS_COUNTED = 1000;
 
 const MOST_DEAD_COUNTED = 1000;
-/** How many due deliveries are searched for an untried one. Failed deliveries move back, so a few are enough. */
+/** How many deliveries are searched for an untried or a refused one. */
 const MOST_EXAMINED = 100;
 
 /**
@@ -44,6 +53,7 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as i
   coalesce(t.is_external, false) as is_external,
   endpoints.count as endpoint_count, endpoints.names as endpoint_names,
   s.expired_leases, s.is_in_flight, s.most_attempts, s.failed_attempts, s.event_error,
+  ${refusedEvent(names)} as refused_event,
   (extract(epoch from clock_timestamp() - t.failed_at) * 1000)::float8 as failure_ms,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
   (extract(epoch from clock_timestamp() - least(s.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
@@ -112,6 +122,20 @@ function queueSample(names: OutboxNames): string {
     from (select (d.history -> -back ->> 'at')::timestamptz as at from generate_series(1, ${ATTEMPTS_PER_ROW}) as back
       where back <= d.attempts and d.history -> -back ->> 'error' is not null) e
   ) h)`;
+}
+
+/**
+ * An expression: the oldest delivery of destination `n` that first failed over a minute ago, and whose last failure spent
+ * no attempt, as JSON. Such a failure is not in the history. Reads the start of `…_by_receiver`, which has no deferrals.
+ */
+function refusedEvent(names: OutboxNames): string {
+  return `(select json_build_object('eventId', f.event_id, 'failingMs', ${inMs('now() - f.failed_at')}, 'error', f.last_error)::text
+    from (select d.id, d.event_id, d.failed_at, d.last_error, d.history from ${names.delivery} d
+      where d.destination = n.destination and not d.is_postponed and d.status = ${PENDING} and d.receiver is not null
+      order by d.receiver, d.id limit ${MOST_EXAMINED}) f
+    where f.failed_at < now() - interval '1 minute' and f.last_error is not null
+      and starts_with(f.last_error, f.history -> -1 ->> 'error') is not true
+    order by f.id limit 1)`;
 }
 
 const MOST_NAMED = 3;

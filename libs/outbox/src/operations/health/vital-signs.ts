@@ -27,6 +27,7 @@ export interface VitalSigns {
   readonly failingEndpoints: { readonly count: number; readonly names: readonly string[] };
   /** The newest error among the sampled deliveries. */
   readonly eventError: string | undefined;
+  readonly refusedEvent?: { readonly eventId: string; readonly failingMs: number; readonly error: string };
   /** Failed attempts since the last delivery; a lower bound. */
   readonly failedAttempts: number;
   /** The number of expired leases among the sampled deliveries; a lower bound. */
@@ -50,7 +51,9 @@ export interface VitalSigns {
   readonly dead: number;
 }
 
-interface VitalSignsRow extends Omit<VitalSigns, 'failingEndpoints' | 'hasScheduledOrphans'> {
+interface VitalSignsRow extends Omit<VitalSigns, 'failingEndpoints' | 'hasScheduledOrphans' | 'refusedEvent'> {
+  /** A JSON object. */
+  readonly refusedEvent: string | undefined;
   readonly isUnconfigured: boolean;
   readonly endpointCount: number;
   /** A JSON array. */
@@ -68,6 +71,7 @@ export async function readVitalSigns(
   const scheduled = rows.some((row) => row.isUnconfigured) ? await scheduledDestinations(client, names) : [];
   return rows.map(({ isUnconfigured, endpointCount, endpointNames, ...signs }) => ({
     ...signs,
+    refusedEvent: signs.refusedEvent && JSON.parse(signs.refusedEvent),
     failingEndpoints: { count: endpointCount, names: JSON.parse(endpointNames) },
     hasScheduledOrphans: isUnconfigured && scheduled.includes(signs.destination),
     dueMs: longerOf(signs.dueMs, overdue.get(signs.destination)),
