@@ -101,7 +101,7 @@ export class Session {
   async outbox(): Promise<OutboxServices> {
     if (this.services !== undefined) return this.services;
     if (this.config?.inbox !== undefined && this.config.outbox === undefined) {
-      throw new Failure('the configuration has an inbox and no outbox. Use `outbox inbox` and `outbox doctor`.');
+      throw new Failure('the configuration has an inbox and no outbox. Use `outbox inbox parked` and `outbox doctor`.');
     }
     const names = this.outboxNames;
     const dataSource = await this.postgres();

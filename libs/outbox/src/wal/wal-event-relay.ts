@@ -90,7 +90,7 @@ function isStoredOrDuplicate(row: SqlRow): boolean {
 }
 
 export const WAL_ONLY_DEPRECATION =
-  'the wal-only relay is deprecated, because it can lose committed events. To leave it, run `outbox relay switch poll` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.';
+  'the wal-only relay is deprecated, because it can lose committed events. To leave it, run `outbox relay switch poll --reason deprecated` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.';
 
 /** Logs one warning if the option or the database selects `wal-only`. `startUpChecks: 'off'` skips the database. */
 export async function warnOfWalOnly(

@@ -2,16 +2,13 @@ import type { ParkedGroup } from '../../brokers/shared/parking/failed-message-st
 import type { FailureGroup } from '../../operations/search/event-views.js';
 import { withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { commandLine } from '../command-line.js';
 import { withFilter } from '../selection.js';
-import { findComponents } from '../session.js';
+import { type ConnectionOptions, findComponents } from '../session.js';
 import { formatTime, printable } from '../terminal.js';
 import { receiverText } from './format-events.js';
 
-const COMMANDS = {
-  retrying: 'events retry --destination',
-  dead: 'dead-letters redrive --destination',
-  parked: 'inbox redrive --consumer',
-} as const;
+const COMMANDS = { retrying: ['events', 'retry'], dead: ['dead-letters', 'redrive'], parked: ['inbox', 'redrive'] };
 
 export function addFailures(cli: CommandContext): void {
   const description = 'group retrying events, dead letters and parked messages by cause';
@@ -30,23 +27,25 @@ async function listFailures({
   ];
   const groups = found.sort((one, other) => other.count - one.count).slice(0, limit);
   const hasMore = found.length > limit;
-  const texts = [...groups.map(groupText), ...(hasMore ? ['There are more groups. Raise --limit to list them.'] : [])];
+  const texts = groups.map((group) => groupText(group, options));
+  if (session.config?.app === undefined && groups.some(({ state }) => state === 'parked'))
+    texts.push(
+      'Redriving parked messages needs "app" in the configuration. The dashboard can redrive them without it.',
+    );
+  if (hasMore) texts.push('There are more groups. Raise --limit to list them.');
   return { data: { groups, hasMore }, text: texts.join('\n\n') || 'No failures.' };
 }
 
-function groupText(group: FailureGroup | ParkedGroup): string {
+function groupText(group: FailureGroup | ParkedGroup, connection: ConnectionOptions): string {
   const name = group.state === 'parked' ? group.consumer : group.destination;
   const endpoint = group.state === 'parked' ? undefined : group.endpoint;
-  const endpointFlag = endpoint === undefined ? '' : ` --endpoint ${shellWord(endpoint)}`;
+  const receiver = group.state === 'parked' ? { consumer: name } : { destination: name, endpoint };
+  const flags = { ...receiver, cause: group.cause, reason: 'the cause is fixed' };
   return [
     `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${formatTime(group.oldest)}`,
     `  ${group.pattern || 'No error was kept.'}`,
-    `  outbox ${COMMANDS[group.state]} ${shellWord(name)}${endpointFlag} --cause ${group.cause}`,
+    `  ${commandLine(COMMANDS[group.state], flags, connection)}`,
   ]
     .map(printable)
     .join('\n');
-}
-
-function shellWord(text: string): string {
-  return /^[\w.:/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

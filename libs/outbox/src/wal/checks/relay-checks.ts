@@ -78,7 +78,7 @@ export const relayReaderCheck: Check = {
             `the configuration has \`relay: '${options.relay}'\`, but the active mode is "poll"`,
             options.relay === 'wal-only'
               ? 'Remove the option: "wal-only" is deprecated.'
-              : 'Run `outbox relay switch wal` while the application is running. The application log shows why it did not switch automatically.',
+              : 'Run `outbox relay switch wal --reason configured` while the application is running. The application log shows why it did not switch automatically.',
           )
         : undefined;
     }
@@ -92,7 +92,7 @@ export const relayReaderCheck: Check = {
       const unread = unreadBytes === undefined ? '' : `; ${bytesInWords(unreadBytes)} are unread`;
       return problem(
         `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}${unread}`,
-        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll`'}.`,
+        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll --reason no-reader`'}.`,
       );
     }
     if (error !== undefined) {
