@@ -124,7 +124,7 @@ async function discardEvents({ session, options, args, terminal }: Invocation<Di
   }
   if (discardable === 0) {
     throw new Failure(
-      'no pending event matches. For dead letters, use `outbox dead-letters discard`. Nothing was changed.',
+      'no pending event matches. For dead letters, see `outbox dead-letters discard --help`. Nothing was changed.',
     );
   }
   const skips = inFlight === 0 ? '' : ` This skips ${pluralize(inFlight, 'event')} in flight.`;
