@@ -4,6 +4,9 @@ import type { FieldPath } from './sensitive.js';
 /** Injection token of an application's EventHandlers. Shared by all copies of this package. */
 export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-handlers');
 
+/** Injection token of the EventHandlers of the inbox that an OutboxModule includes; `false` if it includes none. */
+export const LISTENER_HANDLERS = Symbol.for('nestjs-transactional-outbox:listener-handlers');
+
 /** One call of a handler, as `@InboxAttempt()` provides it. */
 export interface HandlerAttempt {
   /** From 1. Deferrals and outages do not count. Undefined if the sender of a request does not report it. */

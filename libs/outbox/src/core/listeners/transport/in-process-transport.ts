@@ -1,4 +1,4 @@
-import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers } from '../../event/handlers.js';
+import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers, LISTENER_HANDLERS } from '../../event/handlers.js';
 import {
   ConfigurationError,
   DestinationUnavailableError,
@@ -55,7 +55,9 @@ export class InProcessTransport implements Transport {
 
   /** @throws ConfigurationError when there is no InboxModule, or the consumer has no handler for a routed type. */
   attach({ destination, types, findAll, waitAtShutdown }: TransportHost): void {
-    const inboxes = findAll<EventHandlers>(EVENT_HANDLERS);
+    const inboxes = [...findAll<EventHandlers>(EVENT_HANDLERS), ...findAll<EventHandlers>(LISTENER_HANDLERS)].filter(
+      Boolean,
+    );
     if (inboxes.length === 0) {
       throw new ConfigurationError(
         `destination "${destination}" is delivered in this process, which needs the inbox to apply each event once. Import InboxModule.forRoot({ … }) in the root module, and add ...inboxMigrations() to the migrations of the DataSource.`,
