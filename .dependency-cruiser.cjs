@@ -71,7 +71,8 @@ const clientRule = (name, folder, client) => ({
 });
 
 const clients = Object.values(subpaths).flatMap(({ clients = [] }) => clients);
-const subpathFolders = Object.values(subpaths).map(({ folder }) => folder);
+/** Without the in-process transport, which OutboxModule creates for listeners. */
+const subpathFolders = Object.entries(subpaths).flatMap(([name, { folder }]) => (name === 'in-process' ? [] : folder));
 
 const rules = [
   ...folderRules('', PARTS),

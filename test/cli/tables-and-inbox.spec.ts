@@ -1,5 +1,8 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { outboxMigrations } from 'nestjs-transactional-outbox';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { type CliResult, INBOX_CONFIG, ORDERS_CONFIG, outbox, outboxHere } from './outbox-cli.js';
 
@@ -40,6 +43,20 @@ describe('the outbox CLI', { timeout: 120_000 }, () => {
       { component: 'inbox' },
       { component: 'outbox' },
     ]);
+  });
+
+  it('a configuration with listeners: true includes the inbox, in the schema of the outbox', async () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'outbox-config-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const config = {
+      dataSource: { type: 'postgres', url: database.url },
+      outbox: { listeners: true, schema: 'messaging' },
+    };
+    writeFileSync(join(cwd, 'outbox.config.mjs'), `export default ${JSON.stringify(config)};`);
+
+    expect(await outboxHere(['migrate', '--yes'], { cwd })).toMatchObject({ code: 0 });
+    expect(await database.query('select from messaging.processed_events')).toEqual([]);
+    expect(await outboxHere(['status'], { cwd })).toMatchObject({ code: 0, err: '' });
   });
 
   it.each([

@@ -44,6 +44,7 @@ import { HandlerCaller } from './core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from './core/inbox/nest/inbox.guard.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
 import { warnAboutIdleListeners } from './core/listeners/listener-explorer.js';
+import { InheritedOptions } from './core/listeners/listener-inbox-options.js';
 import { ensureSchema } from './core/schema/migrate.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
 import { systemRandom } from './core/support/timing.js';
@@ -103,7 +104,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
 
 /**
  * Deduplicates events for handlers that use InboxGuard. Import it once for each DataSource that has an inbox, in a
- * module that is loaded at startup.
+ * module that is loaded at startup. It replaces the inbox that `listeners: true` of OutboxModule includes.
  *
  * @see InboxModuleOptions for what `forRoot` and the factories of `forRootAsync` take.
  */
@@ -137,6 +138,12 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       },
       inject: [MODULE_OPTIONS_TOKEN],
     },
+    {
+      provide: InheritedOptions,
+      useFactory: (options: InboxModuleOptions, modules: ModulesContainer) =>
+        new InheritedOptions(options, dataSource, modules),
+      inject: [MODULE_OPTIONS_TOKEN, ModulesContainer],
+    },
     dataSourceAlias(DATA_SOURCE, dataSource),
     { provide: InboxTelemetry, useFactory: () => new InboxTelemetry() },
     {
@@ -144,6 +151,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
       useFactory: createInternals,
       inject: [
         OPTIONS,
+        InheritedOptions,
         DATA_SOURCE,
         InboxTelemetry,
         CrashGuard,
@@ -191,10 +199,11 @@ function providersFor(dataSource: InjectionToken): Provider[] {
   ];
 }
 
-type Internals = ReturnType<typeof createInternals>;
+export type Internals = ReturnType<typeof createInternals>;
 
-function createInternals(
+export function createInternals(
   options: ResolvedInboxOptions,
+  inherited: InheritedOptions,
   dataSource: DataSource,
   telemetry: InboxTelemetry,
   crashGuard: CrashGuard,
@@ -218,12 +227,16 @@ function createInternals(
     shutdown,
     telemetry,
   };
-  const caller = new HandlerCaller(creator, modules, options);
+  const caller = new HandlerCaller(creator, modules, {
+    get globalEnhancers(): boolean {
+      return inherited.globalEnhancers ?? options.globalEnhancers;
+    },
+  });
   const findQueues = (): EventQueue[] => queuesOf(modules);
-  return { options, dataSource, database, services, caller, findQueues, order, modules, creator, host };
+  return { options, inherited, dataSource, database, services, caller, findQueues, order, modules, creator, host };
 }
 
-function createService(internals: Internals, dataSourceName: string): InboxService {
+export function createService(internals: Internals, dataSourceName: string): InboxService {
   const { options, dataSource, database, services, modules, findQueues } = internals;
   connectNestjsCls(modules);
   const context = new TransactionContext(dataSource, dataSourceName, options.currentManager, options.databaseTimeoutMs);
@@ -231,7 +244,10 @@ function createService(internals: Internals, dataSourceName: string): InboxServi
   return new InboxService(context, database.store, options, services.telemetry, erase);
 }
 
-function createListeners({ options, dataSource, caller }: Internals, handlers: InboxHandlers): InProcessHandlers {
+export function createListeners(
+  { options, dataSource, caller }: Internals,
+  handlers: InboxHandlers,
+): InProcessHandlers {
   const poolSize = applicationPoolSize(dataSource.options);
   const limit = options.listenerConcurrency ?? Math.max(1, Math.floor(poolSize / 2));
   // A configured limit is never exceeded. Otherwise one connection always stays free for the application.
@@ -267,7 +283,8 @@ class InboxStarter implements OnModuleInit {
    * DatabaseUnreachableError
    */
   async onModuleInit(): Promise<void> {
-    const { options, dataSource, database, host, modules, findQueues } = this.internals;
+    const { options, inherited, host, modules, findQueues } = this.internals;
+    inherited.check();
     this.handlers.register();
     const { all, inbox } = this.handlers;
     inbox.telemetry.beginAtZero([...new Set(all.map(({ handler }) => handler.consumer))]);
@@ -290,8 +307,13 @@ class InboxStarter implements OnModuleInit {
     await refuseUnsafeServers(modules, subscribed, ADAPTERS);
     refuseUnsafeSubscribers(modules, subscribed);
 
-    await ensureSchema(dataSource, database.component, options.migrate);
-    if (database.recovery !== undefined) await repairAtStart(database.recovery);
-    await checkInboxAtStart(examinedAt(dataSource, undefined, examinedInbox(database, options)));
+    await prepareTables(this.internals);
   }
+}
+
+/** Verifies or migrates the inbox's tables, and runs their startup checks. */
+export async function prepareTables({ options, inherited, dataSource, database }: Internals): Promise<void> {
+  await ensureSchema(dataSource, database.component, inherited.migrate ?? options.migrate);
+  if (database.recovery !== undefined) await repairAtStart(database.recovery);
+  await checkInboxAtStart(examinedAt(dataSource, undefined, examinedInbox(database, options)));
 }

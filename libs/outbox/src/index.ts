@@ -17,6 +17,7 @@ export type {
   OutboxModuleExtras,
   OutboxModuleOptions,
   OutboxRetentionOptions,
+  OutboxRootOptions,
   OutboxTableOptions,
   RateLimitOptions,
   Relay,
@@ -88,6 +89,7 @@ export {
   type InboxSchemaOptions,
   inboxMigrations,
   inboxSchemaSql,
+  outboxAndInboxMigrations,
 } from './core/schema/inbox-schema.js';
 export { type OutboxSchemaOptions, outboxSchemaSql, type SchemaSqlOptions } from './core/schema/outbox-schema.js';
 export { type MigrationClass, outboxMigrations } from './core/schema/typeorm-migrations.js';

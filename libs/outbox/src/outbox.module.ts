@@ -19,7 +19,7 @@ import {
   featureModule,
   withFeatureDestinations,
 } from './core/config/feature-routes.js';
-import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxModuleOptions } from './core/config/module-options.js';
+import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxRootOptions } from './core/config/module-options.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
@@ -37,6 +37,12 @@ import { SilentChangeDetector } from './core/emit/silent-change-detector.js';
 import { PostgresEventStore } from './core/emit/store/postgres-event-store.js';
 import { EVENT_QUEUE } from './core/event/handlers.js';
 import { ListenerExplorer } from './core/listeners/listener-explorer.js';
+import {
+  LISTENER_INBOX_OPTIONS,
+  type ListenerInboxOptions,
+  listenerInboxOptions,
+} from './core/listeners/listener-inbox-options.js';
+import { InProcessTransport } from './core/listeners/transport/in-process-transport.js';
 import { ensureSchema } from './core/schema/migrate.js';
 import { outboxComponent } from './core/schema/outbox-schema.js';
 import { Signal } from './core/support/background.js';
@@ -45,6 +51,7 @@ import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
 import { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
 import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
 import { TransactionContext } from './core/transaction/transaction-context.js';
+import { ListenerInbox, listenerInboxProviders } from './listener-inbox.js';
 import { checkAtStart } from './operations/doctor/examine.js';
 import { examinedAt } from './operations/doctor/examined.js';
 import { PostgresEventErasure } from './operations/erasure/postgres-event-erasure.js';
@@ -151,11 +158,11 @@ const EXPORTED = [OutboxService, OutboxDispatcher, ...OPERATING_SERVICES];
 /** The interface of a class passed as `useClass` or `useExisting`. */
 export interface OutboxOptionsFactory {
   /** Called once at startup. If it throws, startup fails. */
-  createOutboxOptions(): OutboxModuleOptions | Promise<OutboxModuleOptions>;
+  createOutboxOptions(): OutboxRootOptions | Promise<OutboxRootOptions>;
 }
 
 const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
-  new ConfigurableModuleBuilder<OutboxModuleOptions>({
+  new ConfigurableModuleBuilder<OutboxRootOptions>({
     moduleName: 'Outbox',
   })
     .setClassMethodName('forRoot')
@@ -175,7 +182,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
 /**
  * Stores events in the caller's transaction and dispatches them. Import it once for each DataSource that has an outbox.
  *
- * @see OutboxModuleOptions for what `forRoot` and the factories of `forRootAsync` take.
+ * @see OutboxRootOptions for what `forRoot` and the factories of `forRootAsync` take.
  */
 @Module({ providers: [refuseBareImport('OutboxModule')] })
 export class OutboxModule extends ConfigurableModuleClass {
@@ -223,7 +230,9 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     provide(EMITTED, ({ emitted }) => emitted),
     provide(
       OutboxStarter,
-      ({ dataSource, names, options }) => new OutboxStarter(dataSource, names, options, globalName),
+      ({ dataSource, names, options }, inbox: ListenerInbox | false) =>
+        new OutboxStarter(dataSource, names, options, inbox, globalName),
+      [ListenerInbox],
     ),
     fromOptions(ShutdownHooksCheck, (options) => new ShutdownHooksCheck(options)),
     fromOptions(
@@ -243,6 +252,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
       [ModuleRef, ShutdownOrder, OutboxGauges],
     ),
     ...operatingProviders(dataSource, { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }),
+    ...listenerInboxProviders(DATA_SOURCE),
   ];
 }
 
@@ -284,14 +294,14 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: ListenerExplorer,
-      useFactory: (discovery: DiscoveryService, options: OutboxModuleOptions, features: FeatureRoutes) =>
+      useFactory: (discovery: DiscoveryService, options: OutboxRootOptions, features: FeatureRoutes) =>
         new ListenerExplorer(discovery, options, features),
       inject: [DiscoveryService, MODULE_OPTIONS_TOKEN, featureRoutes],
     },
     {
       provide: OPTIONS,
       useFactory: (
-        options: OutboxModuleOptions,
+        options: OutboxRootOptions,
         features: FeatureRoutes,
         { listeners, unrouted, forms }: ListenerExplorer,
         modules: ModuleRef,
@@ -299,9 +309,19 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
         warnAboutModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
         const destinations = withFeatureDestinations(options?.destinations, features, modules);
         const routes = features.map((feature) => feature.routes);
-        return resolveOptions(options, { features: routes, destinations, listeners, unrouted, forms });
+        const discovered = { features: routes, destinations, listeners, unrouted, forms };
+        return resolveOptions(options, discovered, new InProcessTransport());
       },
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer, ModuleRef],
+    },
+    {
+      provide: LISTENER_INBOX_OPTIONS,
+      useFactory: (options: OutboxRootOptions): ListenerInboxOptions => ({
+        dataSource,
+        options: listenerInboxOptions(options),
+      }),
+      // The resolved options are injected only so that a wrong one is reported under the name that the user wrote.
+      inject: [MODULE_OPTIONS_TOKEN, OPTIONS],
     },
   ];
 }
@@ -314,6 +334,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     private readonly dataSource: DataSource,
     private readonly names: OutboxNames,
     private readonly options: ResolvedOptions,
+    private readonly inbox: ListenerInbox | false,
     /** The DataSource's name if the module is global. A second global outbox for it would make injection ambiguous. */
     globalName: string | undefined,
   ) {
@@ -327,6 +348,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     await warnOfWalOnly(this.dataSource, this.names, this.options);
     if (this.options.dispatcher.enabled) await this.recordDestinations();
     await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
+    if (this.inbox) await this.inbox.start();
   }
 
   onApplicationShutdown(): void {

@@ -4,6 +4,7 @@ import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-op
 import { DataSourceClient, type OutboxNames, outboxNames } from '../core/database/sql.js';
 import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
 import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/inbox-options.js';
+import { InProcessTransport } from '../core/listeners/transport/in-process-transport.js';
 import type { SchemaComponent } from '../core/schema/component.js';
 import { readVersion } from '../core/schema/migrate.js';
 import { outboxComponent } from '../core/schema/outbox-schema.js';
@@ -77,7 +78,7 @@ export class Session {
   /** Undefined without a configuration of the outbox. @throws ConfigurationError if it is invalid. */
   get outboxOptions(): ResolvedOptions | undefined {
     const { outbox } = this.config ?? {};
-    return outbox && resolveOptions({ ...outbox, ...this.chosenSchema });
+    return outbox && resolveOptions({ ...outbox, ...this.chosenSchema }, undefined, new InProcessTransport());
   }
 
   get outboxNames(): OutboxNames {

@@ -5,6 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import dotenv from 'dotenv';
 import type { DataSourceOptions } from 'typeorm';
+import { listenerInboxOptions } from '../../core/listeners/listener-inbox-options.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { loadTypeScript } from '../init/project.js';
@@ -63,7 +64,9 @@ async function load(path: string, importer: typeof importFile): Promise<OutboxCo
     .catch((error: unknown) => {
       throw new UsageError(`the configuration file ${path} could not be loaded: ${describeError(error)}.`, error);
     });
-  return checked(given, path);
+  const config = checked(given, path);
+  const included = listenerInboxOptions(config.outbox);
+  return included === undefined ? config : { ...config, inbox: config.inbox ?? included };
 }
 
 /** Like TypeORM's CLI, accepts a DataSource or a promise of one under any export name. */

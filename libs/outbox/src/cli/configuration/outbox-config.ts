@@ -1,6 +1,6 @@
 import type { INestApplicationContext } from '@nestjs/common';
 import type { DataSource, DataSourceOptions } from 'typeorm';
-import type { OutboxModuleOptions } from '../../core/config/module-options.js';
+import type { OutboxRootOptions } from '../../core/config/module-options.js';
 import type { InboxModuleOptions } from '../../core/inbox/inbox-options.js';
 
 /** The application's settings for the CLI: the default export of `outbox.config.js`. */
@@ -11,8 +11,8 @@ export interface OutboxConfig {
    */
   readonly dataSource: DataSource | DataSourceOptions;
   /** The options of `OutboxModule.forRoot`. */
-  readonly outbox?: OutboxModuleOptions;
-  /** The options of `InboxModule.forRoot`. */
+  readonly outbox?: OutboxRootOptions;
+  /** The options of `InboxModule.forRoot`, if the application imports it. */
   readonly inbox?: InboxModuleOptions;
   /**
    * Starts the application without listening, so that `outbox inbox redrive` can call its handlers. The CLI closes it

@@ -212,18 +212,17 @@ export interface OutboxRetentionOptions {
   readonly aheadDays?: number;
 }
 
-/** Producer settings: destinations, routes, storage and dispatching. */
-export interface OutboxModuleOptions {
-  /** Destinations by name. A name has 1 to 100 characters and is stored with each delivery. */
-  readonly destinations: Readonly<Record<string, DestinationOptions>>;
-  /** Maps event types to destinations. */
-  readonly routes: readonly RouteOptions[];
+/** Producer settings: listeners, destinations, routes, storage and dispatching. */
+export interface OutboxRootOptions {
   /**
-   * Gives each `@OnOutboxEvent` consumer a destination and routes: `{ transport: new InProcessTransport() }`. Settings
-   * beside a listener override these, and an entry in `destinations` with the consumer's name replaces them. If
-   * unset, listeners are routed manually.
+   * `true` delivers events to the `@OnOutboxEvent` listeners, and includes the inbox that they need. So does an object, which
+   * has settings for all listeners. If it names a `transport`, import InboxModule too. If unset, listeners are routed manually.
    */
-  readonly listeners?: ListenerOptions;
+  readonly listeners?: boolean | Partial<ListenerOptions>;
+  /** Destinations by name. A name has 1 to 100 characters and is stored with each delivery. */
+  readonly destinations?: Readonly<Record<string, DestinationOptions>>;
+  /** Maps event types to destinations. */
+  readonly routes?: readonly RouteOptions[];
   /** Schema of the tables; default `public`. */
   readonly schema?: string;
   /** Overrides the table names. */
@@ -275,6 +274,16 @@ export interface OutboxModuleOptions {
    * TypeORM and commits without emitting is logged as a warning, `rows changed without an event`. Default none.
    */
   readonly expectEventsFor?: readonly EntityTarget<ObjectLiteral>[];
+}
+
+/** OutboxRootOptions with explicit destinations, routes and transports. For `listeners: true`, use OutboxRootOptions. */
+export interface OutboxModuleOptions extends OutboxRootOptions {
+  /** Destinations by name. */
+  readonly destinations: Readonly<Record<string, DestinationOptions>>;
+  /** Maps event types to destinations. */
+  readonly routes: readonly RouteOptions[];
+  /** Gives each `@OnOutboxEvent` consumer a destination and routes. It needs InboxModule. */
+  readonly listeners?: ListenerOptions;
 }
 
 /** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */

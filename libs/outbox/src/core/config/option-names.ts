@@ -5,7 +5,7 @@ import type {
   DestinationSettings,
   OutboxFeatureOptions,
   OutboxModuleExtras,
-  OutboxModuleOptions,
+  OutboxRootOptions,
   RouteOptions,
 } from './module-options.js';
 import { namesOf } from './option-checks.js';
@@ -41,7 +41,7 @@ export const FEATURE_OPTION_NAMES: OptionNames<OutboxFeatureOptions> = {
   dataSource: true,
 };
 
-export const OUTBOX_OPTION_NAMES: OptionNames<OutboxModuleOptions> = {
+export const OUTBOX_OPTION_NAMES: OptionNames<OutboxRootOptions> = {
   destinations: [DESTINATION_NAMES],
   routes: [ROUTE_NAMES],
   listeners: { ...DESTINATION_NAMES, classes: 'opaque' },

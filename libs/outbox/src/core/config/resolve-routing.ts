@@ -1,10 +1,11 @@
 import { type EventClass, type EventDefinition, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError } from '../support/errors.js';
+import type { Transport } from '../transport/transport.js';
 import type {
   DestinationOptions,
   ListenerForm,
   ListenerOptions,
-  OutboxModuleOptions,
+  OutboxRootOptions,
   RouteOptions,
 } from './module-options.js';
 import { optionalFunction } from './option-checks.js';
@@ -25,7 +26,7 @@ export interface DiscoveredRouting {
   /** The routes of each `forFeature` call. */
   readonly features: readonly (readonly RouteOptions[])[];
   /** The destinations of `forRoot` and of all features. */
-  readonly destinations?: OutboxModuleOptions['destinations'];
+  readonly destinations?: OutboxRootOptions['destinations'];
   /** The listeners to route automatically. Empty without the `listeners` option. */
   readonly listeners: readonly DeclaredListener[];
   /** The listeners of an application without the `listeners` option. */
@@ -47,7 +48,18 @@ export interface Routing {
   readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
 }
 
-export function resolveRouting(options: OutboxModuleOptions, discovered: DiscoveredRouting | undefined): Routing {
+/** Whether `listeners` is set without a transport. OutboxModule then supplies the transport and the inbox. */
+export function hasBuiltInListeners({ listeners }: OutboxRootOptions): boolean {
+  if (typeof listeners !== 'object' || listeners === null) return listeners === true;
+  // A list of classes or a bare transport is a mistake, not an object of settings.
+  return listeners.transport === undefined && !Array.isArray(listeners) && !('publish' in listeners);
+}
+
+export function resolveRouting(
+  options: OutboxRootOptions,
+  discovered: DiscoveredRouting | undefined,
+  listenerTransport?: Transport,
+): Routing {
   const { features = [], listeners = [], forms } = discovered ?? {};
   const destinations = new Map(
     Object.entries(discovered?.destinations ?? options.destinations ?? {}).map(([name, given]) => [
@@ -61,11 +73,11 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
   for (const routes of features) resolveRoutes(routes, configured, 'forFeature().routes');
   const routes = [...(options.routes ?? []), ...features.flat()];
 
-  const listenerDefaults = options.listeners === undefined ? undefined : resolveListenerDefaults(options.listeners);
-  if (options.listeners !== undefined) {
+  const shared = listenerOptionsOf(options, listenerTransport);
+  const listenerDefaults = shared && resolveDestination('listeners', shared, 'listeners');
+  if (shared !== undefined) {
     for (const { consumer, where } of listeners) {
-      const destination =
-        destinations.get(consumer) ?? withListenerForm(consumer, { defaults: options.listeners }, forms);
+      const destination = destinations.get(consumer) ?? withListenerForm(consumer, { defaults: shared }, forms);
       if (destination.transport.attach === undefined) {
         throw new ConfigurationError(
           `${where} listens as "${consumer}", but the destination with that name does not use InProcessTransport. Rename one of them.`,
@@ -79,7 +91,7 @@ export function resolveRouting(options: OutboxModuleOptions, discovered: Discove
     destinations,
     routes: resolveRoutes([...routes, ...listenerRoutes(listeners, routes)], new Set(destinations.keys())),
     remoteDestinations: new Set(listeners.map(({ consumer }) => consumer).filter((name) => !local.has(name))),
-    hasUnknownListeners: options.listeners !== undefined && discovered === undefined,
+    hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
     unroutedListeners: discovered?.unrouted ?? [],
   };
@@ -112,13 +124,17 @@ function withListenerForm(
   };
 }
 
-function resolveListenerDefaults(options: ListenerOptions): ResolvedDestination {
-  if (typeof options?.transport?.attach !== 'function') {
-    throw new ConfigurationError(
-      '"listeners" needs an in-process transport. Use listeners: { transport: new InProcessTransport() }.',
-    );
-  }
-  return resolveDestination('listeners', options, 'listeners');
+function listenerOptionsOf(options: OutboxRootOptions, builtIn: Transport | undefined): ListenerOptions | undefined {
+  const { listeners = false } = options;
+  if (listeners === false) return undefined;
+  const given = listeners === true ? {} : listeners;
+  const settings = hasBuiltInListeners(options) ? { ...given, transport: builtIn } : given;
+  if (typeof settings?.transport?.attach === 'function') return settings as ListenerOptions; // only `transport` is required
+  throw new ConfigurationError(
+    settings?.transport === undefined
+      ? '"listeners" must be true, false or an object of settings, such as { maxAttempts } or { classes }.'
+      : '"listeners" needs an in-process transport. Remove its "transport", or pass an InProcessTransport.',
+  );
 }
 
 /** A listener may read a type with a different class. The first class that is routed defines the type. */

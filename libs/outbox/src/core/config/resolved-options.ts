@@ -1,7 +1,8 @@
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../support/errors.js';
 import { wholeNumber } from '../support/options.js';
-import { type DispatcherOptions, type OutboxModuleOptions, resolveHooks } from './module-options.js';
+import type { Transport } from '../transport/transport.js';
+import { type DispatcherOptions, type OutboxRootOptions, resolveHooks } from './module-options.js';
 import { oneOf, optionalFunction, resolveDatabaseTimeout } from './option-checks.js';
 import { resolveRetention } from './resolve-retention.js';
 import { type DiscoveredRouting, type Routing, resolveRouting } from './resolve-routing.js';
@@ -21,19 +22,26 @@ const SAFETY_POLL_MS = 5000;
 /**
  * Applies all defaults once and checks the options against each other.
  *
+ * @param listenerTransport is used if the `listeners` option names none.
  * @throws ConfigurationError naming the fields that are wrong or contradict.
  */
-export function resolveOptions(options: OutboxModuleOptions, discovered?: DiscoveredRouting): ResolvedOptions {
+export function resolveOptions(
+  options: OutboxRootOptions,
+  discovered?: DiscoveredRouting,
+  listenerTransport?: Transport,
+): ResolvedOptions {
   if (typeof options !== 'object' || options === null) {
-    throw new ConfigurationError('OutboxModule received no options. Pass at least { destinations, routes }.');
+    throw new ConfigurationError(
+      'OutboxModule received no options. Pass at least { destinations, routes } or { listeners: true }.',
+    );
   }
-  const resolved = applyDefaults(options, resolveRouting(options, discovered));
+  const resolved = applyDefaults(options, resolveRouting(options, discovered, listenerTransport));
   checkBatchBytes(resolved);
   checkRelay(resolved);
   return resolved;
 }
 
-function applyDefaults(options: OutboxModuleOptions, routing: Routing) {
+function applyDefaults(options: OutboxRootOptions, routing: Routing) {
   return {
     ...routing,
     schema: resolveSchema(options.schema),
@@ -112,7 +120,7 @@ const GIB = 1_073_741_824;
 const LARGEST_BYTES = 1024 * GIB;
 
 /** @throws ConfigurationError for a number out of bounds, and for a connection that is not a URL. */
-function resolveWal({ wal = {} }: OutboxModuleOptions) {
+function resolveWal({ wal = {} }: OutboxRootOptions) {
   if (wal.connection !== undefined && !/^postgres(ql)?:\/\//.test(wal.connection)) {
     throw new ConfigurationError(
       '"wal.connection" is not a PostgreSQL URL. Use the form postgres://user:password@host:5432/database.',

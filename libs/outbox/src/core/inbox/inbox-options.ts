@@ -79,7 +79,8 @@ export interface InboxModuleOptions {
   readonly preparedStatements?: boolean;
   /**
    * Whether global guards, interceptors and pipes apply to `@OnOutboxEvent` listeners and redriven parked messages, which have
-   * no HTTP request; default true. Enhancers on the class or method always apply.
+   * no HTTP request; default true. With `listeners: true` in OutboxModule, they apply only if this is set. Enhancers on the
+   * class or method always apply.
    */
   readonly globalEnhancers?: boolean;
   /**

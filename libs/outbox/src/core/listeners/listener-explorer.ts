@@ -2,7 +2,7 @@ import { Logger, type OnModuleInit } from '@nestjs/common';
 import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import type { FeatureRoutes } from '../config/feature-routes.js';
-import type { OutboxModuleOptions } from '../config/module-options.js';
+import type { OutboxRootOptions } from '../config/module-options.js';
 import type { DeclaredListener } from '../config/resolve-routing.js';
 import type { EventQueue } from '../event/handlers.js';
 import { type FormedListener, groupForms } from '../inbox/discovery/describe-handler.js';
@@ -24,7 +24,7 @@ export class ListenerExplorer implements OnModuleInit {
 
   constructor(
     private readonly discovery: DiscoveryService,
-    private readonly options: OutboxModuleOptions | undefined,
+    private readonly options: OutboxRootOptions | undefined,
     private readonly features: FeatureRoutes,
   ) {
     this.provided = new Set(
@@ -53,8 +53,8 @@ export class ListenerExplorer implements OnModuleInit {
     );
   }
 
-  private discover({ listeners, dispatcher }: OutboxModuleOptions): readonly DeclaredListener[] {
-    const classes = listeners?.classes;
+  private discover({ listeners, dispatcher }: OutboxRootOptions): readonly DeclaredListener[] {
+    const classes = typeof listeners === 'object' ? listeners.classes : undefined;
     if (classes === undefined && dispatcher?.enabled === false) {
       throw new ConfigurationError(
         `The dispatcher is disabled, so listeners run in another process, and this one must queue their events. Set "listeners.classes" to the list of all listener classes, or to 'provided' if this process imports every module that has one.`,
@@ -117,7 +117,7 @@ export function warnAboutIdleListeners(
   for (const { consumer, where } of listeners) {
     if (queues.some((queue) => queue.delivers(consumer))) continue;
     new Logger('OutboxListeners').warn(
-      `${where} listens as "${consumer}", but will receive no events, because ${cause}. ${remedy} listeners: { transport: new InProcessTransport() }.`,
+      `${where} listens as "${consumer}", but will receive no events, because ${cause}. ${remedy} listeners: true.`,
     );
   }
 }

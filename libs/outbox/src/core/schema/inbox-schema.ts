@@ -6,8 +6,8 @@ import { processedEvents } from './migrations/inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './migrations/inbox-0001-processed-events-sqlite.js';
 import { appliedSequences } from './migrations/inbox-0002-applied-sequences.js';
 import { aggregateDigests } from './migrations/inbox-0003-aggregate-digests.js';
-import { componentSql, type SchemaSqlOptions } from './outbox-schema.js';
-import { componentMigrations, type MigrationClass } from './typeorm-migrations.js';
+import { componentSql, type OutboxSchemaOptions, type SchemaSqlOptions } from './outbox-schema.js';
+import { componentMigrations, type MigrationClass, outboxMigrations } from './typeorm-migrations.js';
 
 /** Leaves room for the suffixes of index names. */
 const MAX_TABLE_BYTES = 48;
@@ -33,6 +33,14 @@ export function resolveInboxNames(options: InboxSchemaOptions = {}): InboxNames 
 /** Returns the inbox's TypeORM migration classes, one for each schema version. */
 export function inboxMigrations(options: InboxMigrationOptions = {}): MigrationClass[] {
   return componentMigrations(componentOf(options));
+}
+
+/**
+ * Returns the migrations that an application with listeners needs: those of `outboxMigrations()` and `inboxMigrations()`, under
+ * the same names. Use it instead of those two.
+ */
+export function outboxAndInboxMigrations(options: OutboxSchemaOptions = {}): MigrationClass[] {
+  return [...outboxMigrations(options), ...inboxMigrations({ schema: options.schema })];
 }
 
 /** Returns the inbox schema as one SQL script, for other migration tools. */

@@ -46,6 +46,8 @@ const UNLIMITED = { limit: Number.POSITIVE_INFINITY, ceiling: Number.POSITIVE_IN
 export interface OutboxTestingOptions extends RecordingOutboxOptions {
   /** Tokens of the named DataSources that the code under test uses. All of them share one RecordingOutbox. */
   readonly dataSources?: readonly InjectionToken[];
+  /** Keeps global guards, interceptors and pipes away from listeners, like `listeners: true` of OutboxModule; default false. */
+  readonly listeners?: boolean;
   /** Options of InboxModule. Unsigned requests are accepted unless there is a `secret`. */
   readonly inbox?: InboxModuleOptions;
 }
@@ -53,6 +55,7 @@ export interface OutboxTestingOptions extends RecordingOutboxOptions {
 const OPTION_NAMES: OptionNames<OutboxTestingOptions> = {
   ...RECORDING_OPTION_NAMES,
   dataSources: 'opaque',
+  listeners: true,
   inbox: INBOX_OPTION_NAMES,
 };
 
@@ -72,7 +75,7 @@ export class OutboxTestingModule {
 }
 
 function metadataOf(options: OutboxTestingOptions): ModuleMetadata {
-  const { dataSources = [], inbox, manager, maxPayloadBytes, headers } = options;
+  const { dataSources = [], listeners, inbox, manager, maxPayloadBytes, headers } = options;
   const outbox = { manager, maxPayloadBytes, headers };
   const named = dataSources.filter((token) => token !== DataSource);
   const all = [DataSource, ...named];
@@ -88,7 +91,11 @@ function metadataOf(options: OutboxTestingOptions): ModuleMetadata {
       ...all.map((token) => ({ provide: outboxToken(FEATURE_ROUTES, token), useValue: null })),
       ...memoryInboxProviders(
         all,
-        resolveInboxOptions({ allowUnsigned: inbox?.secret === undefined, ...inbox }),
+        resolveInboxOptions({
+          allowUnsigned: inbox?.secret === undefined,
+          globalEnhancers: listeners !== true,
+          ...inbox,
+        }),
         outbox,
       ),
     ],

@@ -28,7 +28,7 @@ export class InboxGuard implements CanActivate, OnModuleInit {
     const modules = [...this.modules.get(ModulesContainer, { strict: false }).values()];
     const guarded = modules.filter(({ injectables }) => injectables.has(InboxGuard)).map(({ name }) => name);
     throw new ConfigurationError(
-      `@OnOutboxEvent, @Inbox or InboxGuard is used on handlers of ${guarded.join(', ')}, but InboxModule is not imported, so events would not be deduplicated. Import InboxModule.forRoot({ … }) in the root module, and add ...inboxMigrations() to the migrations of the DataSource. In a unit test, import OutboxTestingModule.`,
+      `@OnOutboxEvent, @Inbox or InboxGuard is used on handlers of ${guarded.join(', ')}, but InboxModule is not imported, so events would not be deduplicated. Import InboxModule.forRoot({ … }) in the root module, and add ...inboxMigrations() to the migrations of the DataSource. For listeners alone, listeners: true in OutboxModule replaces that import. In a unit test, import OutboxTestingModule.`,
     );
   }
 
@@ -53,7 +53,10 @@ export class InboxGuard implements CanActivate, OnModuleInit {
   /** Finds the receivers through this application's modules, so that two applications in one process stay separate. */
   private receivers(): readonly RequestReceiver[] {
     try {
-      this.foundReceivers ??= this.modules.get<RequestReceiver>(RequestReceiver, { strict: false, each: true });
+      // An OutboxModule that includes no inbox provides `false`.
+      this.foundReceivers ??= this.modules
+        .get<RequestReceiver>(RequestReceiver, { strict: false, each: true })
+        .filter(Boolean);
       return this.foundReceivers;
     } catch {
       return []; // Nest throws when no module provides one; the callers report what that means.

@@ -1,0 +1,83 @@
+import { type InjectionToken, Logger } from '@nestjs/common';
+import type { ModulesContainer } from '@nestjs/core';
+import type { OutboxRootOptions } from '../config/module-options.js';
+import { hasBuiltInListeners } from '../config/resolve-routing.js';
+import { DEFAULT_DEDUPE_WINDOW_MS, type InboxModuleOptions } from '../inbox/inbox-options.js';
+import { ConfigurationError } from '../support/errors.js';
+
+/** Each OutboxModule provides its ListenerInboxOptions under this token. */
+export const LISTENER_INBOX_OPTIONS = Symbol('OutboxModule:listener-inbox-options');
+
+export interface ListenerInboxOptions {
+  readonly dataSource: InjectionToken;
+  readonly options: InboxModuleOptions | undefined;
+}
+
+/** The options of the inbox that `listeners: true` includes. Undefined if the outbox includes none. */
+export function listenerInboxOptions(outbox: OutboxRootOptions | undefined): InboxModuleOptions | undefined {
+  if (!outbox || !hasBuiltInListeners(outbox)) return undefined;
+  const { schema, migrate, preparedStatements, databaseTimeoutMs, currentManager, retention } = outbox;
+  return {
+    schema,
+    migrate,
+    preparedStatements,
+    databaseTimeoutMs,
+    currentManager,
+    globalEnhancers: false,
+    ...(retention && {
+      retention: { everyMs: retention.everyMs, batchSize: retention.batchSize, lockTimeoutMs: retention.lockTimeoutMs },
+      // An event that can still be replayed must still be recognized as a duplicate.
+      dedupeWindowMs: Math.max(retention.deliveredForMs, DEFAULT_DEDUPE_WINDOW_MS),
+    }),
+  };
+}
+
+/**
+ * What an InboxModule keeps from the inbox that it replaces. Use it only after all providers exist: InboxModule cannot wait
+ * for the outbox's options, because their factory may inject InboxService.
+ */
+export class InheritedOptions {
+  constructor(
+    private readonly given: InboxModuleOptions,
+    private readonly dataSource: InjectionToken,
+    private readonly modules: ModulesContainer,
+  ) {}
+
+  get globalEnhancers(): boolean | undefined {
+    // An inbox without an outbox on its DataSource can run the listeners of any outbox.
+    const outbox = this.ownOutbox() ?? this.outboxes().find(({ options }) => options !== undefined);
+    return this.given.globalEnhancers ?? outbox?.options?.globalEnhancers;
+  }
+
+  get migrate(): InboxModuleOptions['migrate'] {
+    return this.given.migrate ?? this.ownOutbox()?.options?.migrate;
+  }
+
+  /** Reports the options that must be repeated. @throws ConfigurationError if the inbox's records could be in two places. */
+  check(): void {
+    const { given } = this;
+    const { schema = 'public', retention, currentManager, preparedStatements } = this.ownOutbox()?.options ?? {};
+    if (schema !== 'public' && given.schema === undefined) {
+      throw new ConfigurationError(
+        `OutboxModule uses the schema "${schema}", but InboxModule names none, so it could miss the records of processed events. Set schema: '${schema}' in InboxModule, or schema: 'public' if its tables are already there.`,
+      );
+    }
+    const isSet = { retention, currentManager, preparedStatements: preparedStatements === false };
+    for (const [name, value] of Object.entries(isSet)) {
+      if (!value || name in given) continue;
+      new Logger('OutboxListeners').warn(
+        `"${name}" of OutboxModule does not apply to the inbox, because InboxModule is imported. Set it there too, or set it to undefined there if that is intended.`,
+      );
+    }
+  }
+
+  private ownOutbox(): ListenerInboxOptions | undefined {
+    return this.outboxes().find(({ dataSource }) => dataSource === this.dataSource);
+  }
+
+  private outboxes(): ListenerInboxOptions[] {
+    return [...this.modules.values()].flatMap(
+      ({ providers }) => (providers.get(LISTENER_INBOX_OPTIONS)?.instance as ListenerInboxOptions) ?? [], // the token determines the type
+    );
+  }
+}
