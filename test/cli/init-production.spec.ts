@@ -78,6 +78,7 @@ describe('outbox init in main.ts', () => {
   it('enables inbox routes if there are any, and asks for their secret', async () => {
     const layout = layoutOf({ ...NEST_11, 'src/webhooks.ts': WEBHOOKS });
     expect((await init(layout)).out).toContain('In src/app.module.ts, give InboxModule the secret');
+    expect(layout.read()).toContain('InboxModule.forRoot({}),');
     expect(layout.read('src/main.ts')).toContain("import { enableInboxRoutes } from 'nestjs-transactional-outbox';");
     expect(layout.read('src/main.ts')).toContain('\n  enableInboxRoutes(app);\n  app.enableShutdownHooks();\n');
     await expectSetUp(layout);
@@ -104,14 +105,14 @@ describe('outbox init with options', () => {
     expect((await init(layoutOf(NEST_11))).out).toContain('OutboxModule: retention: { deliveredForMs:');
     const layout = layoutOf(NEST_11);
     expect((await init(layout, '--retention')).out).not.toContain('forever');
-    expect(layout.read()).toMatch(/retention: \{\},[\s\S]*retention: \{ deliveredForMs: 30 \* 86_400_000 \},/);
+    expect(layout.read()).toMatch(/listeners: true,\s+retention: \{ deliveredForMs: 30 \* 86_400_000 \},/);
     await expectSetUp(layout, '--retention');
   });
 
   it('sets currentManager for nestjs-cls, in code that compiles', async () => {
     const layout = layoutOf({ ...NEST_11, 'src/cls.ts': 'new ClsPluginTransactional({ adapter });\n' }, CLS);
     await init(layout, '--retention');
-    expect(layout.read().match(/currentManager: \(\) => TransactionHost\.getInstance</g)).toHaveLength(2);
+    expect(layout.read().match(/currentManager: \(\) => TransactionHost\.getInstance</g)).toHaveLength(1);
     await compile(layout, 'src/main.ts');
     await expectSetUp(layout);
   });
@@ -165,8 +166,8 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
     const layout = layoutOf(FILES, ['typeorm-transactional']);
     const unchangedMain = layout.read('src/main.ts');
     expect(await init(layout)).toMatchObject({ code: 0, out: expect.not.stringContaining('manually') });
-    expect(layout.read('src/settings.ts')).toContain('...outboxMigrations()');
-    expect(layout.read().match(/currentManager: \(dataSource\) => dataSource\.manager/g)).toHaveLength(2);
+    expect(layout.read('src/settings.ts')).toContain('...outboxAndInboxMigrations()');
+    expect(layout.read().match(/currentManager: \(dataSource\) => dataSource\.manager/g)).toHaveLength(1);
     await expectSetUp(layout);
 
     layout.write({ 'src/without-hooks.ts': unchangedMain });
@@ -189,10 +190,10 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
 
   it('prints a manual step for a "migrations" list that it cannot edit, and still edits the other DataSource', async () => {
     const layout = layoutOf({ ...FILES, 'src/settings.ts': settings('const migrations: string[] = [];') });
-    const step = /1\. In src\/settings\.ts, add to the "migrations"[\s\S]*\.\.\.outboxMigrations\(\)/;
+    const step = /1\. In src\/settings\.ts, add to the "migrations"[\s\S]*\.\.\.outboxAndInboxMigrations\(\)/;
     expect(await init(layout)).toMatchObject({ code: 1, out: expect.stringMatching(step) });
     const edited = layout.read('ormconfig.ts');
-    expect(edited).toContain('...outboxMigrations()');
+    expect(edited).toContain('...outboxAndInboxMigrations()');
     expect((await init(layout)).out).toMatch(step);
     expect(layout.read('ormconfig.ts')).toBe(edited);
   });
@@ -204,7 +205,7 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
       { typeorm: 'typeorm-ts-node-commonjs -d ./db/cli.ts' },
     );
     await init(layout);
-    expect(layout.read('db/cli.ts')).toContain('...outboxMigrations()');
+    expect(layout.read('db/cli.ts')).toContain('...outboxAndInboxMigrations()');
   });
 
   it('prints manual steps for every file, including the currentManager option, if it cannot edit the root module', async () => {

@@ -11,8 +11,7 @@ const AFTER = `import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { AppController } from './app.controller.js';
 import { AppService } from './app.service.js';
-import { InboxModule, OutboxModule, inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
-import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { OutboxModule, outboxAndInboxMigrations } from 'nestjs-transactional-outbox';
 import { OutboxExampleModule } from './outbox-example/outbox-example.module.js';
 
 @Module({
@@ -22,15 +21,10 @@ import { OutboxExampleModule } from './outbox-example/outbox-example.module.js';
       url: process.env.DATABASE_URL,
       autoLoadEntities: true,
       synchronize: true,
-      migrations: [...inboxMigrations(), ...outboxMigrations()],
+      migrations: [...outboxAndInboxMigrations()],
       migrationsRun: true,
     }),
-    InboxModule.forRoot({ globalEnhancers: false }),
-    OutboxModule.forRoot({
-      destinations: {},
-      routes: [],
-      listeners: { transport: new InProcessTransport() },
-    }),
+    OutboxModule.forRoot({ listeners: true }),
     OutboxExampleModule,
   ],
   controllers: [AppController],
@@ -101,7 +95,7 @@ describe('outbox init', () => {
     const dry = await init(layout, '--dry-run', '--example');
     expect(dry).toMatchObject({ code: 0, err: '' });
     expect(dry.out).toContain("src/app.module.ts\n  import { AppController } from './app.controller.js';");
-    expect(dry.out).toContain('\n+     InboxModule.forRoot({ globalEnhancers: false }),\n');
+    expect(dry.out).toContain('\n+     OutboxModule.forRoot({ listeners: true }),\n');
     expect(dry.out).toContain('src/outbox-example/greeting-sent.event.ts (new)\n+ import');
 
     expect((await init(layout)).code).toBe(2);
@@ -134,23 +128,23 @@ describe('outbox init', () => {
     [
       'a list on one line',
       `imports: [${POSTGRES}, /* ours */ OrdersModule],`,
-      /\n {4}\/\* ours \*\/ OrdersModule,\n {4}InboxModule/,
+      /\n {4}\/\* ours \*\/ OrdersModule,\n {4}OutboxModule/,
     ],
     ['options on the same line as the list', `imports: [${POSTGRES}],`, /\n {6}migrationsRun: true,\n {4}\}\),/],
     [
       'a comment after the last entry',
       `imports: [\n    ${POSTGRES}, // the database\n  ],`,
-      /\), \/\/ the database\n {4}InboxModule\.forRoot\(\{ globalEnhancers: false \}\),\n/,
+      /\), \/\/ the database\n {4}OutboxModule\.forRoot\(\{ listeners: true \}\),\n/,
     ],
     [
       'a last entry without a comma',
       `imports: [\n    ${POSTGRES},\n    OrdersModule // ours\n  ],`,
-      /OrdersModule, \/\/ ours\n {4}InboxModule\.forRoot\(\{ globalEnhancers: false \}\),\n {4}OutboxModule[\s\S]*\}\)\n {2}\],/,
+      /OrdersModule, \/\/ ours\n {4}OutboxModule[\s\S]*\}\)\n {2}\],/,
     ],
     [
       'no imports at all',
       "providers: [{ provide: 'x', useValue: { type: 'postgres' } }],",
-      /imports: \[\n {4}InboxModule/,
+      /imports: \[\n {4}OutboxModule/,
     ],
   ])('preserves existing code with %s', async (name, imports, expected) => {
     const layout = layoutOf(name, moduleOf(imports));
@@ -164,8 +158,8 @@ describe('outbox init', () => {
     const layout = layoutOf('style', { 'src/app.module.ts': restyled });
     expect(await init(layout, '--yes')).toMatchObject({ code: 0, err: '' });
     const text = layout.read();
-    expect(text).toContain('import { InProcessTransport } from "nestjs-transactional-outbox/in-process"\r\n');
-    expect(text).toContain('\r\n\t\tOutboxModule.forRoot({\r\n\t\t\tdestinations: {');
+    expect(text).toContain('import { OutboxModule, outboxAndInboxMigrations } from "nestjs-transactional-outbox"\r\n');
+    expect(text).toContain('\r\n\t\tOutboxModule.forRoot({ listeners: true })');
     expect(text.replaceAll('\r\n', '')).not.toMatch(/[';\n]|forRoot\(\{ {2}/);
   });
 
@@ -178,13 +172,13 @@ describe('outbox init', () => {
           "export default new DataSource({ type: 'postgres', migrations: ['src/migrations/*.ts'] });\n",
       },
       'src/data-source.ts',
-      /migrations: \[\n {2}'src\/migrations\/\*\.ts',\n {2}\.\.\.inboxMigrations\(\),\n {2}\.\.\.outboxMigrations\(\),\n\]/,
+      /migrations: \[\n {2}'src\/migrations\/\*\.ts',\n {2}\.\.\.outboxAndInboxMigrations\(\),\n\]/,
     ],
     [
       'in the options of a factory',
       moduleOf("imports: [TypeOrmModule.forRootAsync({ useFactory: () => ({ type: 'postgres', url: 'x' }) })],"),
       'src/app.module.ts',
-      /migrations: \[\.\.\.inboxMigrations\(\), \.\.\.outboxMigrations\(\)\],\n\s+migrationsRun: true,/,
+      /migrations: \[\.\.\.outboxAndInboxMigrations\(\)\],\n\s+migrationsRun: true,/,
     ],
     [
       'in another file',
@@ -193,7 +187,7 @@ describe('outbox init', () => {
         'src/db/options.ts': "export const db = {\n  type: 'postgres',\n};\n",
       },
       'src/db/options.ts',
-      /^import \{ inboxMigrations, outboxMigrations \} .*\nexport const db = \{\n {2}type: 'postgres',\n {2}migrations: /,
+      /^import \{ outboxAndInboxMigrations \} .*\nexport const db = \{\n {2}type: 'postgres',\n {2}migrations: /,
     ],
   ])('registers the migrations %s', async (name, files, path, expected) => {
     const layout = layoutOf(name, files);
@@ -217,7 +211,7 @@ describe('outbox init', () => {
       'src/settings.ts': settings,
     });
     expect(await init(layout, '--yes')).toMatchObject({ code: 0, err: '' });
-    expect(layout.read('src/database.ts')).toContain('...outboxMigrations()');
+    expect(layout.read('src/database.ts')).toContain('...outboxAndInboxMigrations()');
     expect(layout.read('src/settings.ts')).toBe(settings);
   });
 
@@ -262,7 +256,7 @@ describe('outbox init', () => {
     expect(code).toBe(1);
     expect(err).toMatch(reason);
     expect(err).toContain('Nothing was changed. Add the missing parts manually:');
-    expect(err).toContain('...outboxMigrations()');
+    expect(err).toContain('...outboxAndInboxMigrations()');
     expect(layout.read()).toBe(before);
   });
 

@@ -159,6 +159,7 @@ function insertAfter(source: SourceText, statement: ts.Node, additions: readonly
 }
 
 const FUNCTIONS = ['inboxMigrations', 'outboxMigrations'];
+const COMBINED = 'outboxAndInboxMigrations';
 
 export interface MigrationSetup extends Setup {
   /** Whether the added migrations run at startup or through TypeORM's CLI; undefined if none are added. */
@@ -169,11 +170,11 @@ export interface MigrationSetup extends Setup {
 function setUpMigrations(sources: Sources): MigrationSetup {
   const literals = findDataSources(sources);
   const withList = literals.filter(({ hasMigrations }) => hasMigrations);
-  const unregistered = FUNCTIONS.filter((name) => callersOf(sources.all, name).length === 0);
+  const unregistered = FUNCTIONS.filter((name) => callersOf(sources.all, name, COMBINED).length === 0);
   const reminders = withList.flatMap((literal) => reminderFor(literal, literals, sources));
   if (unregistered.length === 0) return { manually: reminders, edit: () => reminders, migratedBy: undefined };
 
-  const additions = unregistered.map(spreadOf);
+  const additions = spreadsOf(unregistered);
   const targets = withList.length > 0 ? withList : literals;
   const paths = [...new Set(targets.map(({ source }) => source.path))];
   const places = paths.length > 0 ? paths : ["each file with DataSource options, including that of TypeORM's CLI"];
@@ -212,13 +213,13 @@ function isFirstList({ hasMigrations, migrationsRun }: DataSourceLiteral): boole
  */
 function reminderFor({ source }: DataSourceLiteral, literals: readonly DataSourceLiteral[], { all }: Sources): Step[] {
   const missing = FUNCTIONS.filter((name) => {
-    const callers = callersOf(all, name);
+    const callers = callersOf(all, name, COMBINED);
     const isShared = callers.some((caller) => !literals.some((literal) => literal.source === caller));
     return callers.length > 0 && !callers.includes(source) && !isShared;
   });
   if (missing.length === 0) return [];
   const instruction = `In ${source.path}, add to the "migrations" of the DataSource, unless it inherits them or is another database:`;
-  return [{ ...stepFor(source.path, missing.map(spreadOf)), instruction, isRequired: false }];
+  return [{ ...stepFor(source.path, spreadsOf(missing)), instruction, isRequired: false }];
 }
 
 function stepFor(place: string, additions: readonly Addition[]): Step {
@@ -229,6 +230,7 @@ function stepFor(place: string, additions: readonly Addition[]): Step {
   };
 }
 
-function spreadOf(name: string): Addition {
-  return { code: `...${name}()`, imports: [[name, LIBRARY]] };
+function spreadsOf(missing: readonly string[]): Addition[] {
+  const names = missing.length === FUNCTIONS.length ? [COMBINED] : missing;
+  return names.map((name) => ({ code: `...${name}()`, imports: [[name, LIBRARY]] }));
 }

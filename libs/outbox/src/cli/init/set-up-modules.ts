@@ -1,32 +1,18 @@
 import type ts from 'typescript';
 import { type Addition, addToList, importFor, LIBRARY, withImports } from './additions.js';
 import type { Project } from './project.js';
-import { callersOf, hasInboxRoutes, mentions, type Sources, type SourceText } from './source-text.js';
+import { callersOf, descendants, hasInboxRoutes, mentions, type Sources, type SourceText } from './source-text.js';
 import { CannotEdit, indent, type Setup, type Step } from './steps.js';
-
-const MODULES = ['InboxModule', 'OutboxModule'] as const;
 
 const CLS = '@nestjs-cls/transactional';
 const CLS_ADAPTER = '@nestjs-cls/transactional-adapter-typeorm';
 
-type ModuleName = (typeof MODULES)[number];
+type ModuleName = 'InboxModule' | 'OutboxModule';
 
 /** 30 days is the inbox's default deduplication window, so every event that can be replayed is still deduplicated. */
 export const RETENTION: Readonly<Record<ModuleName, string>> = {
   InboxModule: 'retention: {}',
   OutboxModule: 'retention: { deliveredForMs: 30 * 86_400_000 }',
-};
-
-const BASE_OPTIONS: Readonly<Record<ModuleName, readonly Addition[]>> = {
-  InboxModule: [plain('globalEnhancers: false')],
-  OutboxModule: [
-    plain('destinations: {}'),
-    plain('routes: []'),
-    {
-      code: 'listeners: { transport: new InProcessTransport() }',
-      imports: [['InProcessTransport', `${LIBRARY}/in-process`]],
-    },
-  ],
 };
 
 interface ModuleChoices {
@@ -40,13 +26,11 @@ export function setUpModules(project: Project, sources: Sources, { retention, ex
   const managers = currentManagerOptions(project, all);
   const additions: Addition[] = [];
   const advice: Step[] = [];
-  for (const name of MODULES) {
+  for (const [name, options] of neededModules(all)) {
     const importer = importerOf(all, name);
     if (importer === undefined) {
       const certain = managers.filter(({ condition }) => condition === undefined);
-      additions.push(
-        moduleCall(name, [...BASE_OPTIONS[name], ...certain, ...(retention ? [plain(RETENTION[name])] : [])]),
-      );
+      additions.push(moduleCall(name, [...options, ...certain, ...(retention ? [plain(RETENTION[name])] : [])]));
     } else if (retention && !mentions([importer], 'retention')) {
       advice.push(optional(`In ${importer.path}, add to the options of ${name}:`, `${RETENTION[name]},`));
     }
@@ -73,6 +57,24 @@ export function setUpModules(project: Project, sources: Sources, { retention, ex
   };
 }
 
+/** The modules that the application has or needs, each with the options to write if it is missing. */
+function neededModules(sources: readonly SourceText[]): [ModuleName, Addition[]][] {
+  const outbox: [ModuleName, Addition[]] = ['OutboxModule', [plain('listeners: true')]];
+  if (importerOf(sources, 'OutboxModule') !== undefined && !sources.some(hasBuiltInListeners)) {
+    return [['InboxModule', [plain('globalEnhancers: false')]], outbox];
+  }
+  const receivesEvents = callersOf(sources, 'Inbox').length > 0 || mentions(sources, 'InboxGuard', 'InboxModule');
+  return receivesEvents ? [['InboxModule', []], outbox] : [outbox];
+}
+
+/** Whether the file sets `listeners` to true, or to settings without a transport. */
+function hasBuiltInListeners({ compiler, tree }: SourceText): boolean {
+  return descendants(tree)
+    .filter(compiler.isPropertyAssignment)
+    .filter(({ name }) => name.getText() === 'listeners')
+    .some(({ initializer }) => /^(true\b|\{(?!.*\btransport\b))/s.test(initializer.getText()));
+}
+
 export function importerOf(sources: readonly SourceText[], name: ModuleName): SourceText | undefined {
   return callersOf(sources, `${name}.forRoot`, `${name}.forRootAsync`)[0];
 }
@@ -80,7 +82,7 @@ export function importerOf(sources: readonly SourceText[], name: ModuleName): So
 function moduleCall(name: ModuleName, options: readonly Addition[]): Addition {
   const literal = options.length === 1 ? `{ ${options[0]?.code} }` : `{\n${listed(options)}\n}`;
   return {
-    code: `${name}.forRoot(${literal})`,
+    code: `${name}.forRoot(${options.length === 0 ? '{}' : literal})`,
     imports: [[name, LIBRARY], ...options.flatMap(({ imports }) => imports)],
   };
 }
@@ -105,7 +107,7 @@ function importStep({ path }: SourceText, additions: readonly Addition[]): Step 
 function currentManagerStep(option: CurrentManagerOption, { path }: SourceText): Step {
   const where = option.condition === undefined ? `In ${path}` : `${option.condition}: in ${path}`;
   return optional(
-    `${where}, add to the options of OutboxModule and InboxModule, so that they join the transactions of ${option.library}:`,
+    `${where}, add to the options of OutboxModule and of any InboxModule, so that they join the transactions of ${option.library}:`,
     withImports([option], `${option.code},`),
   );
 }

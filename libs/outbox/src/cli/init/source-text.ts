@@ -163,6 +163,7 @@ const LEFT_OUT = /(^|\/)(node_modules|dist)\/|\.(spec|test|e2e-spec|d)\.ts$/;
 /** Only files that match one of these are parsed. */
 const OF_INTEREST = [
   /\b(OutboxModule|InboxModule|outboxMigrations|inboxMigrations|currentManager|InboxGuard)\b|@Inbox\(/,
+  /\boutboxAndInboxMigrations\b|\blisteners:/,
   /DataSource|TypeOrm|ConnectionOptions|\b(entities|migrations|autoLoadEntities):|['"`]postgres['"`]/,
   /\b(NestFactory|enableShutdownHooks|enableInboxRoutes|SIGTERM|ClsPluginTransactional)\b/,
 ];
