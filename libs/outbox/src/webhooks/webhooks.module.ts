@@ -24,7 +24,8 @@ const SERVICES = Symbol('WebhooksModule, which needs a DataSource and OutboxModu
 
 /**
  * Sends the application's events to its customers' endpoints, and provides WebhookEndpoints to every module. It needs
- * OutboxModule and InboxModule on the default DataSource. Import it once, in every process that emits or dispatches the events.
+ * OutboxModule on the default DataSource, with `listeners: true` or an InboxModule. Import it once, in every
+ * process that emits or dispatches the events.
  */
 @Module({})
 // biome-ignore lint/complexity/noStaticOnlyClass: a Nest module is a class.

@@ -67,5 +67,5 @@ const TABLES = {
 const RETENTION_FLAG = 'Delivered events will be kept forever. To delete them after 30 days, pass --retention.';
 const RETENTION_OPTIONS = `Delivered events are kept forever. To delete them after 30 days, add these options:
   OutboxModule: ${RETENTION.OutboxModule}
-  InboxModule:  ${RETENTION.InboxModule}`;
+  InboxModule, if you import it: ${RETENTION.InboxModule}`;
 const TRY = 'Start the application, then run: curl -X POST http://localhost:3000/greetings/ada';

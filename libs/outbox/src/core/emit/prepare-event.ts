@@ -299,5 +299,5 @@ export function adviseOnRoute(type: string, { unroutedListeners }: ResolvedOptio
     events.some((event) => requireEventDefinition(event).type === type),
   );
   if (listener === undefined) return 'Add it to "routes" of OutboxModule, or add its listener to "providers".';
-  return `${listener.where} listens to it, but OutboxModule has no "listeners" option. Add listeners: { transport: new InProcessTransport() }.`;
+  return `${listener.where} listens to it, but OutboxModule has no "listeners" option. Add listeners: true.`;
 }
