@@ -20,6 +20,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain, OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
+import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
@@ -75,7 +76,7 @@ describe('OutboxModule with listeners: true', () => {
   async function start(imports: Imports, metadata: ModuleMetadata = {}): Promise<TestingModule> {
     const warn = (line: string): void => void warnings.push(line);
     started = await Test.createTestingModule({
-      imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url }), ...imports],
+      imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0 }), ...imports],
       providers: [Mail, CLOSED_GUARD],
       ...metadata,
     })
@@ -131,6 +132,13 @@ describe('OutboxModule with listeners: true', () => {
     expect(await mailsOf([outbox(options), InboxModule.forRoot({ migrate: 'auto', globalEnhancers })])).toEqual([]);
   });
 
+  it('runs the listeners of WebhooksModule', async () => {
+    const events = [webhook('item.sold', ItemSold, () => ({ tenant: 'acme', data: {} }))];
+    const keys = [Buffer.alloc(32, 7).toString('base64')];
+    await mailsOf([outbox(), WebhooksModule.forRoot({ events, keys, migrate: 'auto' })]);
+    expect(await database.query('select from processed_events')).toHaveLength(2);
+  });
+
   it('applies a setting to the listeners', async () => {
     const app = await start([outbox({ listeners: { maxAttempts: 1 } })]);
     app.get(Mail).onSold = () => Promise.reject(new Error('no mail today'));
@@ -141,7 +149,7 @@ describe('OutboxModule with listeners: true', () => {
   it('works on a named DataSource', async () => {
     const dataSource = getDataSourceToken('shop');
     const app = await start([
-      TypeOrmModule.forRoot({ name: 'shop', type: 'postgres', url: database.url }),
+      TypeOrmModule.forRoot({ name: 'shop', type: 'postgres', url: database.url, retryAttempts: 0 }),
       OutboxModule.forRoot({ ...SHORT, dataSource }),
     ]);
     const service = app.get<OutboxService>(getOutboxToken(OutboxService, dataSource));

@@ -200,3 +200,11 @@
     - file: test/cli/bad-input.spec.ts
       test: what is wrong with a call is said in a sentence, and changes nothing > a warning about the configuration stays out of the standard output
       failure: dist/transports/memory/index.js
+
+- kind: internal
+  reason: >-
+    The advice for a forgotten "listeners" option names the short form.
+  tests:
+    - file: test/application/forgotten-setup.spec.ts
+      test: a forgotten "listeners" option > *
+      failure: Mail.onSold listens

@@ -8,3 +8,11 @@
     - file: test/core/event/standard-schema.spec.ts
       test: a schema at the emit > names the fix for z.date(), which rejects its own JSON
       failure: instead of rejecting
+
+- kind: internal
+  reason: >-
+    The advice for a forgotten "listeners" option names the short form.
+  tests:
+    - file: test/application/forgotten-setup.spec.ts
+      test: a forgotten "listeners" option > *
+      failure: Mail.onSold listens

@@ -32,7 +32,7 @@ export function resolveOptions(
 ): ResolvedOptions {
   if (typeof options !== 'object' || options === null) {
     throw new ConfigurationError(
-      'OutboxModule received no options. Pass at least { destinations, routes } or { listeners: true }.',
+      'OutboxModule received no options. Pass at least { destinations, routes }. For listeners, { listeners: true } is enough.',
     );
   }
   const resolved = applyDefaults(options, resolveRouting(options, discovered, listenerTransport));
