@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { outboxMigrations } from 'nestjs-transactional-outbox';
+import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { type CliResult, INBOX_CONFIG, ORDERS_CONFIG, outbox, outboxHere } from './outbox-cli.js';
@@ -30,7 +30,7 @@ describe('the outbox CLI', { timeout: 120_000 }, () => {
     const done = await run(ORDERS_CONFIG, ['migrate', '--yes']);
     expect(done).toMatchObject({
       code: 0,
-      out: `The outbox tables were migrated from version 0 to ${outboxMigrations().length}.\n`,
+      out: `The outbox tables were migrated from version 0 to ${outboxMigrations().length}.\nThe inbox tables were migrated from version 0 to ${inboxMigrations().length}.\n`,
     });
     expect((await run(ORDERS_CONFIG, ['migrate', '--yes'])).out).toBe('The tables are up to date.\n');
     expect((await run(ORDERS_CONFIG, ['status'])).code).toBe(0);

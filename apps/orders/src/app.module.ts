@@ -1,5 +1,5 @@
 import { type DynamicModule, Module } from '@nestjs/common';
-import { InboxModule, OutboxModule, type OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import { InboxModule, OutboxModule, type OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { databaseModule } from 'sample-support';
 import { customerWebhooks } from './customer-webhooks/customer-webhooks.js';
 import { dashboard } from './dashboard/dashboard.js';
@@ -15,7 +15,7 @@ class AppModule {}
 /** @param surroundings modules that a process adds. */
 export async function appModule(
   environment: Environment,
-  outbox: OutboxModuleOptions,
+  outbox: OutboxRootOptions,
   ...surroundings: readonly DynamicModule[]
 ): Promise<DynamicModule> {
   // The code of shipping is loaded only where it belongs to this application.
@@ -30,6 +30,7 @@ export async function appModule(
         migrationLock: 1_764_300_000,
       }),
       OutboxModule.forRoot(outbox),
+      // For the payment provider's webhook. Listeners do not need it.
       InboxModule.forRoot({}),
       OrdersModule,
       ...customerWebhooks(environment),

@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { InboxModule, inboxMigrations, OutboxModule, outboxMigrations } from 'nestjs-transactional-outbox';
-import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { OutboxModule, outboxAndInboxMigrations } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import {
   advanceSchedule,
@@ -19,7 +18,7 @@ import { CreateOrders1764300000000 } from '../src/database/1764300000000-create-
 import { Order } from '../src/orders/order.entity.js';
 import { OrdersModule } from '../src/orders/orders.module.js';
 import { OrdersService } from '../src/orders/orders.service.js';
-import { PAYMENT_PERIOD_MS, PaymentOverdue } from '../src/orders/payment-overdue.event.js';
+import { PAYMENT_PERIOD_MS } from '../src/orders/payment-overdue.event.js';
 
 const ORDER = { sku: 'LAMP-1', quantity: 2, amountCents: 4200 };
 
@@ -37,23 +36,15 @@ describe('orders', () => {
           type: 'postgres',
           url: database.url,
           entities: [Order],
-          migrations: [CreateOrders1764300000000, ...outboxMigrations(), ...inboxMigrations()],
+          migrations: [CreateOrders1764300000000, ...outboxAndInboxMigrations()],
           migrationsRun: true,
         }),
         OutboxModule.forRoot({
-          destinations: {
-            shipping: { transport: shipping },
-            confirmation: { transport: new InProcessTransport() },
-            expiry: { transport: new InProcessTransport() },
-          },
-          routes: [
-            { events: [OrderPlaced, OrderPaid, OrderCancelled], to: ['shipping'] },
-            { events: [OrderPlaced], to: ['confirmation'] },
-            { events: [PaymentOverdue], to: ['expiry'] },
-          ],
+          listeners: true,
+          destinations: { shipping: { transport: shipping } },
+          routes: [{ events: [OrderPlaced, OrderPaid, OrderCancelled], to: ['shipping'] }],
           dispatcher: { schedule: false },
         }),
-        InboxModule.forRoot({}),
         OrdersModule,
       ],
     }).compile();

@@ -1,5 +1,6 @@
 import { NestFactory } from '@nestjs/core';
-import { appModule, Environment, outboxOptions } from 'orders-app';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { appModule, Environment, outboxOptions, PaymentOverdue } from 'orders-app';
 import { readEnvironment } from 'sample-support';
 import { DeadlyTransport } from './deadly-transport.js';
 
@@ -19,8 +20,8 @@ const shipping = {
 
 await NestFactory.createApplicationContext(
   await appModule(environment, {
-    destinations: { shipping, expiry: destinations.expiry },
-    routes: routes.filter(({ to }) => to.includes('shipping') || to.includes('expiry')),
+    destinations: { shipping, expiry: { transport: new InProcessTransport() } },
+    routes: [...routes.filter(({ to }) => to.includes('shipping')), { events: [PaymentOverdue], to: ['expiry'] }],
     dispatcher,
     relay,
   }),

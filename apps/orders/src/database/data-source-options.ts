@@ -1,4 +1,4 @@
-import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
+import { outboxAndInboxMigrations } from 'nestjs-transactional-outbox';
 import { webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import type { DataSourceOptions } from 'typeorm';
 import { Order } from '../orders/order.entity.js';
@@ -11,7 +11,7 @@ export function dataSourceOptions(url: string) {
     url,
     applicationName: 'orders',
     entities: [Order],
-    migrations: [CreateOrders1764300000000, ...outboxMigrations(), ...inboxMigrations(), ...webhookMigrations()],
+    migrations: [CreateOrders1764300000000, ...outboxAndInboxMigrations(), ...webhookMigrations()],
     // gen_random_uuid() is part of PostgreSQL itself.
     uuidExtension: 'pgcrypto',
     installExtensions: false,
