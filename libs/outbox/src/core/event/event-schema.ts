@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
-import { getMetadataStorage } from 'class-validator';
 import { ConfigurationError } from '../support/errors.js';
+import { validationRulesOf } from './validation-rules.js';
 
 /** The members of the Standard Schema interface that the library uses. zod, valibot and others implement it. */
 export interface StandardSchema<Input = unknown, Output = unknown> {
@@ -53,7 +53,7 @@ export function findSchema(
   const schema: unknown = Reflect.get(eventClass, 'schema');
   if (!isStandardSchema(schema)) return undefined;
   if (parsed) return schema;
-  if (getMetadataStorage().getTargetValidationMetadatas(eventClass, '', true, false).length === 0) return schema;
+  if (validationRulesOf(eventClass).length === 0) return schema;
   const problem = `${eventClass.name} has both a schema and class-validator rules. Remove one of them.`;
   if (extendsEventSchema(eventClass)) throw new ConfigurationError(problem);
   new Logger('Outbox').warn(`${problem} Only the rules are checked.`);

@@ -8,9 +8,9 @@ import {
 } from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
 import { TransformOperationExecutor } from 'class-transformer/cjs/TransformOperationExecutor.js';
-import { getMetadataStorage } from 'class-validator';
 import type { EventClass } from './definition.js';
 import { copyJson, isObject, isPlainObject, type JsonObject } from './json.js';
+import { validationRulesOf } from './validation-rules.js';
 
 /** The members of class-transformer 0.5 that are overridden. */
 interface Executor {
@@ -201,7 +201,7 @@ function rulesOf(prototype: object): ReadonlyMap<string, readonly string[]> {
   const known = RULES.get(prototype);
   if (known !== undefined) return known;
   const rules = new Map<string, string[]>();
-  for (const rule of getMetadataStorage().getTargetValidationMetadatas(prototype.constructor, '', false, false)) {
+  for (const rule of validationRulesOf(prototype.constructor)) {
     rules.set(rule.propertyName, [...(rules.get(rule.propertyName) ?? []), rule.name ?? rule.type]);
   }
   RULES.set(prototype, rules);

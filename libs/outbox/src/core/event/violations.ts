@@ -1,5 +1,6 @@
 import { type ValidationError, validate } from 'class-validator';
 import { maskText, sensitivePaths, sensitiveValues } from './sensitive.js';
+import { validationRulesOf } from './validation-rules.js';
 
 export interface Violation {
   /** Every segment ends with a dot: `lines.0.count.`. */
@@ -9,6 +10,8 @@ export interface Violation {
 
 /** Runs the class-validator rules of the instance's class. A class without rules has no violations. */
 export async function findViolations(instance: object): Promise<Violation[]> {
+  // The build defers loading class-validator until `validate` is called.
+  if (validationRulesOf(instance.constructor).length === 0) return [];
   const errors = await validate(instance, {
     forbidUnknownValues: false,
     validationError: { target: false, value: false },

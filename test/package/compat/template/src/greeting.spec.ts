@@ -1,6 +1,7 @@
 import { APP_GUARD } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
-import { createEvent } from 'nestjs-transactional-outbox';
+import { IsEmail } from 'class-validator';
+import { AggregateId, createEvent, OutboxEvent } from 'nestjs-transactional-outbox';
 import {
   expectEmitted,
   OutboxTestingModule,
@@ -16,6 +17,16 @@ it('OutboxTestingModule records valid events', async () => {
   await module.get(GreetingController).send('ada');
   await expect(module.get(GreetingController).send('')).rejects.toThrow('empty');
   expect(module.get(RecordingOutbox).events).toMatchObject([{ payload: { name: 'ada' } }]);
+});
+
+it('class-validator rules are checked', async () => {
+  @OutboxEvent('person.invited', { aggregate: 'person' })
+  class PersonInvited {
+    @AggregateId() @IsEmail() email!: string;
+  }
+  const outbox = new RecordingOutbox();
+  const emitted = outbox.transaction(() => outbox.emit(createEvent(PersonInvited, { email: 'nowhere' })));
+  await expect(emitted).rejects.toThrow('must be an email');
 });
 
 it('a test module without an outbox fails with an error that suggests OutboxTestingModule', async () => {
