@@ -1,11 +1,22 @@
 import { execFile } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { publint } from 'publint';
+import { build } from 'rolldown';
 import ts from 'typescript';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import library from '../../libs/outbox/package.json' with { type: 'json' };
 import { startChild } from '../support/child-process.js';
 import { createTestDatabase } from '../support/database.js';
@@ -40,7 +51,7 @@ describe('the published package', { timeout: 120_000 }, () => {
 
   it('contains the compiled code, its types, the dashboard page and the manual, and no development files', () => {
     const page = /^dist\/dashboard\/page\/[\w-]+\.(html|css|js|svg)$/;
-    const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(c?js|js\.map|d\.c?ts)$/;
+    const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(c?js|d\.c?ts)$/;
     const manual = /^(docs\/(?!contributing\/)[\w/.-]+\.(md|png|svg|json|yml)|(README|CHANGELOG|SECURITY)\.md)$/;
     const others = paths.filter((path) => ![compiled, page, manual].some((kind) => kind.test(path)));
     expect(others.sort()).toEqual(['LICENSE', 'bin/outbox.js', 'package.json']);
@@ -70,14 +81,9 @@ describe('the published package', { timeout: 120_000 }, () => {
     expect(newest).toBe(library.version);
   });
 
-  it('has source maps that hold the sources', () => {
-    const maps = paths.filter((path) => path.endsWith('.js.map'));
-    expect(maps).toContain('dist/chunks/core.js.map');
-    const without = maps.filter((path) => {
-      const { sources, sourcesContent = [] } = JSON.parse(readFileSync(join(UNPACKED, path), 'utf8'));
-      return sourcesContent.length !== sources.length || sourcesContent.includes(null);
-    });
-    expect(without).toEqual([]);
+  it('contains every declaration that another one imports', () => {
+    const imported = [...declarations().values()].flatMap((targets) => [...targets]);
+    expect(imported.filter((target) => target.startsWith('/node_modules/.'))).toEqual([]);
   });
 
   it('the CommonJS copy contains neither import() nor import.meta, which Jest rejects', () => {
@@ -200,6 +206,39 @@ describe('the published package', { timeout: 120_000 }, () => {
         library: join(NEST_11, 'node_modules', library.name, library.main),
       });
       await database.drop();
+    });
+
+    const VALIDATING = join(NEST_11, 'dist/lazy-validation.cjs');
+
+    async function bundled(): Promise<string[]> {
+      const folder = mkdtempSync(join(tmpdir(), 'outbox-bundle-'));
+      onTestFinished(() => rmSync(folder, { recursive: true }));
+      const file = join(folder, 'main.cjs');
+      await build({
+        input: VALIDATING,
+        platform: 'node',
+        logLevel: 'silent',
+        output: { file, format: 'cjs', codeSplitting: false },
+      });
+      return [file];
+    }
+
+    it.each([
+      ['the ES modules', async () => [VALIDATING]],
+      ['the CommonJS copy', async () => ['--no-experimental-require-module', VALIDATING]],
+      ['a bundle without node_modules', bundled],
+    ])('loads class-validator only for a class with rules, and has a readable stack, in %s', async (_, command) => {
+      const database = await createTestDatabase();
+      onTestFinished(() => database.drop());
+      const { stdout } = await execute(process.execPath, await command(), {
+        cwd: tmpdir(),
+        env: { DATABASE: database.url },
+      });
+      expect(JSON.parse(stdout.trim().split('\n').at(-1) ?? '')).toEqual({
+        greeted: ['ada'],
+        wasLoaded: false,
+        stack: expect.stringMatching(/^InvalidEventError: .*email must be an email.*at (async )?OutboxService\.\w+/s),
+      });
     });
   });
 

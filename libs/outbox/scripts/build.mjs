@@ -14,7 +14,7 @@ const compiler = fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescrip
 const { status } = spawnSync(process.execPath, [compiler, '-b'], { cwd: library, stdio: 'inherit' });
 if (status !== 0) process.exit(status ?? 1);
 
-update(dist, await bundle(join(library, 'build'), dist), /\.(c?js|map)$/);
+update(dist, await bundle(join(library, 'build'), dist), /\.(c?js|map|d\.ts)$/);
 
 const page = 'dashboard/page';
 rmSync(join(dist, page), { recursive: true, force: true });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { isAbsolute, join, posix } from 'node:path';
 import { build } from 'rolldown';
 import { addCommonJsBridges } from './commonjs-bridges.mjs';
+import { readDeclarations } from './declarations.mjs';
 
 const subpaths = Object.values(JSON.parse(readFileSync(new URL('../subpaths.json', import.meta.url), 'utf8')));
 const ENTRIES = ['index', ...subpaths.map(({ folder }) => `${folder}/index`)];
@@ -19,7 +20,6 @@ export async function bundle(compiled, dist) {
   const esm = await bundleEntries(compiled, [...ENTRIES, 'cli/main'], {
     dir: dist,
     format: 'esm',
-    sourcemap: true,
     entryFileNames: '[name].js',
     chunkFileNames: 'chunks/[name].js',
   });
@@ -36,6 +36,7 @@ export async function bundle(compiled, dist) {
   });
   const files = new Map([
     ...[...esm, ...commonJs].map((file) => [file.fileName, file.code ?? file.source]),
+    ...readDeclarations(compiled, ENTRIES),
     ...ENTRIES.map((entry) => [`${entry}.d.cts`, DECLARATIONS]),
     ['require-esm.cjs', readFileSync(new URL('require-esm.cjs', import.meta.url), 'utf8')],
   ]);
@@ -51,7 +52,6 @@ async function bundleEntries(compiled, entries, outputOptions) {
     treeshake: false,
     tsconfig: false,
     write: false,
-    plugins: [{ name: 'compiler-source-maps', load: loadWithSourceMap }],
     output: {
       ...outputOptions,
       comments: false,
@@ -62,11 +62,6 @@ async function bundleEntries(compiled, entries, outputOptions) {
     },
   });
   return output;
-}
-
-function loadWithSourceMap(path) {
-  if (!isAbsolute(path)) return null;
-  return { code: readFileSync(path, 'utf8'), map: readFileSync(`${path}.map`, 'utf8') };
 }
 
 function redirectEsmOnlyClients(code, { fileName }) {

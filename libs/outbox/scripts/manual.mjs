@@ -8,7 +8,9 @@ export const MANUAL = ['README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs'];
 /** The folders of `docs` that stay in the repository: the contributors' pages and the site's configuration. */
 export const NOT_SHIPPED = ['docs/contributing', 'docs/site'];
 
-const CODE_BLOCK_OR_LINK = /^```[\s\S]*?^```$|\[([^[\]]+)\]\(([^)\s]+)\)/gm;
+const README = readFileSync(new URL('README.md', ROOT), 'utf8');
+
+const CODE_BLOCK_OR_LINK = /^```[\s\S]*?^```$|!?\[([^[\]]+)\]\(([^)\s]+)\)/gm;
 
 /** @returns {Map<string, string | Buffer>} the content of each file by its path in the package. */
 export function readManual() {
@@ -24,11 +26,14 @@ export function readManual() {
 
 /** @param {string} path */
 function isShipped(path) {
+  // The screenshots are as large as all pages together.
+  if (path.endsWith('.png')) return README.includes(path);
   return MANUAL.some((part) => path.startsWith(part)) && !NOT_SHIPPED.some((folder) => path.startsWith(folder));
 }
 
 /**
- * The package has no tests, sources or contributors' pages, so a link to one becomes its text and its repository path.
+ * The package has no tests, sources or contributors' pages, and only the README's screenshots. A link to a missing file
+ * becomes its text and its repository path.
  *
  * @param {URL} page
  * @returns {string}
