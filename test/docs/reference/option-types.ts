@@ -53,7 +53,7 @@ const settingsOf = (server: object): object => ({
 });
 
 export const OPTION_TYPES: readonly OptionType[] = [
-  { name: 'OutboxModuleOptions', where: 'OutboxModule.forRoot(options)', resolve: outbox },
+  { name: 'OutboxRootOptions', where: 'OutboxModule.forRoot(options)', resolve: outbox },
   {
     name: 'DestinationOptions',
     where: 'destinations.<name> of OutboxModule',
