@@ -56,8 +56,18 @@ export class Application {
     await this.run('npm', ['run', 'test:e2e', ...limits], env);
   }
 
-  /** Replaces the sources with the guides' files and builds them. @returns the output folder. */
-  async buildReadme(builder, env) {
+  /** Builds the definition's own root module, or else the guides' files. @returns the output folder. */
+  async build(builder, env) {
+    const { appModule } = this.definition;
+    if (appModule === undefined) await this.writeGuides();
+    else await this.writeSource('app.module.ts', appModule);
+    await this.run('npm', ['run', 'build', '--', '--builder', builder], env);
+    const output = join(this.folder, `.dist-${builder}`);
+    await rename(join(this.folder, 'dist'), output);
+    return output;
+  }
+
+  async writeGuides() {
     await rm(join(this.folder, 'src'), { recursive: true });
     await mkdir(join(this.folder, 'src'));
     for (const guide of GUIDES) {
@@ -66,10 +76,6 @@ export class Application {
     }
     await this.copySource('app.module.ts');
     if ('@nestjs/platform-fastify' in this.definition.dependencies) await this.copySource('main-fastify.ts');
-    await this.run('npm', ['run', 'build', '--', '--builder', builder], env);
-    const output = join(this.folder, `.dist-${builder}`);
-    await rename(join(this.folder, 'dist'), output);
-    return output;
   }
 
   async versionOf(name) {

@@ -101,10 +101,10 @@ async function tryOut(row) {
     await once(`test ${row.application}`, async () =>
       application.test({ ...env, DATABASE_URL: await servers.createDatabase(row.postgres) }),
     );
-    const output = await once(`${row.builder} ${row.application}`, () => application.buildReadme(row.builder, env));
+    const output = await once(`${row.builder} ${row.application}`, () => application.build(row.builder, env));
     const program = join(output, row.platform === 'fastify' ? 'main-fastify.js' : 'main.js');
     const found = {
-      ...(await placeOrder(node, program, await servers.createDatabase(row.postgres))),
+      ...(await placeOrder(node, program, await servers.createDatabase(row.postgres), application.definition)),
       node: (await run(node, ['--print', 'process.versions.node'], {})).trim(),
       module: application.definition.type === 'esm' ? 'ESM' : 'CommonJS',
       tests:

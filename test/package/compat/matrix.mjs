@@ -1,6 +1,7 @@
 import library from '../../../libs/outbox/package.json' with { type: 'json' };
 import subpaths from '../../../libs/outbox/subpaths.json' with { type: 'json' };
 import workspace from '../../../package.json' with { type: 'json' };
+import { readmeApplication } from './readme.mjs';
 
 const range = (peer) => library.peerDependencies[peer];
 /** The oldest version that the library's peer range admits. */
@@ -55,7 +56,7 @@ export const applications = {
   },
   swc: { cli: '11', dependencies: { ...minimal('11'), '@swc/cli': '0.7', '@swc/core': '1' } },
   pnpm: { cli: '11', installer: 'pnpm', dependencies: minimal('11') },
-  'git-url': { cli: '11', source: 'git', dependencies: minimal('11') },
+  'git-url': { ...readmeApplication, source: 'git' },
 };
 
 const row = (name, application, differences) => ({

@@ -28,7 +28,8 @@ is shipped. The Fastify rows replace \`main.ts\`.
 ${rowsTable(results)}
 
 - \`lowest\` has the oldest supported version of every required peer.
-- \`webpack\` and \`swc\` use that builder of \`nest build\`. \`pnpm\` installs the tarball with pnpm 10, \`git-url\` installs the repository with npm.
+- \`webpack\` and \`swc\` use that builder of \`nest build\`. \`pnpm\` installs the tarball with pnpm 10, \`git-url\` installs the repository with npm
+  and runs the README's example instead.
 - The end-to-end test that Nest 10 generates never closes the application. Add \`afterEach(() => app.close())\`, as these rows do;
   otherwise the dispatcher keeps Jest from exiting.
 - [Module formats](contributing/decisions/0010-module-formats.md) explains which files Node, bundlers and Jest load.

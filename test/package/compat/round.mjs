@@ -6,13 +6,13 @@ import { findFreePort } from '../../../support/embedded-postgres/dist/free-port.
 import { query } from './servers.mjs';
 
 const TIMEOUT_MS = 90_000;
-const COUNTS = `select split_part(current_setting('server_version'), ' ', 1) as postgres,
+const countsSql = (shipments) => `select split_part(current_setting('server_version'), ' ', 1) as postgres,
   (select count(*)::int from outbox_event) as emitted,
   (select count(*)::int from processed_events) as processed,
-  (select count(*)::int from shipments) as shipped`;
+  (select count(*)::int from ${shipments}) as shipped`;
 
-/** Starts the guides' application, places an order and waits for its shipment. @returns the row counts. */
-export async function placeOrder(node, program, databaseUrl) {
+/** Starts the application, places an order and waits for its shipment. @returns the row counts. */
+export async function placeOrder(node, program, databaseUrl, { shipments = 'shipments' }) {
   const port = await findFreePort();
   const url = `http://127.0.0.1:${port}`;
   const env = {
@@ -41,7 +41,7 @@ export async function placeOrder(node, program, databaseUrl) {
       body: '{"amountCents": 1200}',
     });
     return await until('ship the order', async () =>
-      (await query(databaseUrl, COUNTS)).find(({ shipped }) => shipped > 0),
+      (await query(databaseUrl, countsSql(shipments))).find(({ shipped }) => shipped > 0),
     );
   } finally {
     child.kill('SIGTERM');

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { InboxModule, inboxMigrations, OutboxModule, outboxMigrations } from 'nestjs-transactional-outbox';
+import { InboxModule, OutboxModule, outboxAndInboxMigrations } from 'nestjs-transactional-outbox';
 import { Order, OrdersController, OrdersService } from './orders';
 import { outboxOptions } from './outbox.options';
 import { Shipment, ShippingController } from './shipping';
@@ -13,7 +13,7 @@ import { Shipment, ShippingController } from './shipping';
       url: process.env.DATABASE_URL,
       autoLoadEntities: true,
       synchronize: true,
-      migrations: [...outboxMigrations(), ...inboxMigrations()],
+      migrations: [...outboxAndInboxMigrations()],
       migrationsRun: true,
     }),
     TypeOrmModule.forFeature([Order, Shipment]),

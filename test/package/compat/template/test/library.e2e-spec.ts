@@ -3,7 +3,7 @@ import { Controller, type INestApplication, UseGuards } from '@nestjs/common';
 import { EventPattern, Transport } from '@nestjs/microservices';
 import { HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { Test } from '@nestjs/testing';
-import { InboxConsumer, InboxEvent, InboxGuard } from 'nestjs-transactional-outbox';
+import { InboxConsumer, InboxEvent, InboxGuard, InboxModule } from 'nestjs-transactional-outbox';
 import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
 import { InboxHealthIndicator, OutboxHealthIndicator } from 'nestjs-transactional-outbox/health';
 import { DataSource } from 'typeorm';
@@ -43,7 +43,7 @@ describe('the application', () => {
   beforeEach(async () => {
     const dashboard = OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] });
     const module = await Test.createTestingModule({
-      imports: [AppModule, TerminusModule.forRoot({ logger: false }), dashboard],
+      imports: [AppModule, InboxModule.forRoot({}), TerminusModule.forRoot({ logger: false }), dashboard],
       controllers: [BrokerController],
       providers: [InboxHealthIndicator, OutboxHealthIndicator],
     }).compile();
