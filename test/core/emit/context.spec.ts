@@ -26,7 +26,7 @@ import {
 
 const cls = ClsServiceManager.getClsService();
 
-// For OutboxModule.forRoot({ headers })
+// For OutboxModule.forRoot({ listeners: true, headers })
 const headers = () => ({ tenant: cls.get<string | undefined>('tenant') ?? null });
 
 // For InboxModule.forRoot({ aroundHandler })
