@@ -1,3 +1,4 @@
+import { shellWord } from '../core/support/log-text.js';
 import type { ConnectionOptions } from './session.js';
 import { printable } from './terminal.js';
 
@@ -19,8 +20,4 @@ function withoutPassword(text: string): string {
   url.password = '';
   for (const name of ['password', 'sslpassword']) url.searchParams.delete(name);
   return url.href;
-}
-
-function shellWord(text: string): string {
-  return /^[\w.:/@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

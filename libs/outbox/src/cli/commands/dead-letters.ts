@@ -8,6 +8,7 @@ import { parseId } from '../../operations/input/typed-text.js';
 import { type Limit, wholeNumber, withLimit, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { explainHolds } from '../holds.js';
 import {
   type DedupeWindowOptions,
   filterOf,
@@ -72,6 +73,7 @@ async function redrive(call: Invocation<Change>): Promise<CommandResult> {
   const plan = { summary: `Redrive ${pluralize(chosen, 'dead letter')}${rate}.`, data: { selected: chosen } };
   return runConfirmed(plan, options, terminal, async () => {
     const redriven = await deadLetters.redrive(filter, change, { limit, perSecond, confirmedIds });
+    await explainHolds(call, filter);
     return { data: { redriven }, text: `${pluralize(redriven, 'dead letter')} redriven.` };
   });
 }

@@ -2,6 +2,7 @@ import type { FailingEndpoint } from '../../operations/destinations/destination.
 import { withLimit, withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { explainHolds } from '../holds.js';
 import { requireKnownDestination, withFilter } from '../selection.js';
 import { formatTime, table } from '../terminal.js';
 
@@ -29,6 +30,7 @@ async function resume({ session, options, args, terminal }: Invocation<RecordedC
   await requireKnownDestination(destination, session);
   return runConfirmed({ summary: `Resume ${destination}.`, data: { destination } }, options, terminal, async () => {
     const isChanged = await services.destinations.resume(destination, change);
+    await explainHolds({ session, options, terminal }, { destination });
     return { data: { destination, isChanged }, text: `${destination} ${isChanged ? 'is resumed' : 'was not paused'}.` };
   });
 }

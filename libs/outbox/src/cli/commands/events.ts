@@ -10,6 +10,7 @@ import {
 import { durationMs, withChange, withLimit, withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { type ChangeOptions, manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { describeHold } from '../holds.js';
 import { filterOf, requireKnownDestination, withFilter } from '../selection.js';
 import { Failure, formatTime, pluralize, printable, UsageError } from '../terminal.js';
 import { eventPageText, timelineText } from './format-events.js';
@@ -68,14 +69,22 @@ async function retry({
   await requireKnownDestination(filter.destination, session);
 
   const selected = await services.events.countRetrying(filter);
-  if (selected === 0)
+  const holds = await services.events.findHolds(filter);
+  const probes = holds.some(({ reason }) => reason === 'breaker');
+  for (const hold of holds) if (hold.reason !== 'breaker') terminal.log(describeHold(hold, options));
+  if (selected === 0 && !probes)
     throw new Failure(
       'no retrying event matches. `outbox events show <id>` shows the state of an event, and `outbox failures` prints the commands that redrive dead letters.',
     );
-  const summary = `Retry ${pluralize(selected, 'event')} now.`;
+  const summary = selected === 0 ? 'Probe the receiver now.' : `Retry ${pluralize(selected, 'event')} now.`;
   return runConfirmed({ summary, data: { selected } }, options, terminal, async () => {
     const retried = await services.events.retryNow(filter, change);
-    return { data: { retried }, text: `${pluralize(retried, 'event')} due now.` };
+    if (probes)
+      terminal.log('A circuit breaker is open, so one event is sent first. The others follow unless it is refused.');
+    return {
+      data: { retried },
+      text: selected === 0 ? 'The probe is due now.' : `${pluralize(retried, 'event')} due now.`,
+    };
   });
 }
 

@@ -4,6 +4,7 @@ import { type Limit, withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { explainHolds } from '../holds.js';
 import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
 import type { ConnectionOptions } from '../session.js';
 import { Failure, formatTime, pluralize, table } from '../terminal.js';
@@ -47,6 +48,7 @@ async function release({
   return runConfirmed({ summary, data: { selected: dead.length, followers } }, options, terminal, async () => {
     let released = 0;
     for (const each of filters) released += await services.blockedKeys.release(each, change, { confirmedIds });
+    await explainHolds({ session, options, terminal }, filter);
     return { data: { released }, text: `${pluralize(released, 'aggregate')} released.` };
   });
 }

@@ -3,6 +3,7 @@ import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay
 import { wholeNumber, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { explainHolds } from '../holds.js';
 import {
   type DedupeWindowOptions,
   filterOf,
@@ -56,6 +57,7 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
       onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
     });
     progress.end();
+    await explainHolds({ session, options, terminal }, given);
     const isStopped = terminal.signal.aborted;
     return {
       data: { queued, isStopped },

@@ -1,5 +1,5 @@
 import type { Logger } from '@nestjs/common';
-import { describeError, logLine } from '../support/log-text.js';
+import { describeError, logLine, shellWord } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
 import type { Claim, WaitingRetries } from './queue/delivery-store.js';
 import type { Receiver } from './retry/receiver-store.js';
@@ -52,7 +52,7 @@ export class DispatchLog {
       ...this.where(),
       [hasMore ? 'atLeast' : 'count']: left,
     });
-    const command = `outbox events retry --destination ${this.destination} --reason fixed`;
+    const command = `outbox events retry --destination ${shellWord(this.destination)} --reason fixed`;
     this.logger.warn(`${line}. If the cause is fixed, run \`${command}\`.`);
   }
 

@@ -7,6 +7,11 @@ export function logLine(phrase: string, fields: Readonly<Record<string, string |
   ].join(' ');
 }
 
+/** Quotes a word of a suggested command, if a shell needs that. */
+export function shellWord(text: string): string {
+  return /^[\w.:/@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
+
 export const MAX_ERROR_CHARACTERS = 1000;
 const MAX_CAUSES = 3;
 

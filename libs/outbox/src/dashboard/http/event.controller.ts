@@ -55,7 +55,10 @@ export class EventController extends ApiController {
     const fields = Fields.ofFilter(body, RETRY_FILTER, CHANGE);
     const count = await this.services.events.retryNow(eventFilter(fields), this.operator.changeOf(request, fields));
     if (count === 0) throw new ConflictException('No matching event is retrying. Refresh the page.');
-    this.replies.json(response, { count });
+    const holds = (await this.services.events.findHolds(eventFilter(fields))).filter(
+      ({ reason }) => reason !== 'breaker',
+    );
+    this.replies.json(response, { count, ...(holds.length > 0 && { holds }) });
   }
 
   @Post('discard')

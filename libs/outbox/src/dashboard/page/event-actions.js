@@ -21,8 +21,11 @@ export function openRetry(filter, onDone) {
         ],
       };
     },
-    perform: async (change) =>
-      `${several((await post('events/retry', { ...filter, ...change })).count, 'event')} due now.`,
+    perform: async (change) => {
+      const { count, holds = [] } = await post('events/retry', { ...filter, ...change });
+      const reasons = holds.map(({ destination, reason }) => ` Nothing is sent while ${destination} is ${reason}.`);
+      return `${several(count, 'event')} due now.${reasons.join('')}`;
+    },
     onDone,
   });
 }

@@ -17,6 +17,8 @@ const CLAIMS_BETWEEN = 3;
 export class CatchUp {
   /** Set while On: the due time at which recent events begin, in µs since 1970. */
   private recentFromUs: number | undefined;
+  /** The due time that the last full claim for recent events has reached. */
+  private reachedUs: number | undefined;
   private claimsUntilTurn = 1;
   private retriesInARow = 0;
 
@@ -36,7 +38,9 @@ export class CatchUp {
     if (result.kind === 'nothing' && result.throttledMs !== undefined) this.claimsUntilTurn = 0;
     if (result.kind !== 'claimed' || result.claim.lastUs === undefined) return;
     this.claimsUntilTurn = 1;
-    if (countOldRetries(result.claim) > 0) this.skipPast(result.claim.lastUs);
+    const { lastUs } = result.claim;
+    if (lastUs === this.reachedUs && countOldRetries(result.claim) > 0) this.skipPast(lastUs);
+    this.reachedUs = lastUs;
   }
 
   noteOrdinaryClaim(result: ClaimAnswer, { wasFullScan }: { readonly wasFullScan: boolean }): void {
