@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Completion } from '../../libs/outbox/src/core/config/module-options.js';
 import { resolveTables } from '../../libs/outbox/src/core/config/resolve-tables.js';
 import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
-import { outboxNames } from '../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../libs/outbox/src/core/database/table-names.js';
 import type {
   Claim,
   DispatchStore,

@@ -1,4 +1,5 @@
-import { DataSourceClient, Turns } from '../../libs/outbox/src/core/database/sql.js';
+import { DataSourceClient } from '../../libs/outbox/src/core/database/application-clients.js';
+import { Turns } from '../../libs/outbox/src/core/database/turns.js';
 import { PostgresPartitionStore } from '../../libs/outbox/src/operations/partitions/postgres-partition-store.js';
 import type { OutboxApp } from './outbox-app.js';
 import { tableNames } from './outbox-queue.js';

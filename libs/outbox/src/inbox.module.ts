@@ -27,7 +27,7 @@ import { type BrokerServices, FailedMessages } from './brokers/shared/parking/fa
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
-import { applicationPoolSize } from './core/database/sql.js';
+import { applicationPoolSize } from './core/database/application-clients.js';
 import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './core/event/handlers.js';
 import { ConsumerHealth } from './core/inbox/consumer-health.js';
 import { InboxHandlers } from './core/inbox/discovery/inbox-handlers.js';

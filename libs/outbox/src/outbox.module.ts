@@ -24,7 +24,8 @@ import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './
 import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
 import { describeDataSource, nameOfToken, outboxToken } from './core/config/tokens.js';
-import { DataSourceClient, OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/sql.js';
+import { DataSourceClient } from './core/database/application-clients.js';
+import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
 import { ownTables } from './core/database/table-ownership.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 import { markExternalSql } from './core/dispatch/queue/destinations.sql.js';

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { claimDeliveriesSql } from '../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
 import { CLAIM_COLUMNS } from '../../../libs/outbox/src/core/dispatch/claim/claim-rows.js';
 import { claimValues } from '../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';

@@ -5,7 +5,7 @@ import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { FailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
-import { DataSourceClient } from '../../../libs/outbox/src/core/database/sql.js';
+import { DataSourceClient } from '../../../libs/outbox/src/core/database/application-clients.js';
 import { WakeUpConnection } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-listener.js';
 import { resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';

@@ -1,8 +1,8 @@
 import { ConnectionError } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ApplicationPool } from '../../../libs/outbox/src/core/database/application-clients.js';
 import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
-import { ApplicationPool } from '../../../libs/outbox/src/core/database/sql.js';
 import { runOwnTransaction } from '../../../libs/outbox/src/core/transaction/owned-transaction.js';
 import { WalStream } from '../../../libs/outbox/src/wal/reader/wal-stream.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';

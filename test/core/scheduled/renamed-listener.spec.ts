@@ -6,7 +6,7 @@ import { DataSource } from 'typeorm';
 import { expect, it } from 'vitest';
 import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
-import { outboxNames } from '../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { scheduledDestinationsSql } from '../../../libs/outbox/src/core/scheduled/scheduled.sql.js';
 import { orphansCheck } from '../../../libs/outbox/src/operations/doctor/delivery-checks.js';
 import { examinedAt } from '../../../libs/outbox/src/operations/doctor/examined.js';

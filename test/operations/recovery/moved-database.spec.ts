@@ -3,7 +3,7 @@ import { inboxSchemaSql, OutboxHealthService, PartitionService, RetentionService
 import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { mustPartitionStaySql } from '../../../libs/outbox/src/operations/partitions/partitions.sql.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { connectTestDatabase, createTestDatabase, type TestDatabase } from '../../support/database.js';

@@ -13,7 +13,8 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames, Turns } from '../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
+import { Turns } from '../../../libs/outbox/src/core/database/turns.js';
 import { stepUp, versionIn } from '../../../libs/outbox/src/core/schema/component.js';
 import { inboxComponent, resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
 import { outboxComponent } from '../../../libs/outbox/src/core/schema/outbox-schema.js';

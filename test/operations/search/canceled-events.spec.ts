@@ -2,7 +2,7 @@ import { EventLogService, OperationLogService, RetentionService } from 'nestjs-t
 import type { EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { ERASE_OPERATIONS, eraseOperationsSql } from '../../../libs/outbox/src/operations/erasure/erase-events.sql.js';
 import { SEARCH_EVENTS, searchEventsSql } from '../../../libs/outbox/src/operations/search/search-events.sql.js';
 import { outboxHere } from '../../cli/outbox-cli.js';

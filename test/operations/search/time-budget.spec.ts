@@ -67,7 +67,7 @@ describe('a search that no index serves', () => {
     });
   });
 
-  it('ignores timeBudgetMs if the filter has emittedAfter or a queue state, or once the search index exists', async () => {
+  it('returns a complete result despite timeBudgetMs when the search does not have to scan the whole log', async () => {
     await age('40 days');
     const complete = { events: [{ id: app.ids.dead }], searchedFrom: undefined, notes: [] };
     const search = (filter: object) => app.events.search({ aggregateId: 'B-7', ...filter }, { timeBudgetMs: 1 });

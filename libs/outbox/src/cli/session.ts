@@ -1,7 +1,8 @@
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
-import { DataSourceClient, type OutboxNames, outboxNames } from '../core/database/sql.js';
+import { DataSourceClient } from '../core/database/application-clients.js';
+import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
 import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/inbox-options.js';
 import { InProcessTransport } from '../core/listeners/transport/in-process-transport.js';

@@ -1,6 +1,8 @@
 import type { DataSource } from 'typeorm';
 import { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
-import { DataSourceClient, Turns, withQuestionMarks } from '../core/database/sql.js';
+import { DataSourceClient } from '../core/database/application-clients.js';
+import { withQuestionMarks } from '../core/database/sql.js';
+import { Turns } from '../core/database/turns.js';
 import type { InboxStore } from '../core/inbox/store/inbox-store.js';
 import { PostgresInboxStore } from '../core/inbox/store/postgres-inbox-store.js';
 import { SqliteInboxStore } from '../core/inbox/store/sqlite-inbox-store.js';

@@ -1,5 +1,7 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient, type OutboxNames, Turns } from '../core/database/sql.js';
+import { DataSourceClient } from '../core/database/application-clients.js';
+import type { OutboxNames } from '../core/database/table-names.js';
+import { Turns } from '../core/database/turns.js';
 import type { Signal } from '../core/support/background.js';
 import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
 import { RelayService } from '../wal/relay.service.js';

@@ -2,7 +2,7 @@ import { AssertionError } from 'node:assert';
 import type { EntityManager } from 'typeorm';
 import type { OutboxTableOptions } from '../core/config/module-options.js';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
-import { outboxNames } from '../core/database/sql.js';
+import { outboxNames } from '../core/database/table-names.js';
 import { type EventClass, requireEventDefinition } from '../core/event/definition.js';
 import { matchesPayload } from './payload-match.js';
 import { type EmittedEvent, PostgresTestStore } from './test-store.js';

@@ -1,7 +1,8 @@
 import type { INestApplicationContext, InjectionToken } from '@nestjs/common';
 import { DataSource, type EntityManager } from 'typeorm';
 import { outboxToken } from '../core/config/tokens.js';
-import { DataSourceClient, OUTBOX_NAMES, type OutboxNames } from '../core/database/sql.js';
+import { DataSourceClient } from '../core/database/application-clients.js';
+import { OUTBOX_NAMES, type OutboxNames } from '../core/database/table-names.js';
 import { OutboxDispatcher } from '../core/dispatch/outbox-dispatcher.js';
 import { OutboxService } from '../core/emit/outbox.service.js';
 import { ConfigurationError } from '../core/support/errors.js';

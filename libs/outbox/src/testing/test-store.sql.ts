@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../core/database/sql.js';
 import { DEAD, DONE, PENDING } from '../core/database/sql-fragments.js';
+import type { OutboxNames } from '../core/database/table-names.js';
 
 /**
  * Reads the logged events of type $1 (null for all), oldest first, including the current transaction's events. Locks

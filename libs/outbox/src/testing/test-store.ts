@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../core/database/sql.js';
+import type { SqlClient } from '../core/database/sql.js';
+import type { OutboxNames } from '../core/database/table-names.js';
 import type { EventEnvelope } from '../core/event/envelope.js';
 import { splitMarks } from '../core/event/sensitive.js';
 import { readAccess } from '../core/scheduled/scheduled-tables.js';

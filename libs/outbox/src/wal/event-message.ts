@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../core/database/sql.js';
+import type { OutboxNames } from '../core/database/table-names.js';
 
 /** The version of the message format. Increase it if older readers could not read the new format. */
 export const MESSAGE_FORMAT = 1;

@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../core/database/sql.js';
+import type { OutboxNames } from '../core/database/table-names.js';
 import { isPublished } from './control/relay-ddl.js';
 
 /**

@@ -1,4 +1,5 @@
-import { literal, type OutboxNames } from '../core/database/sql.js';
+import { literal } from '../core/database/sql.js';
+import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput } from '../core/emit/store/emitted-input.js';
 import { selectTakeover } from '../core/emit/store/event-relay.js';
 import { insertOrderedEventsSql } from '../core/emit/store/insert-events.sql.js';

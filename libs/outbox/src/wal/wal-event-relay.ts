@@ -1,9 +1,11 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../core/config/resolved-options.js';
+import { DataSourceClient } from '../core/database/application-clients.js';
 import type { DispatcherPool } from '../core/database/dispatcher-pool.js';
-import { DataSourceClient, type OutboxNames, type SqlRow } from '../core/database/sql.js';
-import { type Statement, statementOf } from '../core/database/statement.js';
+import type { SqlRow } from '../core/database/sql.js';
+import { type ApplicationStatement, statementOf } from '../core/database/statement.js';
+import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.js';
 import type { EventRelay, PendingEmit, RunningRelay } from '../core/emit/store/event-relay.js';
 import type { Signal } from '../core/support/background.js';
@@ -54,7 +56,7 @@ export class WalEventRelay implements EventRelay {
   }
 }
 
-type Statements = Readonly<Record<'toStreamedSlot' | 'toIdleSlot' | 'withoutSlot', Statement>>;
+type Statements = Readonly<Record<'toStreamedSlot' | 'toIdleSlot' | 'withoutSlot', ApplicationStatement>>;
 
 /** Stores events in `wal-only` mode: as WAL messages if a reader will receive them, and otherwise as rows. */
 class WalOnlyWriter {
@@ -62,7 +64,7 @@ class WalOnlyWriter {
   private readonly deduplicating: Statements;
 
   constructor(names: OutboxNames, options: { readonly preparesStatements: boolean }) {
-    const statement = (text: string): Statement => statementOf('outbox_emit', text, options);
+    const statement = (text: string): ApplicationStatement => statementOf('outbox_emit', text, options);
     const statements = (emitted: EmittedInput): Statements => ({
       toStreamedSlot: statement(sendEventsSql(names, emitted)),
       toIdleSlot: statement(sendEventsToIdleSlotSql(names, emitted)),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { resolveTables } from '../../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
 import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
 import { p } from '../../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';
 

@@ -3,7 +3,8 @@ import pg from 'pg';
 import type { Completion } from '../../../../libs/outbox/src/core/config/module-options.js';
 import { resolveTables } from '../../../../libs/outbox/src/core/config/resolve-tables.js';
 import { runSteps } from '../../../../libs/outbox/src/core/database/dispatcher-pool.js';
-import { outboxNames, type SqlClient, type SqlSteps } from '../../../../libs/outbox/src/core/database/sql.js';
+import type { SqlClient, SqlSteps } from '../../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
 import type {
   Claim,
   ClaimAnswer,

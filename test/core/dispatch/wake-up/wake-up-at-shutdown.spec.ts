@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ApplicationPool } from '../../../../libs/outbox/src/core/database/sql.js';
+import { ApplicationPool } from '../../../../libs/outbox/src/core/database/application-clients.js';
 import { startOutboxApp } from '../../../support/outbox-app.js';
 
 it('at shutdown, a dispatcher notifies other dispatchers before the DataSource is closed', async () => {

@@ -5,7 +5,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { resolveTables } from '../../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
 import { wakeUpChannel } from '../../../../libs/outbox/src/core/database/wake-up-channel.js';
 import { SCHEDULED_WAKE_UP } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
 import { watchClaims } from '../../../support/claim-watch.js';

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { DataSourceClient, type SqlClient } from '../../../../libs/outbox/src/core/database/sql.js';
+import { DataSourceClient } from '../../../../libs/outbox/src/core/database/application-clients.js';
+import type { SqlClient } from '../../../../libs/outbox/src/core/database/sql.js';
 import {
   WakeUpListener,
   type WakeUpListenerTimes,

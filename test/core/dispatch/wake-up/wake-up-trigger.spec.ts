@@ -9,7 +9,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
 import { wakeUpChannel } from '../../../../libs/outbox/src/core/database/wake-up-channel.js';
 import { type ClaimWatch, watchClaims } from '../../../support/claim-watch.js';
 import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
@@ -110,7 +110,7 @@ describe('the trigger for writers outside the library', () => {
     await eventually(() => expect(heard).toEqual(['b']));
   });
 
-  it('notifies from only one of the concurrent transactions for a destination, and blocks none of them', async () => {
+  it('sends one notification when two transactions emit to a destination at once, and neither has to wait', async () => {
     const heard = await hear();
     const [first, second] = [await connect(), await connect()];
     await second.query(`set lock_timeout = '2s'`);

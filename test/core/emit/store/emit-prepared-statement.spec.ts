@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { DataSource, type EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveTables } from '../../../../libs/outbox/src/core/config/resolve-tables.js';
-import { outboxNames } from '../../../../libs/outbox/src/core/database/sql.js';
+import { outboxNames } from '../../../../libs/outbox/src/core/database/table-names.js';
 import type { StorableEvent } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
 import { PostgresEventStore } from '../../../../libs/outbox/src/core/emit/store/postgres-event-store.js';
 import type { TransactionClient } from '../../../../libs/outbox/src/core/transaction/connection/transaction-client.js';

@@ -179,8 +179,8 @@ export class RetryLoop implements Sender {
   }
 
   /**
-   * Step 2. The call can end before a handler does, as on a timeout, or without reaching it. `process()` awaits a
-   * running handler and fails an unreached one, but still acknowledges duplicates and events of other types.
+   * Step 2. An interceptor can end the call while a handler still runs, and `process()` then waits for that handler. If
+   * the call never reaches a handler, the message fails, unless it is a duplicate or has a type that the handler ignores.
    */
   private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
     const culpritError = await this.crashWatch.begin(this.isInOutage);

@@ -1,5 +1,5 @@
 import { Option } from 'commander';
-import { applicationPoolSize } from '../../core/database/sql.js';
+import { applicationPoolSize } from '../../core/database/application-clients.js';
 import { resolveInboxOptions } from '../../core/inbox/inbox-options.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js';

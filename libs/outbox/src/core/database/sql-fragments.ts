@@ -1,5 +1,5 @@
 import type { Relay } from '../config/module-options.js';
-import type { OutboxNames } from './sql.js';
+import type { OutboxNames } from './table-names.js';
 
 // Values of the queue's `status` column. They are stored data, so changing one needs a migration. Statements interpolate
 // them instead of binding them, because a generic plan can use a partial index only with a literal.

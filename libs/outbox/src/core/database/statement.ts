@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 
 /** A statement that is run often on the application's own connections. */
-export interface Statement {
+export interface ApplicationStatement {
   readonly text: string;
   /** The name of the prepared statement; undefined if it must not be prepared. */
   readonly name: string | undefined;
@@ -12,7 +12,7 @@ export function statementOf(
   purpose: string,
   text: string,
   { preparesStatements }: { readonly preparesStatements: boolean },
-): Statement {
+): ApplicationStatement {
   const digest = createHash('sha256').update(text).digest('hex').slice(0, 16);
   return { text, name: preparesStatements ? `${purpose}_${digest}` : undefined };
 }

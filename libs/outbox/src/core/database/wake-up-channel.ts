@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { notifyDestinationsSql } from './notify-destinations.sql.js';
-import type { OutboxNames, SqlClient } from './sql.js';
+import type { SqlClient } from './sql.js';
+import type { OutboxNames } from './table-names.js';
 
 /**
  * Name of the NOTIFY channel of one outbox. A hash, because a channel has at most 63 bytes and is folded to lower case

@@ -2,7 +2,7 @@ import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { DispatcherPool } from '../database/dispatcher-pool.js';
-import type { OutboxNames } from '../database/sql.js';
+import type { OutboxNames } from '../database/table-names.js';
 import type { OnDead } from '../event/definition.js';
 import { detachHooks, type UnfinishedWork } from '../support/background.js';
 import { DeliveryError } from '../support/errors.js';

@@ -2,7 +2,7 @@ import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown, type O
 import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
-import type { OutboxNames } from '../database/sql.js';
+import type { OutboxNames } from '../database/table-names.js';
 import type { EventRelay, RunningRelay } from '../emit/store/event-relay.js';
 import { SCHEDULED_WAKE_UP } from '../emit/store/event-store.js';
 import { PostgresScheduledStore, presenceOf, ScheduledEvents } from '../scheduled/scheduled-events.js';

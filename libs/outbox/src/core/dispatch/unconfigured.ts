@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../database/sql.js';
+import type { SqlClient } from '../database/sql.js';
+import type { OutboxNames } from '../database/table-names.js';
 import { listMarksSql, markUnconfiguredSql } from './queue/destinations.sql.js';
 
 /** Destinations that exist in the database, but were missing from the configuration of a starting dispatcher. */

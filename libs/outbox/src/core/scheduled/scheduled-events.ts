@@ -1,8 +1,9 @@
 import type { Logger } from '@nestjs/common';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { type DispatcherPool, SHORT_LOCK_TIMEOUT_MS } from '../database/dispatcher-pool.js';
-import type { OutboxNames, SqlClient, SqlRow } from '../database/sql.js';
+import type { SqlClient, SqlRow } from '../database/sql.js';
 import { isCanceled, isLockTimeout } from '../database/sql-state.js';
+import type { OutboxNames } from '../database/table-names.js';
 import type { EventRelay } from '../emit/store/event-relay.js';
 import type { StorableEvent } from '../emit/store/event-store.js';
 import { PostgresEventStore } from '../emit/store/postgres-event-store.js';

@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../database/sql.js';
+import type { SqlClient } from '../database/sql.js';
+import type { OutboxNames } from '../database/table-names.js';
 import { READ_ACCESS_SQL, scheduledDestinationsSql } from './scheduled.sql.js';
 
 /** Whether the role may use the tables of scheduled events and dedupe keys, and whether any role has used them. */

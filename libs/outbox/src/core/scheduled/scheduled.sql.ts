@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../database/sql.js';
 import { milliseconds } from '../database/sql-fragments.js';
+import type { OutboxNames } from '../database/table-names.js';
 
 /**
  * Whether the tables $1 (scheduled events) and $2 (dedupe keys) exist and the role may use them, and whether they were

@@ -1,5 +1,5 @@
 import { identifier, resolveSchema } from '../config/resolve-tables.js';
-import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/sql.js';
+import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/table-names.js';
 import { ConfigurationError } from '../support/errors.js';
 import { componentKey, postgresDialect, type SchemaComponent, sqliteDialect } from './component.js';
 import { processedEvents } from './migrations/inbox-0001-processed-events.js';

@@ -1,6 +1,7 @@
 import type { OutboxTableOptions } from '../config/module-options.js';
 import { resolveSchema, resolveTables } from '../config/resolve-tables.js';
-import { literal, type OutboxNames, outboxNames, quoteIdentifier } from '../database/sql.js';
+import { literal } from '../database/sql.js';
+import { type OutboxNames, outboxNames, quoteIdentifier } from '../database/table-names.js';
 import { ConfigurationError } from '../support/errors.js';
 import { concurrentBuildSql } from './build-index.js';
 import {

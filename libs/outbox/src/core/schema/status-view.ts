@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../database/sql.js';
+import type { OutboxNames } from '../database/table-names.js';
 
 /** A view with one row for each event and destination. An event that is in neither the queue nor the archive was delivered. */
 export function statusViewBeforeRelay(names: OutboxNames): string {

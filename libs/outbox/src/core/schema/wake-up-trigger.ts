@@ -1,4 +1,4 @@
-import { type OutboxNames } from '../database/sql.js';
+import type { OutboxNames } from '../database/table-names.js';
 import { wakeUpChannel } from '../database/wake-up-channel.js';
 import { type OutboxSchemaOptions, resolveOutboxNames } from './outbox-schema.js';
 

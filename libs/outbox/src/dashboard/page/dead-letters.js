@@ -28,7 +28,7 @@ export class DeadLetters {
   #list = el('div', {});
   #pager = el('div', { class: 'pager' });
   #filter = {};
-  /** Ids after which the pages up to this one begin. */
+  /** The cursor of each page that was visited, for going back. The last is that of the current page. */
   #starts = [undefined];
   #found = { deadLetters: [], next: undefined };
   #chosen = new Set();

@@ -1,5 +1,5 @@
-import type { InboxNames, OutboxNames } from '../../core/database/sql.js';
 import { APPLICATION_CANCEL } from '../../core/database/sql-fragments.js';
+import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
 /** The newest $1 operator actions. Locks nothing. */
 export function listOperationsSql(names: OutboxNames): string {

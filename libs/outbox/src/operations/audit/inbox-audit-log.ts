@@ -1,6 +1,7 @@
 import type { FailedMessageKey } from '../../brokers/shared/parking/failed-message-store.js';
-import type { InboxNames, SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { SqlClient, SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
+import type { InboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { describeError } from '../../core/support/log-text.js';
 import { beginInboxOperationSql, finishInboxOperationSql, listInboxOperationsSql } from './audit.sql.js';

@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { queryRows } from '../query-rows.js';
 import { listOperationsSql } from './audit.sql.js';

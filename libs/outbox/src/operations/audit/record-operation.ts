@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { ManualChange } from '../../core/manual-changes/manual-change.js';
 
 /** The parameters with which a statement records its change in the audit log. */

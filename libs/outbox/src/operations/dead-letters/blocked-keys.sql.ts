@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { ofAggregate } from '../../core/dispatch/queue/delivery-expressions.js';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';

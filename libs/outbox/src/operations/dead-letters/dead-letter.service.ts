@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
 import { maskStoredEvent } from '../../core/event/sensitive.js';
 import { checkDeliveryIds, checkFilter, DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';

@@ -1,4 +1,5 @@
-import { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import { SqlClient } from '../../core/database/sql.js';
+import { OutboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';

@@ -1,6 +1,8 @@
 import type { DataSource } from 'typeorm';
+import { DataSourceClient } from '../../core/database/application-clients.js';
 import { detectPooler } from '../../core/database/detect-pooler.js';
-import { DataSourceClient, type OutboxNames, SqlRow } from '../../core/database/sql.js';
+import { SqlRow } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { StartUpChecks } from '../../core/config/module-options.js';
-import { type OutboxNames, relationsOf } from '../../core/database/sql.js';
+import { type OutboxNames, relationsOf } from '../../core/database/table-names.js';
 import { latestVersion, type SchemaComponent, type SchemaVersion } from '../../core/schema/component.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError, logLine } from '../../core/support/log-text.js';

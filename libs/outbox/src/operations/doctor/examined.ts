@@ -1,7 +1,8 @@
 import type { DataSource } from 'typeorm';
 import type { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
-import { applicationPoolSize, DataSourceClient, type OutboxNames, relationsOf } from '../../core/database/sql.js';
+import { applicationPoolSize, DataSourceClient } from '../../core/database/application-clients.js';
+import { type OutboxNames, relationsOf } from '../../core/database/table-names.js';
 import type { ResolvedInboxOptions } from '../../core/inbox/inbox-options.js';
 import type { SchemaComponent, SchemaVersion } from '../../core/schema/component.js';
 import { resolveInboxNames } from '../../core/schema/inbox-schema.js';

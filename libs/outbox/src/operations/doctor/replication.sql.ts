@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { MAY_REPLICATE } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 
 // These statements need no privileges and lock nothing. Columns added after PostgreSQL 14 are read through `to_jsonb`,
 // which yields null for a missing one.

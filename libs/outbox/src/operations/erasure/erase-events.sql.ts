@@ -1,5 +1,6 @@
-import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
+import { namedParameters } from '../../core/database/sql.js';
 import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID, DONE, isUnread } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
 import { UNTRACED } from '../../core/event/origin.js';
 import { MARKS_HEADER, ORIGIN_MARK } from '../../core/event/sensitive.js';

@@ -1,4 +1,4 @@
-import type { InboxNames } from '../../core/database/sql.js';
+import type { InboxNames } from '../../core/database/table-names.js';
 import { ERASED } from '../../core/manual-changes/erasure.js';
 
 // Statements for PostgreSQL and SQLite. A filter by aggregate digest scans the table and locks only the matches.

@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { toRawMessage } from '../../brokers/shared/parking/failed-message-store.js';
-import { type InboxNames, rowsOf, type SqlRow, withQuestionMarks } from '../../core/database/sql.js';
+import { rowsOf, type SqlRow, withQuestionMarks } from '../../core/database/sql.js';
+import type { InboxNames } from '../../core/database/table-names.js';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue } from '../../core/event/handlers.js';
 import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
@@ -50,7 +51,7 @@ export class MessageErasure {
       return { parked: own.length + Number(counts?.parked), results: Number(counts?.results), unattributed };
 
     for (const id of own) await query(queries.attributeMessageSql, digest, id);
-    // Results come first: finding them takes longest, and a message may be parked meanwhile.
+    // Erase the stored results first. That takes longest, and the next statements find any message parked meanwhile.
     const results = await query(queries.eraseResultsSql, digest);
     const failing = await query(queries.eraseFailuresSql, digest);
     const parked = await query(queries.eraseParkedSql, digest);

@@ -1,5 +1,6 @@
 import type { DataSource, EntityManager } from 'typeorm';
-import { type OutboxNames, rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql.js';
+import { rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/envelope.js';
 import { memberAt, peekJson } from '../../core/event/json.js';
 import { originDigest } from '../../core/event/origin.js';

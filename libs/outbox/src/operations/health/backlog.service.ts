@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { monotonicMs } from '../../core/support/timing.js';
 import { queryRows } from '../query-rows.js';
 import { readBacklogSql } from './health.sql.js';

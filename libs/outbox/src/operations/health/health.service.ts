@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';

@@ -1,4 +1,3 @@
-import type { InboxNames, OutboxNames } from '../../core/database/sql.js';
 import {
   DEAD,
   DONE,
@@ -9,6 +8,7 @@ import {
   PENDING,
   POLL,
 } from '../../core/database/sql-fragments.js';
+import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
 
 /** Fewer failures in a row than this are normal. */

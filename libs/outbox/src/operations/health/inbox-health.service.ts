@@ -1,4 +1,5 @@
-import type { InboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { InboxNames } from '../../core/database/table-names.js';
 import type { ConsumerHealth } from '../../core/inbox/consumer-health.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';

@@ -1,5 +1,6 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import type { BacklogFigures, OutboxTelemetry, RelayFigures } from '../../core/telemetry/outbox-telemetry.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { relayHealthOf } from '../../wal/relay-state.js';

@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { queryRows } from '../query-rows.js';
 import { readOverdueSql, readVitalSignsSql } from './health.sql.js';

@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 
 /** The temporary check constraint that lets the old log be attached as a partition without a scan. */
 export const BOUND_CONSTRAINT = 'outbox_partition_bound';

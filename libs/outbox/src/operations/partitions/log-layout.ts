@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { LONG_HOLDER_SQL, READ_LOG_LAYOUT_SQL } from './partitions.sql.js';

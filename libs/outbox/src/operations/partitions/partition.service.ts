@@ -1,5 +1,5 @@
-import type { Turn } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
+import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, fullJitterMs, systemRandom, waitFor } from '../../core/support/timing.js';

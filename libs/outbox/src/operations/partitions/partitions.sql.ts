@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 
 /**
  * Reads the partitions of the event log $1 (qualified) with their bounds on `id`. A log without partitions yields one

@@ -1,12 +1,7 @@
-import {
-  literal,
-  type OutboxNames,
-  type SqlClient,
-  type SqlRow,
-  type Turn,
-  type Turns,
-} from '../../core/database/sql.js';
+import { literal, type SqlClient, type SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import type { Turn, Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import {

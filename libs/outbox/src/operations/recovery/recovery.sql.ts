@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { PENDING, POLL, WAL } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 
 const APPLIES = `p.polrelid = c.oid and p.polcmd::text in ('*', command.code)
         and exists (select from unnest(p.polroles) r where r = 0 or pg_has_role(r, 'usage'))`;

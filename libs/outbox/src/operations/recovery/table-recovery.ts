@@ -1,5 +1,8 @@
 import type { DataSource, EntityManager } from 'typeorm';
-import { DataSourceClient, type InboxNames, type OutboxNames, type SqlClient, Turns } from '../../core/database/sql.js';
+import { DataSourceClient } from '../../core/database/application-clients.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
+import { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { pause } from '../../core/support/timing.js';
 import * as queries from './recovery.sql.js';

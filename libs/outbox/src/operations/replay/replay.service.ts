@@ -1,4 +1,5 @@
-import { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import { SqlClient } from '../../core/database/sql.js';
+import { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/envelope.js';
 import { checkFilter, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';

@@ -1,5 +1,6 @@
-import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
+import { namedParameters } from '../../core/database/sql.js';
 import { DONE, isUnread, PENDING } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';

@@ -1,5 +1,7 @@
 import { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
-import type { InboxNames, SqlClient, Turn, Turns } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { InboxNames } from '../../core/database/table-names.js';
+import type { Turn, Turns } from '../../core/database/turns.js';
 import { wholeNumber } from '../../core/support/options.js';
 import type { PruneRequest } from './retention.service.js';
 import { pruneProcessedEventsOnSqliteSql, pruneProcessedEventsSql } from './retention.sql.js';

@@ -1,5 +1,7 @@
-import { OutboxNames, SqlClient, Turns } from '../../core/database/sql.js';
+import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
+import { OutboxNames } from '../../core/database/table-names.js';
+import { Turns } from '../../core/database/turns.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { readLogLayout } from '../partitions/log-layout.js';
 import {

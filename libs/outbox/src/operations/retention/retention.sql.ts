@@ -1,5 +1,5 @@
-import type { InboxNames, OutboxNames } from '../../core/database/sql.js';
 import { APPLICATION_CANCEL, DONE, isUnread } from '../../core/database/sql-fragments.js';
+import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
 // These statements use now(), because an index cannot serve a comparison with the volatile clock_timestamp().
 

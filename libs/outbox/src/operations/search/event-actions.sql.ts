@@ -1,6 +1,7 @@
 import { causeOf, patternOf } from '../../core/database/failure-cause.js';
-import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
+import { namedParameters } from '../../core/database/sql.js';
 import { CANCELED_COLUMNS, CANCELLATION_DETAILS, DEAD, PENDING } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_READY, IS_UNORDERED } from '../../core/dispatch/queue/delivery-expressions.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';

@@ -1,5 +1,6 @@
 import type { DataSource } from 'typeorm';
-import { OutboxNames, SqlClient, SqlRow } from '../../core/database/sql.js';
+import { SqlClient, SqlRow } from '../../core/database/sql.js';
+import { OutboxNames } from '../../core/database/table-names.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
 import { parseTimestamp } from '../../core/event/instantiate.js';
 import { maskStoredEvent } from '../../core/event/sensitive.js';

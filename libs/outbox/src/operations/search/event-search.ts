@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
-import { OutboxNames, rowsOf, type SqlClient } from '../../core/database/sql.js';
+import { rowsOf, type SqlClient } from '../../core/database/sql.js';
 import { isCanceled, isInaccessible } from '../../core/database/sql-state.js';
+import { OutboxNames } from '../../core/database/table-names.js';
 import { EVENT_ID } from '../../core/manual-changes/filters.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { DAY_MS, monotonicMs, wallClockMs } from '../../core/support/timing.js';

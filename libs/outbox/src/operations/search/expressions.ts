@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { DEAD, DONE } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 
 /** An expression: the state of the delivery `d`. A redrive keeps the last error, but has not failed yet. */

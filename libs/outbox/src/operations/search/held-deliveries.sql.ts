@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { PENDING } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';

@@ -1,4 +1,4 @@
-import type { InboxNames } from '../../core/database/sql.js';
+import type { InboxNames } from '../../core/database/table-names.js';
 
 export type InboxTables = Pick<InboxNames, 'processed' | 'failed'>;
 

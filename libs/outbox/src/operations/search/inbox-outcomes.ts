@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import type { ConsumerOutcome } from './event-views.js';
 import * as queries from './inbox-outcomes.sql.js';
 

@@ -1,5 +1,4 @@
 import { hasCause } from '../../core/database/failure-cause.js';
-import type { OutboxNames } from '../../core/database/sql.js';
 import {
   CANCELED_AGGREGATE_ID,
   CANCELED_EVENT_ID,
@@ -8,6 +7,7 @@ import {
   isUnread,
   PENDING,
 } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 import { EVENT_FILTER } from '../../core/manual-changes/filters.js';
 import { filterParameters } from '../filter-parameters.js';

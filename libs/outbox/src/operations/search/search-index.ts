@@ -1,5 +1,7 @@
-import type { OutboxNames, SqlClient, Turns } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import type { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { waitFor } from '../../core/support/timing.js';
 import { headerKey } from './expressions.js';

@@ -1,7 +1,10 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient, type OutboxNames, type SqlClient, Turns } from '../../core/database/sql.js';
+import { DataSourceClient } from '../../core/database/application-clients.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import { POLL, WAL, WAL_ONLY } from '../../core/database/sql-fragments.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { Turns } from '../../core/database/turns.js';
 import { byTheRelay, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { monotonicMs } from '../../core/support/timing.js';
 import { withConnection } from '../../core/transaction/owned-transaction.js';

@@ -1,4 +1,5 @@
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { monotonicMs, pause } from '../../core/support/timing.js';
 import { parseLsn, type RelayState, readRelay } from '../relay-state.js';
 import { FLUSH_WAL_SQL, SET_MILESTONE_SQL } from './replication-slot.sql.js';

@@ -1,4 +1,5 @@
-import { literal, namedParameters, type OutboxNames } from '../../core/database/sql.js';
+import { literal, namedParameters } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { publicationOf } from './relay-ddl.js';
 
 /** Sets the relay mode to $1. A sequence is not transactional, so every transaction sees the change at once. */

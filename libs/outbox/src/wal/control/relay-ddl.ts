@@ -1,5 +1,6 @@
-import { literal, type OutboxNames, quoteIdentifier } from '../../core/database/sql.js';
+import { literal } from '../../core/database/sql.js';
 import { WAL_ONLY } from '../../core/database/sql-fragments.js';
+import { type OutboxNames, quoteIdentifier } from '../../core/database/table-names.js';
 import { findUnreadEventsSql } from '../reader/queue-unread-events.sql.js';
 
 // DDL, locks, cursors and expressions. They cannot be prepared, so they are not in a *.sql.ts file.

@@ -1,5 +1,6 @@
-import type { OutboxNames, SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import { isCanceled } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { RelayNotChangedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, pause } from '../../core/support/timing.js';

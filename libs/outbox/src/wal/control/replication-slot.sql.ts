@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { MAY_REPLICATE } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { publicationOf, slotNameOf } from './relay-ddl.js';
 
 /** Returns one row with the settings and privileges that logical replication needs. */

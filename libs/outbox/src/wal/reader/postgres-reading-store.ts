@@ -1,5 +1,6 @@
-import type { OutboxNames, SqlClient, SqlRow, SqlSteps, Statement } from '../../core/database/sql.js';
+import type { SqlClient, SqlRow, SqlSteps, Statement } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/envelope.js';
 import { describeError, storableText } from '../../core/support/log-text.js';
 import { monotonicMs } from '../../core/support/timing.js';

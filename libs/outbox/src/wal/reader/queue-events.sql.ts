@@ -1,4 +1,5 @@
-import { namedParameters, type OutboxNames } from '../../core/database/sql.js';
+import { namedParameters } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 import { isPublished } from '../control/relay-ddl.js';
 

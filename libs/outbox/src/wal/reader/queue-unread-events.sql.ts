@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../core/database/sql.js';
 import { isRestored, isUnread } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 
 /** The current snapshot, and a time that is not earlier than any event in it. */

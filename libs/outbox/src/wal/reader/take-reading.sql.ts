@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 
 /** The `owner` while a switch to polling holds the reader's lease; see `RelayState.isEnding`. */
 export const SWITCH_TO_POLLING = 'switch to polling';

@@ -1,8 +1,10 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
+import { DataSourceClient } from '../../core/database/application-clients.js';
 import { onDestroy } from '../../core/database/on-destroy.js';
-import { DataSourceClient, type OutboxNames, type SqlClient, type SqlSteps } from '../../core/database/sql.js';
+import type { SqlClient, SqlSteps } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
 import { byTheRelay } from '../../core/manual-changes/manual-change.js';
 import { ConnectionError } from '../../core/support/errors.js';
 import { describeError, logLine, storableText } from '../../core/support/log-text.js';

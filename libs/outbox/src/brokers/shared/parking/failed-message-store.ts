@@ -1,7 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import { classify, type FailureCause } from '../../../core/database/failure-cause.js';
 import { byteaText } from '../../../core/database/pg-native.js';
-import { type InboxNames, type SqlClient, type SqlRow, withQuestionMarks } from '../../../core/database/sql.js';
+import { type SqlClient, type SqlRow, withQuestionMarks } from '../../../core/database/sql.js';
+import type { InboxNames } from '../../../core/database/table-names.js';
 import type { RawMessage } from '../../../formats/message.js';
 import * as queries from './failed-messages.sql.js';
 

@@ -1,4 +1,4 @@
-import type { InboxNames } from '../../../core/database/sql.js';
+import type { InboxNames } from '../../../core/database/table-names.js';
 
 /** Counts a failure. $1 consumer, $2 message id, $3 event type or null, $4 error, $5 aggregate digest or null. One row, `attempts`. Locks that row. */
 export function countFailureSql({ failed }: InboxNames): string {

@@ -1,5 +1,6 @@
-import { namedParameters, type OutboxNames } from '../../database/sql.js';
+import { namedParameters } from '../../database/sql.js';
 import { PENDING } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, ofAggregate, timeOfUs } from '../queue/delivery-expressions.js';
 
 export const SET_ASIDE = namedParameters({

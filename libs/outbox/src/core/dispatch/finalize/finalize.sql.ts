@@ -1,6 +1,7 @@
 import type { Completion } from '../../config/module-options.js';
-import { namedParameters, type OutboxNames } from '../../database/sql.js';
+import { namedParameters } from '../../database/sql.js';
 import { DEAD, DONE, milliseconds, PENDING } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
 
 export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });

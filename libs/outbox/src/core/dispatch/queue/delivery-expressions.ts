@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../database/sql.js';
 import { PENDING } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 
 /** The predicate of the index `…_unordered` (destination, available_at, id), for the alias `d`. */
 export const IS_UNORDERED = `d.status = ${PENDING} and d.lane is null`;

@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../database/sql.js';
 import { LANES, milliseconds, PENDING } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { IS_UNORDERED } from './delivery-expressions.js';
 
 /** Creates the rows of destination $1 and its lanes if they are missing. Neither locks nor waits for existing rows. */

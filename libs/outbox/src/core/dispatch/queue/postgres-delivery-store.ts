@@ -1,7 +1,6 @@
 import type { Completion } from '../../config/module-options.js';
 import {
   bigints,
-  type OutboxNames,
   type SqlClient,
   type SqlSteps,
   type Statement,
@@ -9,6 +8,7 @@ import {
   type StepResult,
 } from '../../database/sql.js';
 import { isInaccessible, withAsciiFallback } from '../../database/sql-state.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
 import { type ClaimFacts, factsOf, toClaimResult } from '../claim/claim-rows.js';
 import { claimValues } from '../claim/claim-steps.js';

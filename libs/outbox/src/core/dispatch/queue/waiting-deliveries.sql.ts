@@ -1,5 +1,6 @@
-import { namedParameters, type OutboxNames } from '../../database/sql.js';
+import { namedParameters } from '../../database/sql.js';
 import { FAILURES_IN_A_ROW, PENDING } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
 
 export const RESUME_CHOSEN = namedParameters({ destination: 'text', resumes: 'json' });

@@ -1,5 +1,6 @@
-import { namedParameters, type OutboxNames } from '../../database/sql.js';
+import { namedParameters } from '../../database/sql.js';
 import { milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 
 export const COUNT_WAITING_RETRIES = namedParameters({ destination: 'text', attemptTimesMs: 'float8[]' });
 export const RETRY_EARLY = namedParameters({

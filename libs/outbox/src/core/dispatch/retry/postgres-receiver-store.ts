@@ -1,5 +1,6 @@
-import type { OutboxNames, SqlSteps, Statement, Step } from '../../database/sql.js';
+import type { SqlSteps, Statement, Step } from '../../database/sql.js';
 import { withAsciiFallback } from '../../database/sql-state.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import type { FailureNote, FailureStreak, ReceiverState, ReceiverStore, TripRequest } from './receiver-store.js';
 import * as sql from './receivers.sql.js';
 

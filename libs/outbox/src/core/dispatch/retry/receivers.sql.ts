@@ -1,5 +1,6 @@
-import { namedParameters, type OutboxNames } from '../../database/sql.js';
+import { namedParameters } from '../../database/sql.js';
 import { inMs, milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { ERASED } from '../../manual-changes/erasure.js';
 
 /** The table of a receiver's row. The columns for the circuit breaker and the failures are the same in both. */

@@ -1,6 +1,8 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { ApplicationPool, type OutboxNames, type SqlClient } from '../../database/sql.js';
+import { ApplicationPool } from '../../database/application-clients.js';
+import type { SqlClient } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../../database/wake-up-channel.js';
 import { Signal } from '../../support/background.js';
 import { describeError, logLine } from '../../support/log-text.js';

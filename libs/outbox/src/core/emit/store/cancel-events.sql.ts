@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../database/sql.js';
 import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { releaseDedupeKeys } from './release-dedupe-keys.js';
 
 /** Audit log ids are 32-bit. Cancellations are not recorded above this id, to leave ids for operator actions. */

@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
 
 /**
  * $1 is the list of events as one JSON text (see `toEventRows`), because a set of arrays costs three times as much to

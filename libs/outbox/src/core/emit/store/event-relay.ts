@@ -1,7 +1,8 @@
 import type { DispatcherPool } from '../../database/dispatcher-pool.js';
-import type { OutboxNames, SqlRow } from '../../database/sql.js';
+import type { SqlRow } from '../../database/sql.js';
 import { POLL, WAL } from '../../database/sql-fragments.js';
-import type { Statement } from '../../database/statement.js';
+import type { ApplicationStatement } from '../../database/statement.js';
+import type { OutboxNames } from '../../database/table-names.js';
 
 /**
  * All that emit and dispatch know about the optional relay, which `wal/` implements.
@@ -27,7 +28,7 @@ export type Takeover = 'nothing' | 'deliveries' | 'events';
 export interface PendingEmit {
   readonly hasDedupeKey: boolean;
   /** Runs a statement in the caller's transaction, with the parameters of emitted-input.ts, and returns its row. */
-  execute(statement: Statement): Promise<SqlRow>;
+  execute(statement: ApplicationStatement): Promise<SqlRow>;
 }
 
 export interface RunningRelay {

@@ -1,5 +1,5 @@
-import type { OutboxNames } from '../../database/sql.js';
 import { LANES } from '../../database/sql-fragments.js';
+import type { OutboxNames } from '../../database/table-names.js';
 
 /** The SQL expression for each column of a new delivery. */
 interface DeliveryColumns {

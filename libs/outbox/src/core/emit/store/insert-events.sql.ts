@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import { ALL_EMITTED, EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
 import { RELAYED_XID, selectTakeover } from './event-relay.js';
 import { insertDeliveries } from './insert-deliveries.js';

@@ -1,6 +1,7 @@
 import { byteaText } from '../../database/pg-native.js';
-import type { OutboxNames, SqlRow } from '../../database/sql.js';
-import { type Statement, statementOf } from '../../database/statement.js';
+import type { SqlRow } from '../../database/sql.js';
+import { type ApplicationStatement, statementOf } from '../../database/statement.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import type { PgResult } from '../../transaction/connection/pg-client.js';
 import type { TransactionClient } from '../../transaction/connection/transaction-client.js';
 import { endedError } from '../../transaction/transaction-errors.js';
@@ -10,13 +11,13 @@ import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
 import * as sql from './insert-events.sql.js';
 
-type Statements = Readonly<Record<'unordered' | 'ordered', Statement>>;
+type Statements = Readonly<Record<'unordered' | 'ordered', ApplicationStatement>>;
 
 export class PostgresEventStore implements EventStore {
   private readonly plain: Statements;
   private readonly deduplicating: Statements;
-  private readonly atCommit: Statement;
-  private readonly scheduling: Statement;
+  private readonly atCommit: ApplicationStatement;
+  private readonly scheduling: ApplicationStatement;
 
   /** The takeover that was last seen, if any. Each statement checks the current one itself. */
   private takeover: Takeover | undefined;
@@ -27,7 +28,7 @@ export class PostgresEventStore implements EventStore {
     private readonly relay: Pick<EventRelay, 'store'>,
     options: { readonly preparesStatements: boolean },
   ) {
-    const statement = (text: string): Statement => statementOf('outbox_emit', text, options);
+    const statement = (text: string): ApplicationStatement => statementOf('outbox_emit', text, options);
     const statements = (emitted: EmittedInput): Statements => ({
       unordered: statement(sql.insertUnorderedEventsSql(names, emitted)),
       ordered: statement(sql.insertOrderedEventsSql(names, emitted)),
@@ -82,7 +83,7 @@ export class PostgresEventStore implements EventStore {
   }
 
   /** Takes one round trip, unless the relay has started or stopped taking over events since the last emit. */
-  private async insertNow(emit: PendingEmit, statement: Statement, count: number): Promise<StoredEvents> {
+  private async insertNow(emit: PendingEmit, statement: ApplicationStatement, count: number): Promise<StoredEvents> {
     for (;;) {
       const wasTakenOver = this.takeover === 'events';
       const row = await (wasTakenOver ? this.relay.store(emit) : emit.execute(statement));

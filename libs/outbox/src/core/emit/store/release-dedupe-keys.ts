@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
 
 /**
  * Common table expressions that update the dedupe keys of canceled events. A key is deleted if all of its events are

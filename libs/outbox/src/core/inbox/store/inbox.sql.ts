@@ -1,4 +1,5 @@
-import { type InboxNames, namedParameters } from '../../database/sql.js';
+import { namedParameters } from '../../database/sql.js';
+import type { InboxNames } from '../../database/table-names.js';
 
 export const RECORD_PARAMETERS = namedParameters({
   consumer: 'text',

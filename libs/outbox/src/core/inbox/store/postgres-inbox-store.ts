@@ -1,8 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import { byteaText } from '../../database/pg-native.js';
-import type { InboxNames } from '../../database/sql.js';
 import { isTransientError } from '../../database/sql-state.js';
-import { type Statement, statementOf } from '../../database/statement.js';
+import { type ApplicationStatement, statementOf } from '../../database/statement.js';
+import type { InboxNames } from '../../database/table-names.js';
 import { transactionClientOf } from '../../transaction/connection/transaction-client.js';
 import {
   type AppliedPosition,
@@ -30,8 +30,8 @@ interface ProcessedRow {
 type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly content_digest: null });
 
 export class PostgresInboxStore implements InboxStore {
-  private readonly recordStatement: Statement;
-  private readonly recordAllStatement: Statement;
+  private readonly recordStatement: ApplicationStatement;
+  private readonly recordAllStatement: ApplicationStatement;
 
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statement. */
   constructor(

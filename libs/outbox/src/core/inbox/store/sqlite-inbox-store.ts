@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
-import { type InboxNames, withQuestionMarks } from '../../database/sql.js';
+import { withQuestionMarks } from '../../database/sql.js';
 import { isTransientError } from '../../database/sql-state.js';
+import type { InboxNames } from '../../database/table-names.js';
 import {
   type AppliedPosition,
   type PositionKey,

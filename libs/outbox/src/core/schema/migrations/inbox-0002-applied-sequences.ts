@@ -1,4 +1,4 @@
-import type { InboxNames } from '../../database/sql.js';
+import type { InboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../component.js';
 
 /**

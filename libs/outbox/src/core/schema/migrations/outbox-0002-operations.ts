@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../component.js';
 import { statusViewBeforeRelay } from '../status-view.js';
 import { firstStatusView } from './outbox-0001-event-log-and-delivery-queue.js';

@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../component.js';
 import { statusView, statusViewBeforeRelay } from '../status-view.js';
 

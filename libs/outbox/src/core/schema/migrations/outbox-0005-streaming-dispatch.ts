@@ -1,4 +1,5 @@
-import { literal, type OutboxNames } from '../../database/sql.js';
+import { literal } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../component.js';
 
 /**

@@ -1,0 +1,49 @@
+import type { DataSource, DataSourceOptions } from 'typeorm';
+import { withConnection } from '../transaction/owned-transaction.js';
+import { rowsOf, type SqlClient, type SqlRow } from './sql.js';
+
+/** Statements on the application's own pool, never inside a transaction of the caller. For rare work, not for dispatch. */
+export class DataSourceClient implements SqlClient {
+  constructor(
+    private readonly dataSource: DataSource,
+    /** Lets a statement wait for a lock longer than the database timeout. */
+    private readonly lockLimitMs = 0,
+  ) {}
+
+  async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
+    const raw: unknown = await withConnection(
+      this.dataSource,
+      (runner) => this.dataSource.query(text, [...values], runner),
+      this.lockLimitMs,
+    );
+    return { rows: rowsOf(raw) };
+  }
+}
+
+interface PgClient {
+  query(text: string, values: unknown[]): Promise<{ rows: SqlRow[] }>;
+}
+
+/**
+ * Runs single statements on the application's pool, outside the caller's transaction. It bypasses TypeORM's query
+ * handling, which would add noticeably to the latency of a wake-up.
+ */
+export class ApplicationPool implements SqlClient {
+  constructor(private readonly dataSource: DataSource) {}
+
+  /** Also rejects if the DataSource is not initialized or has been destroyed. */
+  async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
+    return withConnection(this.dataSource, async (runner) => {
+      const client: PgClient = await runner.connect();
+      return client.query(text, [...values]);
+    });
+  }
+}
+
+/** The default of pg-pool. */
+const DEFAULT_POOL_SIZE = 10;
+
+export function applicationPoolSize(options: DataSourceOptions): number {
+  const { poolSize, extra } = options as { readonly poolSize?: number; readonly extra?: { readonly max?: number } };
+  return extra?.max ?? poolSize ?? DEFAULT_POOL_SIZE;
+}
