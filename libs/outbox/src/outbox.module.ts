@@ -19,7 +19,12 @@ import {
   featureModule,
   withFeatureDestinations,
 } from './core/config/feature-routes.js';
-import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxRootOptions } from './core/config/module-options.js';
+import type {
+  OutboxFeatureOptions,
+  OutboxModuleExtras,
+  OutboxModuleOptions,
+  OutboxRootOptions,
+} from './core/config/module-options.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
@@ -156,10 +161,10 @@ const TELEMETRY = Symbol('OutboxModule:telemetry');
 /** The services that an application may inject; those of a named DataSource through `getOutboxToken`. */
 const EXPORTED = [OutboxService, OutboxDispatcher, ...OPERATING_SERVICES];
 
-/** The interface of a class passed as `useClass` or `useExisting`. */
-export interface OutboxOptionsFactory {
+/** The interface of a class passed as `useClass` or `useExisting`. For `listeners: true`, `Options` is OutboxRootOptions. */
+export interface OutboxOptionsFactory<Options extends OutboxRootOptions = OutboxModuleOptions> {
   /** Called once at startup. If it throws, startup fails. */
-  createOutboxOptions(): OutboxRootOptions | Promise<OutboxRootOptions>;
+  createOutboxOptions(): Options | Promise<Options>;
 }
 
 const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =

@@ -21,6 +21,19 @@ declare const events: readonly OrderPlaced[];
 
 /** A line of a snippet that ends in "// error <code>" must have that error, and no other line may have one. */
 const snippets = {
+  'the types of a configuration keep their required members, and have a form for listeners: true': `
+import {
+  defineOutboxConfig, type OutboxConfig, OutboxModule, type OutboxOptionsFactory, type OutboxRootOptions,
+} from 'nestjs-transactional-outbox';
+declare const config: OutboxConfig;
+declare const factory: OutboxOptionsFactory;
+export const counts = async () => [config.outbox?.routes.length, (await factory.createOutboxOptions()).routes.length];
+class ShortForm implements OutboxOptionsFactory<OutboxRootOptions> {
+  createOutboxOptions() { return { listeners: true }; }
+}
+OutboxModule.forRootAsync({ useClass: ShortForm });
+defineOutboxConfig({ dataSource: config.dataSource, outbox: { listeners: true } });
+`,
   'emit() accepts an event or a list, with or without a manager, and returns the ids': `${IMPORTS}
 const headers = { tenant: 'north' };
 export const calls: Promise<string[]>[] = [

@@ -19,7 +19,7 @@ import { createOutboxOperations, type OutboxOperations } from '../operations/ope
 import { outboxTables, TableRecovery } from '../operations/recovery/table-recovery.js';
 import { RestoredEvents } from '../wal/reader/postgres-reading-store.js';
 import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
-import type { OutboxConfig } from './configuration/outbox-config.js';
+import type { LoadedConfig } from './configuration/outbox-config.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
 
 export interface ConnectionOptions {
@@ -37,7 +37,7 @@ export class Session {
   private services: OutboxServices | undefined;
 
   private constructor(
-    readonly config: OutboxConfig | undefined,
+    readonly config: LoadedConfig | undefined,
     private readonly given: ConnectionOptions,
     private readonly terminal: Terminal,
     private readonly access: Access,

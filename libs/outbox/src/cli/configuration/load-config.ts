@@ -10,7 +10,7 @@ import { UnexpectedStateError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { loadTypeScript } from '../init/project.js';
 import { UsageError } from '../terminal.js';
-import type { OutboxConfig } from './outbox-config.js';
+import type { LoadedConfig } from './outbox-config.js';
 
 const FILE_NAMES = ['outbox.config.js', 'outbox.config.mjs', 'outbox.config.cjs'];
 const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
@@ -23,7 +23,7 @@ const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
 export async function loadConfig(
   { config: file, dotenv }: { readonly config?: string; readonly dotenv?: string },
   workingDirectory: string,
-): Promise<OutboxConfig | undefined> {
+): Promise<LoadedConfig | undefined> {
   const found = file ?? FILE_NAMES.find((name) => existsSync(resolve(workingDirectory, name)));
   if (found === undefined) return undefined;
   const path = resolve(workingDirectory, found);
@@ -33,7 +33,7 @@ export async function loadConfig(
   return load(path, importFile);
 }
 
-export function connectionOptionsOf({ dataSource }: OutboxConfig): DataSourceOptions {
+export function connectionOptionsOf({ dataSource }: LoadedConfig): DataSourceOptions {
   // SQL Server's options have a member named `options` too, so the check does not narrow the type.
   return ('options' in dataSource ? dataSource.options : dataSource) as DataSourceOptions;
 }
@@ -42,7 +42,7 @@ export function connectionOptionsOf({ dataSource }: OutboxConfig): DataSourceOpt
  * Reads `.env` only if the configuration file fails or selects no database without it. The file may load other
  * variables itself, and reading `.env` first would then redirect the command to another database.
  */
-async function loadWithFallback(path: string, workingDirectory: string): Promise<OutboxConfig> {
+async function loadWithFallback(path: string, workingDirectory: string): Promise<LoadedConfig> {
   const first = load(path, importFile);
   if (await first.then(selectsDatabase, () => false)) return first;
   const missing = Object.entries(readEnvFile(undefined, workingDirectory)).filter(([name]) => !(name in process.env));
@@ -51,14 +51,14 @@ async function loadWithFallback(path: string, workingDirectory: string): Promise
   return load(path, importFileAgain);
 }
 
-function selectsDatabase(config: OutboxConfig): boolean {
+function selectsDatabase(config: LoadedConfig): boolean {
   const options = connectionOptionsOf(config);
   if (options.type !== 'postgres') return options.type !== undefined;
   const { url, database } = options.replication?.master ?? options;
   return Boolean(url || database || options.extra?.connectionString || process.env.PGDATABASE || process.env.PGHOST);
 }
 
-async function load(path: string, importer: typeof importFile): Promise<OutboxConfig> {
+async function load(path: string, importer: typeof importFile): Promise<LoadedConfig> {
   const given = await importer(path)
     .then(exportedConfig)
     .catch((error: unknown) => {
@@ -96,13 +96,13 @@ function defaultOf({ default: given }: { readonly default?: unknown }): unknown 
   return given;
 }
 
-function checked(given: unknown, path: string): OutboxConfig {
+function checked(given: unknown, path: string): LoadedConfig {
   const wrong = (what: string): UsageError =>
     new UsageError(`the configuration file ${path} ${what}. Its default export must be { dataSource, outbox, … }.`);
   if (typeof given !== 'object' || given === null) throw wrong('has no default export, or it is not an object');
   const unknown = Object.keys(given).find((key) => !KEYS.includes(key));
   if (unknown !== undefined) throw wrong(`has "${unknown}", which is not an option`);
-  const config = given as OutboxConfig; // its parts are checked where they are used
+  const config = given as LoadedConfig; // its parts are checked where they are used
   if (typeof config.dataSource !== 'object' || config.dataSource === null) throw wrong('has no "dataSource"');
   if (config.app !== undefined && typeof config.app !== 'function') throw wrong('has an "app" that is not a function');
   return config;
