@@ -8,10 +8,10 @@ interface Example {
   Payments: new () => { charge(event: object, attempt: object): Promise<void> };
 }
 
-it('the payment example completes a request that outlasts publishTimeoutMs', async () => {
+it('the payment example ends its request when the call is given up', async () => {
   const attempt = new AbortController();
   const service = createServer((_request, response) => {
-    attempt.abort(); // as the dispatcher does at the timeout
+    attempt.abort(); // as the dispatcher does at timeoutMs
     response.end();
   }).listen(0, '127.0.0.1');
   onTestFinished(() => {
@@ -24,6 +24,5 @@ it('the payment example completes a request that outlasts publishTimeoutMs', asy
 
   const charged = new Payments().charge({}, { number: 1, idempotencyKey: 'key', signal: attempt.signal });
 
-  await expect(charged).resolves.toBeUndefined();
-  expect(attempt.signal.aborted).toBe(true);
+  await expect(charged).rejects.toMatchObject({ name: 'AbortError' });
 });

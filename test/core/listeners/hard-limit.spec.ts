@@ -85,7 +85,7 @@ describe('a listener without a chosen timeout', () => {
     const { app, query, attemptLasting } = await startImporter({ transaction });
     await sell(app);
     await attemptLasting(75_000);
-    const explanation = /no response within 60000 ms.*publishTimeoutMs/;
+    const explanation = /no response within 60000 ms.*Set timeoutMs/;
     expect(await query('select last_error from outbox_delivery')).toEqual([
       { last_error: expect.stringMatching(explanation) },
     ]);

@@ -19,7 +19,7 @@ export interface DrainOptions extends OutboxChoice {
    * in both cases.
    */
   readonly retries?: 'wait' | 'now';
-  /** Total timeout in ms; default 10,000. */
+  /** Total timeout in ms; default 10,000. A listener's own `timeoutMs` does not extend it. */
   readonly timeoutMs?: number;
 }
 

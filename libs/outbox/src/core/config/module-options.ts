@@ -93,9 +93,13 @@ export interface DestinationOptions {
   /** How long a claim is valid unless renewed; default 30,000 ms. It is renewed every `leaseMs` / 3 during a publish. */
   readonly leaseMs?: number;
   /**
+   * The time limit of a listener or background route; 10 ms to one day. The call is then given up, and its signal aborts. It
+   * replaces `publishTimeoutMs`, and can exceed `leaseMs`. Default: one minute, growing to 15 as an event keeps timing out.
+   */
+  readonly timeoutMs?: number;
+  /**
    * When the signal of a transport call aborts; default 10,000 ms, and shorter than `leaseMs`. A call that continues is
-   * awaited until six times as long has passed. If this is not set, a listener's limit grows with each timeout of an
-   * event, up to 15 minutes.
+   * awaited until six times as long has passed. For a listener, use `timeoutMs`.
    */
   readonly publishTimeoutMs?: number;
   /** Attempts before an event becomes a dead letter; default 12. A call that certainly did nothing spends none. */

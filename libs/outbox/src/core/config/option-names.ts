@@ -19,6 +19,7 @@ export const SETTING_NAMES: OptionNames<DestinationSettings> = {
   // resolveRateLimit() rejects an unknown key.
   rateLimit: 'opaque',
   leaseMs: true,
+  timeoutMs: true,
   publishTimeoutMs: true,
   maxAttempts: true,
   retryBaseMs: true,

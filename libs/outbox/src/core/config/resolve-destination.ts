@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors.js';
 import { wholeNumber } from '../support/options.js';
 import { DAY_MS } from '../support/timing.js';
@@ -41,7 +42,9 @@ export function retryScheduleMs(destination: ResolvedDestination, jitter: number
   return totalMs;
 }
 
-export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'rateLimit' | 'backoff'>> {
+export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'rateLimit' | 'backoff' | 'timeoutMs'>> {
+  /** Set only for a listener. `publishTimeoutMs` then does not limit its calls. */
+  readonly timeoutMs: number | undefined;
   readonly backoff: DestinationOptions['backoff'];
   readonly rateLimit: Required<RateLimitOptions> | undefined;
   readonly name: string;
@@ -105,6 +108,7 @@ export function resolveDestination(
     rateLimit: resolveRateLimit(`${whereOf('rateLimit')}.rateLimit`, options.rateLimit),
     backoff: optionalFunction(`${whereOf('backoff')}.backoff`, options.backoff),
     leaseMs: number('leaseMs', 30_000, 100, DAY_MS),
+    timeoutMs: resolveTimeout(`${whereOf('timeoutMs')}.timeoutMs`, options),
     publishTimeoutMs: number('publishTimeoutMs', 10_000, 10, DAY_MS),
     maxAttempts: number('maxAttempts', 12, 1, 1000),
     isExponential: options.retryBaseMs !== undefined || options.retryCapMs !== undefined,
@@ -121,13 +125,16 @@ export function resolveDestination(
       maxOutageMs: options.maxOutageMs !== undefined,
     },
   };
-  requireLess(
-    whereOf,
-    resolved,
-    'publishTimeoutMs',
-    'leaseMs',
-    'the lease could expire before the timeout when renewals fail, and the event would be sent twice',
-  );
+  if (resolved.timeoutMs === undefined) {
+    const advice = isListener(resolved) ? '. For a listener, set "timeoutMs", which can exceed the lease' : '';
+    requireLess(
+      whereOf,
+      resolved,
+      'publishTimeoutMs',
+      'leaseMs',
+      `the lease could expire before the timeout when renewals fail, and the event would be sent twice${advice}`,
+    );
+  }
   requireAtMost(whereOf, resolved, 'retryBaseMs', 'retryCapMs');
   requireAtMost(whereOf, resolved, 'pauseBaseMs', 'pauseCapMs');
   return resolved;
@@ -144,12 +151,22 @@ export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination
 }
 
 /** Recognizes InProcessTransport also inside a transport that wraps it. */
-export function isListener({ transport }: ResolvedDestination): boolean {
-  return transport.attach !== undefined && transport.capabilities.deduplicates;
+export function isListener({ transport }: Pick<DestinationOptions, 'transport'>): boolean {
+  return transport.attach !== undefined && transport.capabilities?.deduplicates;
 }
 
 type WhereOf = (...keys: (keyof DestinationOptions)[]) => string;
-type NumberKey = Exclude<keyof DestinationOptions, 'transport' | 'rateLimit' | 'backoff' | 'externalEndpoints'>;
+type NumberKey = Exclude<
+  keyof DestinationOptions,
+  'transport' | 'rateLimit' | 'backoff' | 'externalEndpoints' | 'timeoutMs'
+>;
+
+function resolveTimeout(where: string, options: DestinationOptions): number | undefined {
+  if (options.timeoutMs === undefined) return undefined;
+  if (isListener(options)) return wholeNumber(where, options.timeoutMs, MINUTE_MS, 10, DAY_MS);
+  new Logger('Outbox').warn(`${where} is ignored, because it applies only to listeners. Use "publishTimeoutMs".`);
+  return undefined;
+}
 
 function resolveRateLimit(where: string, options: DestinationOptions['rateLimit']): ResolvedDestination['rateLimit'] {
   if (options === undefined) return undefined;

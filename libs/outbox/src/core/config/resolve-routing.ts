@@ -97,6 +97,11 @@ export function resolveRouting(
   };
 }
 
+/** `timeoutMs` and `publishTimeoutMs` state the same limit, so the first level that has either one decides. */
+function chooseTimeout(...levels: readonly (ListenerForm['settings'] | undefined)[]): number | undefined {
+  return levels.find((level) => level?.timeoutMs !== undefined || level?.publishTimeoutMs !== undefined)?.timeoutMs;
+}
+
 /** Merges settings: an entry of `destinations` overrides the listener's decorator, which overrides `listeners`. */
 function withListenerForm(
   name: string,
@@ -116,7 +121,12 @@ function withListenerForm(
   );
   const batch = declared[0]?.form.batch;
   const settings = Object.fromEntries(given.map(({ key, value }) => [key, value]));
-  const merged = { ...settings, transport: base.transport, ...(batch && { batchSize: batch.size }) };
+  const timeoutMs = chooseTimeout(
+    configured,
+    Object.assign({}, ...declared.map(({ form }) => form.settings)),
+    defaults,
+  );
+  const merged = { ...settings, timeoutMs, transport: base.transport, ...(batch && { batchSize: batch.size }) };
   const origins = new Map(given.map(({ key, where }) => [key, where]));
   return {
     ...resolveDestination(name, merged, undefined, origins),

@@ -8,6 +8,7 @@ import { ContentionError, DatabaseOutageError, logFailure, maskReceived } from '
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
+import { hasStatedLimit } from '../support/abandonment.js';
 import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
@@ -66,6 +67,7 @@ export class Listener {
 
   private senderFor(context: InProcessContext, apply: ApplyEvent): Sender {
     return {
+      hasTimeout: hasStatedLimit(context.attempt.signal),
       isBatch: this.form.batch !== undefined,
       read: () => context.event,
       apply: (handler, event, call) => {

@@ -4,6 +4,16 @@ import { setMaxListeners } from 'node:events';
 // signal carries both, so that abandonment also reaches a transport that is wrapped by another.
 
 const reasons = new WeakMap<AbortSignal, unknown>();
+const statedLimits = new WeakSet<AbortSignal>();
+
+/** Notes that the call is abandoned at a time that the application has stated. Until then it is not stalled. */
+export function markStatedLimit(signal: AbortSignal): void {
+  statedLimits.add(signal);
+}
+
+export function hasStatedLimit(signal: AbortSignal): boolean {
+  return statedLimits.has(signal);
+}
 
 export function abandon(signal: AbortSignal, reason: unknown = signal.reason): void {
   reasons.set(signal, reason);

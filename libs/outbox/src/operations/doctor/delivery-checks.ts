@@ -14,7 +14,7 @@ export const leaseCheck: Check = {
   runsAtStartup: true,
   inspect({ outbox }) {
     if (outbox?.options === undefined) return undefined;
-    const destinations = [...outbox.options.destinations.values()];
+    const destinations = [...outbox.options.destinations.values()].filter(({ timeoutMs }) => timeoutMs === undefined);
     const tight = destinations.filter(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs < LEAST_MARGIN_MS);
     if (tight.length > 0) {
       return warning(
@@ -23,7 +23,8 @@ export const leaseCheck: Check = {
       );
     }
     const margins = destinations.map(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs);
-    if (margins.length === 0) return ok('no destinations are configured');
+    if (outbox.options.destinations.size === 0) return ok('no destinations are configured');
+    if (margins.length === 0) return ok('each lease is renewed until "timeoutMs"');
     return ok(`each lease exceeds its publish timeout by ${durationInWords(Math.min(...margins))} or more`);
   },
 };

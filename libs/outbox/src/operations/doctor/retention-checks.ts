@@ -137,7 +137,7 @@ export const partitionsCheck: Check = {
  * the limit for deferrals. A redrive can come later still.
  */
 function longestRedeliveryMs(destination: ResolvedDestination): number {
-  const { maxAttempts, publishTimeoutMs, maxDeferAgeMs } = destination;
-  const retriesMs = maxAttempts * publishTimeoutMs + retryScheduleMs(destination, 1);
+  const { maxAttempts, publishTimeoutMs, timeoutMs = publishTimeoutMs, maxDeferAgeMs } = destination;
+  const retriesMs = maxAttempts * timeoutMs + retryScheduleMs(destination, 1);
   return Math.max(retriesMs, maxDeferAgeMs);
 }

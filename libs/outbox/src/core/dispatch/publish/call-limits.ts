@@ -9,6 +9,7 @@ const LONGER_LIMITS_MS = [2 * 60_000, 5 * 60_000];
 const LONGEST_LIMIT_MS = 15 * 60_000;
 /** An event that waits for its turn is claimed again within this time. */
 const TURN_DELAY_MS = 10_000;
+const ADVICE = '. Set timeoutMs to the time that the listener needs';
 
 interface TimeLimit {
   /** Counted from the start of the call. */
@@ -23,6 +24,8 @@ export interface CallLimits {
   readonly timeout: TimeLimit;
   /** The call counts as failed, and a listener's transaction is rolled back. */
   readonly hardLimit: TimeLimit;
+  /** Whether the application has stated how long the call may take, with `timeoutMs`. */
+  readonly isStated?: boolean;
   /** Must be called when the call has ended. */
   readonly leave?: () => void;
 }
@@ -40,16 +43,17 @@ export class CallLimiter {
   /** Returns the limits of the delivery's call, or a deferral if it has to wait for its turn. */
   enter(destination: ResolvedDestination, delivery: ClaimedDelivery, random: Random): CallLimits | PublishOutcome {
     const { timeouts = 0 } = delivery;
+    if (destination.timeoutMs !== undefined) return statedLimits(destination, destination.timeoutMs);
     const usual = usualLimits(destination);
     if (timeouts === 0 || !hasGrowingLimit(destination)) return usual;
 
     const ms = LONGER_LIMITS_MS[timeouts - 1] ?? LONGEST_LIMIT_MS;
-    const origin = ', the default limit of this retry. Set publishTimeoutMs to a sixth of the time to allow';
+    const origin = `, the default limit of this retry${ADVICE}`;
     const limits = { ...usual, hardLimit: limitOf(ms, origin) };
     // An event of this age does not wait for its turn, because a deferral would make it a dead letter.
     if (ms < LONGEST_LIMIT_MS || waitedMs(delivery) >= destination.maxDeferAgeMs) return limits;
     if (this.isTurnTaken) {
-      const reason = 'events that keep timing out take turns. Set publishTimeoutMs to allow more time from the start';
+      const reason = 'events that keep timing out take turns. Set timeoutMs to allow more time from the start';
       return { kind: 'defer', reason, delayMs: halfJitterMs(TURN_DELAY_MS, random) };
     }
     this.isTurnTaken = true;
@@ -60,14 +64,23 @@ export class CallLimiter {
   }
 }
 
+function statedLimits(destination: ResolvedDestination, timeoutMs: number): CallLimits {
+  const timeout = limitOf(timeoutMs, ', which is timeoutMs');
+  // A batch gives itself up when its signal aborts. It is awaited, because it then reports which events have committed.
+  const hardLimit = capabilitiesOf(destination).batch ? { ...timeout, ms: HARD_LIMIT_FACTOR * timeoutMs } : timeout;
+  return { kind: 'admitted', timeout, hardLimit, isStated: true };
+}
+
 function usualLimits(destination: ResolvedDestination): CallLimits {
   const { publishTimeoutMs } = destination;
-  const outlook = hasGrowingLimit(destination) ? '. A retry or redrive gets more time' : '';
-  const origin = `, which is ${HARD_LIMIT_FACTOR} times publishTimeoutMs${outlook}`;
+  const advice = isListener(destination) ? ADVICE : '';
+  const origin = hasGrowingLimit(destination)
+    ? ', the default limit. A retry or redrive gets more time'
+    : `, which is ${HARD_LIMIT_FACTOR} times publishTimeoutMs`;
   return {
     kind: 'admitted',
-    timeout: limitOf(publishTimeoutMs, isListener(destination) ? ', which is publishTimeoutMs' : ''),
-    hardLimit: limitOf(HARD_LIMIT_FACTOR * publishTimeoutMs, origin),
+    timeout: limitOf(publishTimeoutMs, advice && `, which is publishTimeoutMs${advice}`),
+    hardLimit: limitOf(HARD_LIMIT_FACTOR * publishTimeoutMs, origin + advice),
   };
 }
 

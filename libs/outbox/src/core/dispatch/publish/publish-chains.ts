@@ -1,6 +1,6 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
 import { maskText, sensitiveValues } from '../../event/sensitive.js';
-import { abandon } from '../../support/abandonment.js';
+import { abandon, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
@@ -218,10 +218,11 @@ const LAST_WAIT_MS = 100;
 async function callTransport(
   { destination, log }: RunParts,
   events: readonly OutgoingEvent[],
-  { timeout, hardLimit }: CallLimits,
+  { timeout, hardLimit, isStated }: CallLimits,
   { lease, cutOff }: { readonly lease: AbortSignal; readonly cutOff: AbortSignal },
 ): Promise<readonly CallOutcome[]> {
   const call = new AbortController();
+  if (isStated) markStatedLimit(call.signal);
   const timers: NodeJS.Timeout[] = [];
   let hasTimedOut = false;
   let end: (callOutcomes: readonly CallOutcome[]) => void = () => undefined;
@@ -237,7 +238,9 @@ async function callTransport(
   const onTimeout = (): void => {
     hasTimedOut = !call.signal.aborted;
     call.abort(timeoutError(timeout.error));
-    timers.push(setTimeout(onHardLimit, hardLimit.ms - timeout.ms));
+    // Without a delay, so that a listener that returns early on the abort does not commit half of its work.
+    if (hardLimit.ms === timeout.ms) onHardLimit();
+    else timers.push(setTimeout(onHardLimit, hardLimit.ms - timeout.ms));
   };
   const interrupted = (): string => `interrupted, outcome unknown: ${describeReason(lease.reason)}`;
   const onCutOff = (): void => {
