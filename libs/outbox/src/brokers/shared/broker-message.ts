@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { ServerState } from '../../core/inbox/consumer-health.js';
-import type { Failure } from '../../core/inbox/failure.js';
+import type { HandlerFailure } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
@@ -37,7 +37,7 @@ export interface BrokerMessage {
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
-  takesRejection?(failure: Failure): boolean;
+  takesRejection?(failure: HandlerFailure): boolean;
 
   accept?(): void | Promise<void>;
   deliverAgain?(delayMs: number): void | Promise<void>;

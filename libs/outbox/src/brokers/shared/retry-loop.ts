@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/handlers.js';
 import { copyInput } from '../../core/inbox/copy-input.js';
-import type { Failure, Retry } from '../../core/inbox/failure.js';
+import type { HandlerFailure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
@@ -121,7 +121,7 @@ export class RetryLoop implements Sender {
     return { number, signal: this.stopping };
   }
 
-  async fail(failure: Failure, inbox: InboxServices): Promise<Retry | undefined> {
+  async fail(failure: HandlerFailure, inbox: InboxServices): Promise<Retry | undefined> {
     const { failures, shutdown } = brokerServicesOf(inbox);
     const { broker } = this;
     if (broker.takesRejection?.(failure)) return undefined;

@@ -14,7 +14,7 @@ import {
 import { describeError, logLine, storableText } from '../support/log-text.js';
 
 /** Why a handler did not process a message. */
-export interface Failure {
+export interface HandlerFailure {
   readonly error: unknown;
   readonly handler: { readonly consumer: string; readonly where: string } & WithClasses;
   /** Undefined if the message could not be read. */
@@ -35,9 +35,9 @@ export interface Retry {
 /**
  * Logs the inbox's own rejections and deferrals. An error of the handler is left to the application.
  *
- * @param events those that the error may quote.
+ * `events` are those that the error may quote. The status is logged only if `isHttp`, because no other sender gets one.
  */
-export function logFailure({ error, handler, event }: Failure, events = [event]): void {
+export function logFailure({ error, handler, event }: HandlerFailure, { events = [event], isHttp = false } = {}): void {
   const mask = (text: string): string => maskReceived(text, handler, ...events);
   const logger = new Logger('Inbox');
   const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type };
@@ -46,9 +46,8 @@ export function logFailure({ error, handler, event }: Failure, events = [event])
   } else if (error instanceof InboxRefusedError) {
     // Only the class of the cause, because its message can quote a secret or the body.
     const details = { problems: storableText(error.problems.join('; ')) || undefined, cause: Object(error.cause).name };
-    logger.warn(
-      logLine('message refused', { ...fields, status: error.status, reason: mask(error.message), ...details }),
-    );
+    const status = isHttp ? error.status : undefined;
+    logger.warn(logLine('message refused', { ...fields, status, reason: mask(error.message), ...details }));
   } else if (error instanceof InboxUnavailableError) {
     const reason = error.cause === undefined ? error.message : describeError(error.cause);
     logger.warn(logLine('message deferred', { ...fields, reason: mask(reason) }));

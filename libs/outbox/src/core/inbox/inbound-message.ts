@@ -5,7 +5,7 @@ import { ConfigurationError, InboxRefusedError, TransactionNotCommittedError } f
 import { describeError } from '../support/log-text.js';
 import { rollbackOf } from '../transaction/outer-transaction.js';
 import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
-import { DatabaseOutageError, type Failure, logFailure, type Retry } from './failure.js';
+import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
 import { declaredTypeOf, type InboxSource, isRealType } from './inbox-source.js';
@@ -21,6 +21,8 @@ export interface Sender {
   readonly rejectsOtherTypes?: boolean;
   /** Whether the sender has its own timeout, so that a slow handler does not concern the health check. */
   readonly hasTimeout?: boolean;
+  /** Whether the sender is told of a rejection with an HTTP status. */
+  readonly isHttp?: boolean;
   /** Whether the message stands for several events, of which `read` returns the first. */
   readonly isBatch?: boolean;
   /** Replaces the transaction of one event: for a batch, a listener without a transaction, or a background route. */
@@ -34,7 +36,7 @@ export interface Sender {
   read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent>;
 
   /** Throws the rejection from the guard. Set only if the protocol can respond before the interceptors run. */
-  rejectInGuard?(failure: Failure): never;
+  rejectInGuard?(failure: HandlerFailure): never;
 
   /** Resolves when the transaction may begin, or with a retry if it must not. */
   waitForTurn?(event: ReceivedEvent): Promise<Retry | undefined>;
@@ -46,7 +48,7 @@ export interface Sender {
   succeed?(outcome: Outcome): void | Promise<void>;
 
   /** Throws so that the sender keeps the event, or resolves with a retry, or parks the message and resolves without one. */
-  fail(failure: Failure, inbox: InboxServices): Promise<Retry | undefined>;
+  fail(failure: HandlerFailure, inbox: InboxServices): Promise<Retry | undefined>;
 }
 
 type MessageState =
@@ -79,7 +81,7 @@ export class InboundMessage {
   /** Set once the message is `admitted`. */
   event: ReceivedEvent | undefined;
   /** Set when the message is `rejected`. */
-  rejection: Failure | undefined;
+  rejection: HandlerFailure | undefined;
   /** Set when the message is `waiting`. */
   retry: Retry | undefined;
   /** Set when the message is `settled`, unless it was parked. */
@@ -132,7 +134,7 @@ export class InboundMessage {
   reject(error: unknown, event?: ReceivedEvent): void {
     this.state = 'rejected';
     this.rejection = { error, handler: this.handler, event };
-    logFailure(this.rejection);
+    logFailure(this.rejection, { isHttp: this.sender.isHttp });
     this.handler.inbox.telemetry.refused(this.handler.consumer, error);
   }
 
@@ -258,7 +260,8 @@ export class InboundMessage {
       });
     } catch (error) {
       const failure = { error, handler: this.handler, event, isFromHandler: error === handlerError };
-      logFailure(this.sender.isBatch ? { ...failure, event: undefined } : failure, events);
+      const { isBatch, isHttp } = this.sender;
+      logFailure(isBatch ? { ...failure, event: undefined } : failure, { events, isHttp });
       this.reportToHealth(failure);
       return await this.fail(failure);
     } finally {
@@ -269,7 +272,7 @@ export class InboundMessage {
     return applied.result;
   }
 
-  private reportToHealth({ error, isFromHandler }: Failure): void {
+  private reportToHealth({ error, isFromHandler }: HandlerFailure): void {
     const { inbox, consumer } = this.handler;
     if (error instanceof DatabaseOutageError) {
       inbox.health.databaseRefused(consumer, describeError(error.cause), error.retryAfterSeconds * 1000);
@@ -284,7 +287,7 @@ export class InboundMessage {
     return this.sender.succeed?.(outcome);
   }
 
-  private async fail(failure: Failure): Promise<void> {
+  private async fail(failure: HandlerFailure): Promise<void> {
     this.endAttempt(await this.sender.fail(failure, this.handler.inbox));
   }
 

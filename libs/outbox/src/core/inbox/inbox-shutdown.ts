@@ -4,7 +4,7 @@ import { UnfinishedWork } from '../support/background.js';
 import { InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
 import { waitFor } from '../support/timing.js';
-import type { Failure } from './failure.js';
+import type { HandlerFailure } from './failure.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
 
 /** Bounds the wait for other modules, in case one of them waits for the message that is being held. */
@@ -72,7 +72,7 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
    *
    * @param closing of the message's server, which a standalone microservice closes before its modules.
    */
-  excuse(failure: Failure, closing?: AbortSignal): Failure {
+  excuse(failure: HandlerFailure, closing?: AbortSignal): HandlerFailure {
     const { error, handler, event, isFromHandler } = failure;
     const isStopping = this.signal.aborted || closing?.aborted;
     if (!isStopping || !isFromHandler || isDeliberate(error)) return failure;

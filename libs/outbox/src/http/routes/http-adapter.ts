@@ -6,7 +6,7 @@ import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
 import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
-import { concernsEveryEvent, DatabaseOutageError, type Failure } from '../../core/inbox/failure.js';
+import { concernsEveryEvent, DatabaseOutageError, type HandlerFailure } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
@@ -150,6 +150,7 @@ type Response = PlatformResponse & Writable & { readonly raw?: Writable };
 /** One HTTP request and its response. The status tells the sender whether to keep the event. */
 export class HttpSender implements Sender {
   readonly hasTimeout = true;
+  readonly isHttp = true;
   readonly rejectsOtherTypes: boolean;
 
   constructor(
@@ -190,11 +191,11 @@ export class HttpSender implements Sender {
     this.platform.setHeader(this.response, OUTCOME_HEADER, outcome);
   }
 
-  rejectInGuard(failure: Failure): never {
+  rejectInGuard(failure: HandlerFailure): never {
     this.fail(failure);
   }
 
-  fail(failure: Failure): never {
+  fail(failure: HandlerFailure): never {
     const { error } = this.handler.inbox.shutdown.excuse(failure);
     if (error instanceof InboxUnavailableError) this.setRetryHeaders(error);
     const exception = toHttpException(error);

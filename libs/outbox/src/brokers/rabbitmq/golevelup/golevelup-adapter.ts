@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { type GolevelupHandler, type HandlerMethod, NackError } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
-import type { Failure } from '../../../core/inbox/failure.js';
+import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import { attachMessages } from '../../../core/inbox/inbound-message.js';
 import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
@@ -78,7 +78,7 @@ class GolevelupMessage implements BrokerMessage {
   }
 
   /** A handler that returns `new Nack()` sends the message to the queue's dead-letter exchange. */
-  takesRejection({ error, handler, event }: Failure): boolean {
+  takesRejection({ error, handler, event }: HandlerFailure): boolean {
     if (!(error instanceof NackError) || error.nack.requeue) return false;
     const fields = { consumer: handler.consumer, message: event?.id };
     new Logger('Inbox').warn(logLine('message rejected by its handler', fields));

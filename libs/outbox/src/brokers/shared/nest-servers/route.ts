@@ -13,7 +13,7 @@ import {
 } from 'rxjs';
 import type { ReceivedEvent } from '../../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../../core/event/handlers.js';
-import type { Failure } from '../../../core/inbox/failure.js';
+import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../../core/inbox/inbox-source.js';
@@ -145,7 +145,7 @@ class BrokerRequest implements Sender {
     return this.accept();
   }
 
-  async fail(failure: Failure): Promise<never> {
+  async fail(failure: HandlerFailure): Promise<never> {
     const excused = this.handler.inbox.shutdown.excuse(failure).error;
     // The caller is asked to retry a failure that the shutdown caused.
     const error = excused === failure.error ? excused : new RetryLaterError(describeError(excused), HANDOVER_MS);

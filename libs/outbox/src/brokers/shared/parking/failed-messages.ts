@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
-import { type Failure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
+import { type HandlerFailure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
@@ -58,7 +58,7 @@ export class FailedMessages {
    * @returns the retry, or undefined if the message was parked.
    * @throws the database's error if the message can be neither parked nor delivered again.
    */
-  async decide(failure: Failure, message: RawMessage, redelivers: boolean): Promise<Retry | undefined> {
+  async decide(failure: HandlerFailure, message: RawMessage, redelivers: boolean): Promise<Retry | undefined> {
     const { error, isFromHandler } = failure;
     const row = toRow(failure, message);
     const deferral = redelivers && error instanceof RetryLaterError ? error : undefined;
@@ -85,7 +85,10 @@ export class FailedMessages {
     }
   }
 
-  parkAcknowledged(failure: Failure & { readonly handler: GuardedHandler }, uncommitted: UncommittedMessage): void {
+  parkAcknowledged(
+    failure: HandlerFailure & { readonly handler: GuardedHandler },
+    uncommitted: UncommittedMessage,
+  ): void {
     const message = { ...uncommitted, contentType: 'application/json', headers: {} };
     const row = toRow(failure, message);
     this.acknowledged.keep(row, () => this.park(row, message, failure.error), failure.handler.inbox);
@@ -155,7 +158,10 @@ function isFinal(error: unknown): boolean {
 }
 
 /** A redriven message keeps the id of its row. */
-function toRow({ error, handler, event }: Failure, message: RawMessage & { messageId?: string }): MessageFailure {
+function toRow(
+  { error, handler, event }: HandlerFailure,
+  message: RawMessage & { messageId?: string },
+): MessageFailure {
   const parkedId = 'parkedAt' in message ? message.messageId : undefined;
   const messageId = parkedId ?? storableName(event?.id) ?? contentId(message);
   return {
