@@ -5,6 +5,7 @@ import type { ReceivedEvent } from '../event/envelope.js';
 import { extendsEventSchema } from '../event/event-schema.js';
 import { instantiate } from '../event/instantiate.js';
 import { isObject, type JsonObject } from '../event/json.js';
+import { trackInstance } from '../event/quotable-values.js';
 import { warnAboutRepeatedTransform } from '../event/repeated-transform.js';
 import { withDeclaredDates } from '../event/schema-dates.js';
 import { instanceFromOutput } from '../event/schema-instance.js';
@@ -96,13 +97,13 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
     if (applied.problems !== undefined) throw invalid(applied.problems);
     // Version 0.2.0 ignored a static schema, so the emit of such an event may have given no warning.
     if (!extendsEventSchema(eventClass)) warnAboutRepeatedTransform(definition, payload, applied.output);
-    return converting(definition, () => instanceFromOutput(definition, payload, applied));
+    return converting(definition, () => trackInstance(event.payload, instanceFromOutput(definition, payload, applied)));
   }
   const fields: object = Object(withDeclaredDates(schema, payload, 'output'));
   const { instance, complete } = converting(definition, () => instantiate(eventClass, fields));
   const violations = await findViolations(instance);
   if (violations.length > 0) throw invalid(violations.map(({ message }) => message));
-  return complete();
+  return trackInstance(event.payload, complete());
 }
 
 async function currentPayload(definition: EventDefinition, steps: Upcast, event: ReceivedEvent): Promise<JsonObject> {

@@ -3,6 +3,7 @@ import type { ReceivedEvent } from '../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../event/handlers.js';
 import { copyJson, isNestedWithin, isPlainObject, memberAt } from '../event/json.js';
 import { MAX_DEPTH } from '../event/payload-json.js';
+import { trackCopy } from '../event/quotable-values.js';
 import { type FieldPath } from '../event/sensitive.js';
 import { traceThrough } from '../telemetry/inbox-telemetry.js';
 import type { ApplyEvent } from './apply-event.js';
@@ -59,6 +60,7 @@ export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent
 export function fromStoredEvent({ payload, headers, createdAt }: ReceivedEvent): ReceivedEvent {
   const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
   const received = fromStoredPayload('json' in outer ? JSON.parse(outer.json) : outer);
+  trackCopy(payload, received.payload);
   traceThrough(received, { headers, createdAt });
   return received;
 }

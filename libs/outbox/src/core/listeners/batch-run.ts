@@ -4,6 +4,7 @@ import { type EventHeaders, isPerEventHeader, type ReceivedEvent, runCausedByBat
 import type { BatchDelivery, BatchOutcome } from '../event/handlers.js';
 import { copyJson, isPlainObject } from '../event/json.js';
 import { copyHeaders } from '../event/origin.js';
+import { trackCopy } from '../event/quotable-values.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { type AroundHandler, runAround, runInEventContext } from '../inbox/handler-context.js';
 import { positionOf } from '../inbox/stale-events.js';
@@ -181,7 +182,7 @@ function isInboxOutage(error: unknown): boolean {
 }
 
 function copyOf(event: ReceivedEvent): ReceivedEvent {
-  return { ...event, headers: copyHeaders(event.headers), payload: copyJson(event.payload) };
+  return { ...event, headers: copyHeaders(event.headers), payload: trackCopy(event.payload, copyJson(event.payload)) };
 }
 
 function aggregateOf(event: ReceivedEvent): string | undefined {

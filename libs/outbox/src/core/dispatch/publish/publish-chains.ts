@@ -1,4 +1,5 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
+import { addQuotableValues, quotableValues } from '../../event/quotable-values.js';
 import { maskText, sensitiveValues } from '../../event/sensitive.js';
 import { abandon, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
@@ -62,13 +63,14 @@ export async function publishChains(
   try {
     const isSent = entry === undefined || entry.kind === 'admitted';
     const unsent = entry?.kind === 'unlocated' ? [{ outcome: entry.outcome, isUnclassified: false }] : [];
-    // Collect the sensitive values first: a listener may change the payload, and an error may quote any event.
-    const values = sendables.flatMap(({ delivery: { envelope, sensitivePaths } }) =>
-      sensitivePaths === undefined ? [] : sensitiveValues(envelope?.payload, sensitivePaths),
-    );
+    const stored = sendables.flatMap(({ delivery }) => keepSensitiveValues(delivery));
     const { callOutcomes: given, slotFreed }: CallResult = isSent
       ? await call(parts, options, claim, sendables)
       : { callOutcomes: unsent };
+    // An error may quote any event of the call.
+    const values = given.every(({ outcome }) => outcome.kind === 'delivered')
+      ? []
+      : [...stored, ...sendables.flatMap(({ event }) => quotableValues(event.envelope.payload))];
     const callOutcomes = values.length === 0 ? given : given.map((callOutcome) => maskOutcome(callOutcome, values));
     const results = takeResults(chains, sendables, callOutcomes);
     if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
@@ -196,6 +198,14 @@ function mayStart(
 
 function unreadable({ envelope, problem = 'the event cannot be read' }: ClaimedDelivery): CallOutcome | undefined {
   return envelope === undefined ? { outcome: { kind: 'dead', error: problem }, isUnclassified: false } : undefined;
+}
+
+/** Reads the values before the call, because a listener may change the payload, and keeps them for later log lines. */
+function keepSensitiveValues({ envelope, sensitivePaths }: ClaimedDelivery): string[] {
+  if (sensitivePaths === undefined) return [];
+  const values = sensitiveValues(envelope?.payload, sensitivePaths);
+  addQuotableValues(envelope?.payload, () => values);
+  return values;
 }
 
 /** Masks sensitive values in the text of an outcome, before it is logged or stored. Hooks still get the original error. */

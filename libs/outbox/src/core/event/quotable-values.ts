@@ -1,0 +1,47 @@
+import { isObject } from './json.js';
+import { marksOf, sensitivePaths, sensitiveValues } from './sensitive.js';
+
+// An error can quote a sensitive value in any form that it has had on its way to a handler: as stored, or after an upcast, a
+// schema or `@Transform`. These forms are kept with the payload object, which every place that reports an error has.
+
+type ReadValues = () => readonly string[];
+
+const READERS = new WeakMap<object, readonly ReadValues[]>();
+
+/** @param read is called only if the event fails. */
+export function addQuotableValues(payload: unknown, read: ReadValues): void {
+  if (isObject(payload)) READERS.set(payload, [...(READERS.get(payload) ?? []), read]);
+}
+
+/** The sensitive values that have been added for this payload. */
+export function quotableValues(payload: unknown): string[] {
+  return (isObject(payload) && READERS.get(payload)?.flatMap((read) => read())) || [];
+}
+
+/** Returns the copy, whose values then also count for the payload that it was made from. */
+export function trackCopy<Copy>(payload: unknown, copy: Copy): Copy {
+  addQuotableValues(payload, () => quotableValues(copy));
+  return copy;
+}
+
+/** Returns the handler's instance, whose sensitive values then count for the payload that it was built from. */
+export function trackInstance(payload: unknown, instance: object): object {
+  const beforeHandler = sensitiveValues(instance, marksOf(instance));
+  addQuotableValues(payload, () => [...beforeHandler, ...currentValues(payload, instance)]);
+  return instance;
+}
+
+/** If a transform has moved a sensitive value to another key, any value that it has changed may be that one. */
+function currentValues(payload: unknown, instance: object): string[] {
+  try {
+    const paths = sensitivePaths(instance);
+    const isMoved = paths.some(
+      (path) => sensitiveValues(payload, [path]).length > 0 && sensitiveValues(instance, [path]).length === 0,
+    );
+    const stored = new Set(sensitiveValues(payload, [[]]));
+    const changed = isMoved ? sensitiveValues(instance, [[]]).filter((value) => !stored.has(value)) : [];
+    return [...sensitiveValues(instance, paths), ...changed];
+  } catch {
+    return []; // A getter that throws must not keep the handler's own error from being reported.
+  }
+}
