@@ -1,9 +1,15 @@
 import type { Logger } from '@nestjs/common';
+import { quotableValues } from '../event/quotable-values.js';
+import { maskText } from '../event/sensitive.js';
 import { describeError, logLine, shellWord } from '../support/log-text.js';
+import { LogThrottle } from '../support/log-throttle.js';
 import { monotonicMs } from '../support/timing.js';
-import type { Claim, WaitingRetries } from './queue/delivery-store.js';
+import type { Claim, ClaimedDelivery, Rescheduled, WaitingRetries } from './queue/delivery-store.js';
 import type { Receiver } from './retry/receiver-store.js';
 import type { CallFailure } from './retry/retry-rule.js';
+
+/** Later attempts share a throttle, which bounds the lines of a schedule with many quick attempts. */
+const SEPARATELY_LOGGED_ATTEMPTS = 12;
 
 /** Writes the log lines of one destination. An outage is logged once, however long it lasts. */
 export class DispatchLog {
@@ -11,6 +17,7 @@ export class DispatchLog {
   isDatabaseDown = false;
   private isPausedByOperator = false;
   private readonly givenAdvice = new Set<string>();
+  private readonly retries = new LogThrottle();
   private respondedAt = Number.NEGATIVE_INFINITY;
   private failedAt = Number.NEGATIVE_INFINITY;
 
@@ -68,8 +75,17 @@ export class DispatchLog {
     this.logger.log(logLine('duplicate delivery acknowledged', { ...this.where(), eventId }));
   }
 
-  dead(eventId: string | undefined, attempts: number, error: string): void {
-    this.logger.error(logLine('dead letter', { ...this.where(), eventId, attempts, error }));
+  /** Throttled for each attempt number, so that a single failing event has all its lines, and a thousand have no more. */
+  retryScheduled({ envelope, attempts: attempt }: ClaimedDelivery, { delayMs, error }: Rescheduled): void {
+    const admitted = this.retries.admit(Math.min(attempt, SEPARATELY_LOGGED_ATTEMPTS));
+    if (admitted === undefined) return;
+    const subject = { ...this.where(), eventId: envelope?.id, ...aggregateOf(envelope) };
+    const retryInSeconds = Math.round(delayMs / 1000);
+    this.logger.warn(logLine('retry scheduled', { ...subject, attempt, retryInSeconds, error, ...admitted }));
+  }
+
+  dead(eventId: string | undefined, attempts: number, error: string, envelope?: ClaimedDelivery['envelope']): void {
+    this.logger.error(logLine('dead letter', { ...this.where(), eventId, attempts, error, ...aggregateOf(envelope) }));
   }
 
   unreachable(error: string, pauseMs: number): void {
@@ -125,4 +141,11 @@ export class DispatchLog {
   private where(receiver?: Receiver): Record<string, string> {
     return { destination: this.destination, ...(receiver && { [receiver.kind]: receiver.name }) };
   }
+}
+
+/** The id is masked if it is also a sensitive value, such as an email address. */
+function aggregateOf(envelope: ClaimedDelivery['envelope']): Record<string, string> {
+  if (envelope === undefined) return {};
+  const { aggregateType, aggregateId, payload } = envelope;
+  return { aggregateType, aggregateId: maskText(aggregateId, quotableValues(payload)) };
 }

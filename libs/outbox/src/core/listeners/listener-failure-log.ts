@@ -3,38 +3,37 @@ import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
-import { monotonicMs } from '../support/timing.js';
+import { LogThrottle } from '../support/log-throttle.js';
 
-const QUIET_MS = 60_000;
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
 
-/** Logs the first failure of each listener with its stack, then at most one per minute. */
+interface FailedCall {
+  readonly handler: { readonly consumer: string; readonly where: string };
+  /** Undefined for a batch, in which the event at fault is not known yet. */
+  readonly event: ReceivedEvent | undefined;
+  readonly attempt: number | undefined;
+  readonly error: unknown;
+}
+
+/** Logs the first failure of one listener with its stack, then at most one per minute. */
 export class ListenerFailureLog {
   private readonly logger = new Logger('OutboxListeners');
-  private readonly last = new Map<string, { readonly atMs: number; suppressed: number }>();
+  private readonly throttle = new LogThrottle();
 
-  /** @param event undefined for a batch, in which the event at fault is not known yet. */
-  report(
-    phrase: string,
-    handler: string,
-    event: ReceivedEvent | undefined,
-    error: unknown,
-    mask: (text: string) => string,
-  ): void {
+  report(phrase: string, { handler, event, attempt, error }: FailedCall, mask: (text: string) => string): void {
     if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
-    const key = `${phrase} ${handler}`;
-    const last = this.last.get(key);
-    if (last !== undefined && monotonicMs() - last.atMs < QUIET_MS) {
-      last.suppressed += 1;
-      return;
-    }
-    this.last.set(key, { atMs: monotonicMs(), suppressed: 0 });
+    const admitted = this.throttle.admit(phrase);
+    if (admitted === undefined) return;
     const fields = {
-      handler,
+      handler: handler.where,
       id: event?.id,
       type: event?.type,
+      destination: handler.consumer,
+      aggregateType: event?.aggregateType,
+      aggregateId: event?.aggregateId && mask(event.aggregateId),
+      attempt,
       error: mask(describeError(error)),
-      suppressed: last?.suppressed,
+      ...admitted,
     };
     const stack = stackOf(error);
     this.logger.error(logLine(phrase, fields), stack && mask(stack));

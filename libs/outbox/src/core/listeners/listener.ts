@@ -56,7 +56,8 @@ export class Listener {
       const payloads: unknown[] = this.form.batch !== undefined && Array.isArray(data) ? data : [data];
       const events = payloads.map((payload) => ({ ...context.event, payload }));
       const mask = (text: string): string => maskReceived(text, this.handler, ...events);
-      this.failures.report(phrase, where, hasSeveralEvents ? undefined : context.event, error, mask);
+      const event = hasSeveralEvents ? undefined : context.event;
+      this.failures.report(phrase, { handler: this.handler, event, attempt: context.attempt.number, error }, mask);
       if (!isCommitted) throw toDeliveryError(error);
     }
     if (context.outcome === undefined) {

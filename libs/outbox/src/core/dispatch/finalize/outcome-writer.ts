@@ -1,3 +1,4 @@
+import { isListener } from '../../config/resolve-destination.js';
 import { isRejectedData } from '../../database/sql-state.js';
 import { DeliveryError } from '../../support/errors.js';
 import { fullJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
@@ -160,6 +161,7 @@ export class OutcomeWriter {
     for (const delivery of deliveries) this.parts.crashTurns?.leave(delivery);
     this.parts.planner.finalized(deliveries, outcomes);
     for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
+    if (missed === 0 && isListener(this.parts.destination)) logRetries(this.parts, deliveries, outcomes);
     this.onWritten(reportOutcomes(this.parts, { claim, outcomes }, results, missed));
   }
 }
@@ -177,6 +179,19 @@ function outcomeOf(id: string, { delivered, rescheduled, dead, released }: Final
   };
 }
 
+/** A listener logs its own error, but only the dispatcher knows when the next attempt is due. */
+function logRetries(
+  { log }: DispatchParts,
+  deliveries: readonly ClaimedDelivery[],
+  { rescheduled }: Finalization,
+): void {
+  const retries = new Map(rescheduled.map((retry) => [retry.id, retry]));
+  for (const delivery of deliveries) {
+    const retry = retries.get(delivery.id);
+    if (retry !== undefined && !retry.refundAttempt) log.retryScheduled(delivery, retry);
+  }
+}
+
 /** Logs and counts outcomes after their write. */
 function reportOutcomes(
   { hooks, log, telemetry, onDelivered }: DispatchParts,
@@ -192,7 +207,7 @@ function reportOutcomes(
     const { delivery, outcome, isUnclassified, retry } = result;
     const eventId = delivery.envelope?.id;
     const deadError = deadErrors.get(delivery.id);
-    if (deadError !== undefined) log.dead(eventId, delivery.attempts, deadError);
+    if (deadError !== undefined) log.dead(eventId, delivery.attempts, deadError, delivery.envelope);
     else if (outcome.kind === 'defer') telemetry.attempted('defer', 1);
     else if ('error' in outcome) telemetry.attempted(retry?.spendsAttempt ? 'retry' : 'unreachable', 1);
     if (outcome.kind === 'delivered' && outcome.duplicate === true) {
