@@ -10,6 +10,11 @@ class Price {
 }
 `;
 
+const SCHEMA_IMPORTS = `${IMPORTS}
+import { eventSchema, type OutboxEventOptions } from 'nestjs-transactional-outbox';
+import { z } from 'zod';
+`;
+
 /** A line of a snippet that ends in "// error <code>" must have that error, and no other line may have one. */
 const snippets = {
   'createEvent() takes the fields of the class and returns an instance': `${IMPORTS}
@@ -37,6 +42,35 @@ export const nested: EventPayload<Sale> = { ...right, prices: [{ cent: 5 }] }; /
   'an upcast without types still compiles': `${IMPORTS}
 @OutboxEvent('price.set', { aggregate: 'item', version: 2, upcast: { 1: ({ euros }) => ({ cents: euros * 100 }) } })
 export class PriceSet extends Price {}`,
+  'the payload of a class with a schema is the input of the schema, with the fields of the class': `${SCHEMA_IMPORTS}
+const schema = z.object({ tags: z.string().transform((text) => text.split(',')), at: z.date(), rank: z.number().default(0) });
+@OutboxEvent('item.tagged', { aggregate: 'item', aggregateId: 'sku', version: 4, upcast: {
+  1: (): EventPayload<typeof Tagged> => ({ sku: 'a', at: '', tags: 'a,b' }),
+  2: (): EventPayload<typeof Tagged> => ({ sku: 'a', at: '', tags: ['a'] }), // error 2322
+  3: (): EventPayload<Tagged> => ({ sku: 'a', at: '', tags: ['a'], rank: 1 }),
+} })
+export class Tagged extends eventSchema(schema) { sku: string; }
+export const withoutSchema: EventPayload<typeof Price> = { cents: 5 };`,
+  'a class can extend a union': `${SCHEMA_IMPORTS}
+const schema = z.discriminatedUnion('by', [
+  z.object({ by: z.literal('mail'), email: z.string() }),
+  z.object({ by: z.literal('sms'), phone: z.string() }),
+]);
+@OutboxEvent('user.invited', { aggregate: 'user', aggregateId: 'by', sensitive: ['email', 'phone'] })
+export class Invited extends eventSchema(schema) {}
+export const event: { by: 'mail' | 'sms'; email?: string } = createEvent(Invited, { by: 'sms', phone: '1' });
+export const payload: EventPayload<typeof Invited> = { by: 'sms', phone: '1' };
+export const mixed: EventPayload<typeof Invited> = { by: 'sms', email: 'a' }; // error 2353
+const Base = eventSchema(schema);
+export const unions = (one: InstanceType<typeof Base>): z.output<typeof schema>[] => [one, new Base()];`,
+  'event options take any key, and generic helpers compile': `${SCHEMA_IMPORTS}
+const options: OutboxEventOptions = { aggregate: 'item', aggregateId: String('sku'), sensitive: ['any.key'] };
+const shared = OutboxEvent('price.set', options);
+@shared export class One extends Price {}
+@OutboxEvent('price.set', { aggregate: Two.aggregate, aggregateId: 'id' })
+export class Two<T> { static aggregate = 'item'; constructor(protected readonly id: T) {} }
+export const Wrapped = (...parts: Parameters<typeof OutboxEvent>) => OutboxEvent(...parts);
+export function define<T>(schema: z.ZodType<{ data: T }>) { return class extends eventSchema(schema) {}; }`,
   'a list of option names must be complete at every depth': `
 import type { OptionNames } from '../../../../../libs/outbox/src/core/support/options.js';
 interface Options { size?: number; retry?: { limit: number; waitMs?: number } }

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
-import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
+import { type AnyKey, findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
 import { copyJson } from './json.js';
 import { Sensitive } from './sensitive.js';
 
@@ -130,14 +130,17 @@ export function definitionOf(event: object): EventDefinition {
   );
 }
 
+/** Any string, with the fields of the event as the editor's suggestions. */
+type KeyHint<E> = (keyof EventFields<E> & string) | (string & {});
+
 /** The aggregate type, version and ordering of an event class. */
-export interface OutboxEventOptions {
+export interface OutboxEventOptions<Key extends string = string> {
   /** The aggregate type, for example `order`. Debezium reads it as `aggregatetype`. */
   readonly aggregate: string;
   /** The property that holds the aggregate id. It replaces `@AggregateId()` in a class that declares no properties. */
-  readonly aggregateId?: string;
+  readonly aggregateId?: Key;
   /** Properties to mask as `@Sensitive()` does, such as `'email'` or `'address.street'`; default none. */
-  readonly sensitive?: readonly string[];
+  readonly sensitive?: readonly Key[];
   /**
    * Whether the emitted values are already the output of the class's schema, as after a request pipe; default false. If
    * true, the schema neither validates nor transforms them again.
@@ -169,7 +172,10 @@ const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
  *
  * @throws ConfigurationError at class definition if a name is empty or options conflict.
  */
-export function OutboxEvent(type: string, options: OutboxEventOptions): (target: EventClass) => void {
+export function OutboxEvent<E extends object = object>(
+  type: string,
+  options: OutboxEventOptions<NoInfer<KeyHint<E>>>,
+): (target: EventClass<E> | EventClass) => void {
   return (target) => {
     const where = `@OutboxEvent of ${target.name}`;
     warnAboutUnknownOptions(where, options, OPTION_NAMES);
@@ -224,16 +230,25 @@ export type EventFields<E> = { [K in keyof E as E[K] extends (...args: never[]) 
 
 /**
  * The JSON form of an event: its fields, with each `Date` as a string. As the return type of an `upcast` function, it makes a missing
- * or misspelled field a compile error.
+ * or misspelled field a compile error. For a class with a schema, pass `typeof` the class, which gives the schema's input.
  */
 export type EventPayload<E> =
   E extends Record<'toJSON', () => infer Json>
     ? Json
     : E extends readonly (infer Item)[]
       ? readonly EventPayload<Item>[]
-      : E extends object
-        ? { [K in keyof EventFields<E>]: EventPayload<EventFields<E>[K]> }
-        : E;
+      : E extends EventClass<infer Instance>
+        ? JsonFields<EmittedFields<E, Instance>>
+        : E extends object
+          ? { [K in keyof EventFields<E>]: EventPayload<EventFields<E>[K]> }
+          : E;
+
+type JsonFields<Fields> = { [K in keyof Fields]: EventPayload<Fields[K]> };
+
+/** The input of the class's schema, if it has one, and the fields that the class adds. */
+type EmittedFields<Class, Instance> = Class extends { readonly schema: StandardSchema<infer Input, infer Output> }
+  ? Input & Omit<EventFields<Instance>, AnyKey<Output>>
+  : EventFields<Instance>;
 
 /**
  * Creates an event from its fields. A missing or misspelled field is a compile error; the validation rules run when the event is emitted.

@@ -24,6 +24,17 @@ export interface SchemaIssue {
 /** The input type of a schema, which an emit takes. */
 export type SchemaInput<Schema> = Schema extends StandardSchema<infer Input> ? Input : never;
 
+type SchemaOutput<Schema extends StandardSchema> = NonNullable<Schema['~standard']['types']>['output'];
+
+/** The keys of all members of a union. */
+export type AnyKey<Union> = Union extends unknown ? keyof Union : never;
+type AnyValue<Union, Key> = Union extends unknown ? Union[Key & keyof Union] : never;
+/** `unknown` for a union, and `never` for any other type. */
+type IfUnion<Member, Whole = Member> = Member extends unknown ? ([Whole] extends [Member] ? never : unknown) : never;
+
+/** A union as one object type, in which a key is optional unless every member has it. */
+type Merged<Union> = Pick<Union, keyof Union> & { [Key in Exclude<AnyKey<Union>, keyof Union>]?: AnyValue<Union, Key> };
+
 class SchemaEvent {}
 
 /**
@@ -33,8 +44,19 @@ class SchemaEvent {}
  * @throws ConfigurationError if the argument is not a Standard Schema.
  */
 export function eventSchema<Schema extends StandardSchema<unknown, object>>(
+  schema: Schema & NoInfer<IfUnion<SchemaOutput<Schema>>>,
+): {
+  // A class cannot extend a union. `extends` takes the signature without a type parameter, while `new` takes the first and
+  // `InstanceType` the last, so those two keep the union.
+  new <_ForNew>(): SchemaOutput<Schema>;
+  new (): Merged<SchemaOutput<Schema>>;
+  new <_ForInstanceType>(): SchemaOutput<Schema>;
+  readonly schema: Schema;
+};
+export function eventSchema<Schema extends StandardSchema<unknown, object>>(
   schema: Schema,
-): { new (): NonNullable<Schema['~standard']['types']>['output']; readonly schema: Schema } {
+): { new (): SchemaOutput<Schema>; readonly schema: Schema };
+export function eventSchema(schema: StandardSchema): { new (): object; readonly schema: StandardSchema } {
   if (!isStandardSchema(schema)) {
     throw new ConfigurationError(
       'eventSchema() needs a Standard Schema, such as z.object({ … }) of zod 3.24 or later.',
