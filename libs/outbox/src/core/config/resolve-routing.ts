@@ -1,3 +1,4 @@
+import { warnAboutAbsentMarks } from '../event/absent-marks.js';
 import { type EventClass, type EventDefinition, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { Transport } from '../transport/transport.js';
@@ -237,6 +238,7 @@ function addDefinition(definitions: Map<string, EventDefinition[]>, definition: 
       `event type "${definition.type}" is declared by two classes, ${other.eventClass.name} and ${definition.eventClass.name}. Give each its own type, or different versions and the same "onDead".`,
     );
   }
+  warnAboutAbsentMarks(definition);
   definitions.set(definition.type, [...versions, definition]);
   return definition.type;
 }

@@ -219,6 +219,11 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
     );
   }
   const id: unknown = Reflect.get(event, property);
+  if (id === undefined && definition.schema !== undefined && !(property in event)) {
+    throw new InvalidEventError(
+      `${definition.eventClass.name} has no key "${String(property)}", only ${Object.keys(event).join(', ')}. Supply it, or correct "aggregateId" in @OutboxEvent.`,
+    );
+  }
   const isUsable = (typeof id === 'string' && id !== '') || typeof id === 'bigint' || Number.isSafeInteger(id);
   if (!isUsable) {
     throw new InvalidEventError(

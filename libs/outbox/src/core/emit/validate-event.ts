@@ -1,4 +1,5 @@
 import { Logger } from '@nestjs/common';
+import { warnAboutAbsentMarks } from '../event/absent-marks.js';
 import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import type { StandardSchema } from '../event/event-schema.js';
@@ -42,6 +43,8 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  */
 export function readAsReceived(event: object, json: string, definition: EventDefinition): AsReceived {
   const { schema, parsed } = definition;
+  // Startup has not seen a class that is routed by the name of its type.
+  warnAboutAbsentMarks(definition);
   if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition);
   if (schema !== undefined) checkParsedKeys(schema, json, definition);
   if (!Object.values(event).some(isComposite)) return {};

@@ -1,9 +1,10 @@
 import { isObject, isPlainObject, memberAt } from './json.js';
 
-/** What a schema takes or returns, as far as that can be seen without running it. Members and items are schemas. */
+/** What a schema takes or returns, as far as that can be seen without running it. Members, items and options are schemas. */
 export type Shape =
   | { readonly kind: 'date' | 'unknown' }
   | { readonly kind: 'array'; readonly items: unknown }
+  | { readonly kind: 'union'; readonly options: unknown }
   | { readonly kind: 'object'; readonly members: unknown; readonly allowsOtherKeys: boolean };
 
 export type Side = 'input' | 'output';
@@ -16,7 +17,7 @@ const SHAPES: Record<Side, WeakMap<object, Shape>> = { input: new WeakMap(), out
 
 /**
  * The Standard Schema interface has no structure, so this reads the definitions of zod and valibot. The shape is unknown for
- * other libraries, for a union, and on the far side of a transform.
+ * other libraries, and on the far side of a transform.
  */
 export function shapeOf(schema: unknown, side: Side): Shape {
   if (!isObject(schema)) return UNKNOWN;
@@ -49,6 +50,18 @@ export function keysOutsideOutput(schema: unknown, json: unknown): string[] {
   });
 }
 
+/** False only if the schema certainly declares nothing at this path. An array on the way stands for its items. */
+export function mayHavePath(schema: unknown, path: readonly string[], side: Side): boolean {
+  const [key, ...below] = path;
+  if (key === undefined) return true;
+  const shape = shapeOf(schema, side);
+  if (shape.kind === 'array') return mayHavePath(shape.items, path, side);
+  if (shape.kind === 'union') return [shape.options].flat().some((option) => mayHavePath(option, path, side));
+  if (shape.kind !== 'object') return true;
+  const member = memberAt(shape.members, key);
+  return member === undefined ? shape.allowsOtherKeys : mayHavePath(member, below, side);
+}
+
 function zod4Shape(definition: unknown, side: Side): Shape {
   const at = (...path: string[]): unknown => memberAt(definition, ...path);
   switch (at('type')) {
@@ -60,6 +73,8 @@ function zod4Shape(definition: unknown, side: Side): Shape {
       const otherKeys = at('catchall', '_zod', 'def', 'type') ?? 'never';
       return { kind: 'object', members: at('shape'), allowsOtherKeys: otherKeys !== 'never' };
     }
+    case 'union':
+      return { kind: 'union', options: at('options') };
     case 'pipe':
       return shapeOf(at(side === 'input' ? 'in' : 'out'), side);
     default:
@@ -78,6 +93,9 @@ function zod3Shape(schema: unknown, side: Side): Shape {
       const allowsOtherKeys = at('unknownKeys') === 'passthrough' || at('catchall', '_def', 'typeName') !== 'ZodNever';
       return { kind: 'object', members: memberAt(schema, 'shape'), allowsOtherKeys };
     }
+    case 'ZodUnion':
+    case 'ZodDiscriminatedUnion':
+      return { kind: 'union', options: at('options') };
     case 'ZodBranded':
       return shapeOf(at('type'), side);
     case 'ZodPipeline':
@@ -108,6 +126,9 @@ function valibotShape(schema: unknown, side: Side): Shape {
     case 'object':
     case 'strict_object':
       return { kind: 'object', members: at('entries'), allowsOtherKeys: false };
+    case 'union':
+    case 'variant':
+      return { kind: 'union', options: at('options') };
     case 'loose_object':
     case 'object_with_rest':
       return { kind: 'object', members: at('entries'), allowsOtherKeys: true };

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type InjectionToken, Logger } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
+import { warnAboutAbsentMarks } from '../../event/absent-marks.js';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/definition.js';
 import { ConfigurationError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
@@ -41,6 +42,8 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
     );
   }
   const named = declaration.events?.flatMap((event) => findEventDefinition(event) ?? []) ?? [];
+  const knownClasses = [...new Set([...[...classes.values()].flat(), ...named])];
+  for (const known of knownClasses) warnAboutAbsentMarks(known);
   const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
   return {
     inbox,
@@ -55,7 +58,7 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
     maxBodyBytes: declaration.maxBodyBytes,
     types: types && new Set(types),
     classesOf: (type) => classes.get(type),
-    knownClasses: [...new Set([...[...classes.values()].flat(), ...named])],
+    knownClasses,
     source: declaration.source && lazySource(handler.where, declaration.source, find),
     checkResult: handler.golevelup && throwIfNack,
   };
