@@ -10,10 +10,10 @@ import { SqsServer } from '../../../libs/outbox/src/brokers/sqs/server/index.js'
 import { resolveSqsOptions } from '../../../libs/outbox/src/brokers/sqs/sqs-transport-options.js';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/inbox-options.js';
+import { InProcessTransport } from '../../../libs/outbox/src/core/listeners/transport/index.js';
 import { databaseTimeoutMs } from '../../../libs/outbox/src/core/transaction/connection/database-timeout.js';
 import { resolveDashboardOptions } from '../../../libs/outbox/src/dashboard/dashboard-options.js';
 import { resolveHttpOptions } from '../../../libs/outbox/src/http/transport/http-transport-options.js';
-import { MemoryTransport } from '../../../libs/outbox/src/testing/memory/index.js';
 
 /** Options as a mistaken user may write them: what a page says of their bounds is what such a user is told. */
 export type Written = Readonly<Record<string, unknown>>;
@@ -32,7 +32,7 @@ export interface OptionType {
 }
 
 // The casts below take away types on purpose: the resolvers are asked with numbers that are wrong.
-const destination = { transport: new MemoryTransport() };
+const destination = { transport: new InProcessTransport() };
 const outbox = (written: Written) =>
   withTimeout(resolveOptions({ destinations: { a: destination }, routes: [], ...written } as never));
 const inbox = (written: Written) => withTimeout(resolveInboxOptions({ allowUnsigned: true, ...written } as never));

@@ -93,7 +93,7 @@ export interface DestinationOptions {
   /** How long a claim is valid unless renewed; default 30,000 ms. It is renewed every `leaseMs` / 3 during a publish. */
   readonly leaseMs?: number;
   /**
-   * The time limit of a listener or background route; 10 ms to one day. The call is then given up, and its signal aborts. It
+   * The time limit of a listener or background route. The call is then given up, and its signal aborts. It
    * replaces `publishTimeoutMs`, and can exceed `leaseMs`. Default: one minute, growing to 15 as an event keeps timing out.
    */
   readonly timeoutMs?: number;
