@@ -43,6 +43,15 @@ describe('a command that should let events flow', () => {
     ]);
   });
 
+  it('`events retry` fails for an event that waits behind the refused one', async () => {
+    const { sender, run } = await startAfterRepair();
+    const [follower] = await sender.emit('refused');
+    expect(await run(`events retry ${follower}`)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('events show'),
+    });
+  });
+
   it.each([
     ["paused_at = now(), paused_by = 'ops'", 'outbox resume memory --reason repaired'],
     ['unconfigured_at = now()', 'No dispatcher is known to have the destination memory'],

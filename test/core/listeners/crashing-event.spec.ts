@@ -1,8 +1,10 @@
+import { OutboxDispatcher } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { startChild } from '../../support/child-process.js';
+import { eventually } from '../../support/eventually.js';
 import { Mail, Stock, sell, useApplications } from './listener-app.js';
-import { automatic } from './recording-listener.js';
+import { automatic, recordingListener } from './recording-listener.js';
 
 const { start } = useApplications();
 const PROGRAM = new URL('../../processes/bundled/crash-beside-mail.js', import.meta.url);
@@ -29,4 +31,16 @@ describe('an event that kills the process in one listener', { timeout: 120_000 }
     expect(left).toEqual([{ destination: 'stock', status: 1, sku: 'fatal' }]);
     expect(exits).toEqual([undefined, undefined, undefined, 0]);
   });
+});
+
+it('after two crashes at default settings, a listener that hangs does not hold up another', async () => {
+  const [report, mail] = [recordingListener('report'), recordingListener('mail')];
+  const app = await start({ providers: [report.provider, mail.provider], outbox: automatic() });
+  await sell(app, 4);
+  await app.get(DataSource).query('update outbox_delivery set attempts = 2, expiries = 1, lease_until = now()');
+  const finish = report.block();
+  const drained = app.get(OutboxDispatcher).drain();
+  await eventually(() => expect(mail.calls).toHaveLength(4));
+  finish();
+  expect(await drained).toMatchObject({ delivered: 8 });
 });

@@ -50,6 +50,27 @@ describe('a dispatcher that starts', () => {
     expect(await drained).toMatchObject({ delivered: 100 });
   });
 
+  it('makes retries due no faster than the rate limit lets it claim them', async () => {
+    const { query } = await failForNineMinutes({ count: 40 });
+    const { listener } = await deploy({ rateLimit: { limit: 1, intervalMs: 600_000 } }, undefined, { dispatcher: {} });
+    await eventually(() => expect(listener.calls).toHaveLength(1));
+    const due = await query('select from outbox_delivery where available_at <= now() and lease_until is null');
+    expect(due.length).toBeLessThanOrEqual(1);
+  });
+
+  it('retries all of them under a rate limit', async () => {
+    await failForNineMinutes({ count: 40 });
+    expect(await (await deploy({ rateLimit: { limit: 100 } })).dispatcher.drain()).toMatchObject({ delivered: 40 });
+  });
+
+  it('does not use up the attempts of an event that an outage has put behind its schedule', async () => {
+    const { query } = await failForNineMinutes();
+    await query("update outbox_delivery set failed_at = now() - interval '26 hours'");
+    for (const retried of [1, 0]) {
+      expect(await (await deploy({}, new Error('a bug'))).dispatcher.drain()).toMatchObject({ retried });
+    }
+  });
+
   it('gets at most one attempt ahead of the schedule, and then logs the command that retries', async () => {
     await failForNineMinutes();
     expect(await (await deploy({}, new Error('a bug'))).dispatcher.drain()).toMatchObject({ retried: 1 });

@@ -51,3 +51,19 @@ describe.each([
     expect(sent.indexOf((await emitted)?.[0])).toBeLessThan(BACKLOG / 2);
   });
 });
+
+it('a new event does not wait for the backlog of one long Retry-After, even in a process that starts later', async () => {
+  const sender = await openSender();
+  const receiver = await startReceiver(() => ({ status: 503, headers: { 'retry-after': '3600' } }));
+  const first = await sender.start({ url: receiver.url });
+  await sender.emit('refused');
+  await first.dispatcher.drain();
+  await sender.emit('old', BACKLOG);
+  await sender.passTime('1 hour');
+  receiver.answerWith(() => ({ status: 204 }));
+  expect(await first.dispatcher.dispatchOnce()).toMatchObject({ delivered: 1 });
+
+  const [fresh] = await sender.emit('fresh');
+  await (await sender.start({ url: receiver.url }, { batchSize: 10 })).dispatcher.drain();
+  expect(receiver.requests.slice(0, BACKLOG / 2).map(({ headers }) => headers['webhook-id'])).toContain(fresh);
+});

@@ -40,6 +40,14 @@ describe('an event that always gets 503', () => {
     }
   });
 
+  it('is sent less often even if the receiver has had only one other event', async () => {
+    const { deliverAnother, refuseAfter } = await startRefusing();
+    await refuseAfter('20 minutes');
+    await deliverAnother();
+    await refuseAfter('1 minute');
+    expect(await refuseAfter('10 minutes')).toBeGreaterThan(120);
+  });
+
   it('keeps probing a receiver that accepts nothing, also when that is overloaded after its recovery', async () => {
     const { deliverAnother, refuseAfter } = await startRefusing();
     expect(await refuseAfter('1 hour')).toBeLessThan(30);

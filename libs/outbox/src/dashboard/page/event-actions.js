@@ -22,6 +22,7 @@ export function openRetry(filter, onDone) {
       };
     },
     perform: async (change) => {
+      /** @type {{ count: number, holds?: { destination: string, reason: string }[] }} */
       const { count, holds = [] } = await post('events/retry', { ...filter, ...change });
       const reasons = holds.map(({ destination, reason }) => ` Nothing is sent while ${destination} is ${reason}.`);
       return `${several(count, 'event')} due now.${reasons.join('')}`;

@@ -3,6 +3,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
+import { queueState } from './expressions.js';
 
 /** Why a destination does not get due deliveries. `breaker` includes the circuit breakers of its endpoints and hosts. */
 export interface Hold {
@@ -61,5 +62,5 @@ function receiverHoldsAny(names: OutboxNames): string {
 
 function selected(names: OutboxNames): string {
   const matches = FIND_HOLDS.matches({ eventId: `d.event_id = ${FIND_HOLDS.placeholders.eventId}` });
-  return `select from ${names.delivery} d where d.status = ${PENDING} and ${matches}`;
+  return `select from ${names.delivery} d where d.status = ${PENDING} and ${matches} and ${queueState(names)} <> 'waiting'`;
 }

@@ -20,7 +20,7 @@ gate as materialized (select t.paused_at is not null as is_paused,
     t.paused_at is null and (pacing.is_probe is not null or (t.failures = 0 and :spacingMs is null)) as admits,
     coalesce(pacing.is_probe, false) as is_probe,
     least(case when pacing.is_probe then 1 end, case when :spacingMs is not null then greatest(0, floor((extract(epoch from now() - pacing.rate_at) * 1000)::float8 / :spacingMs) + 1) end)::bigint as allowance,
-    t.failing_since is not null as is_failing,
+    t.failing_since is not null as is_failing, t.recovered_at,
     t.resume_at, pacing.rate_at, lanes.shared as lanes, coalesce(lanes.needs_lanes, false) as needs_lanes
   from "public"."outbox_destination" t
   left join pacing on true
@@ -140,6 +140,7 @@ select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_
     'admits', g.admits,
     'isPaused', g.is_paused,
     'isFailing', g.is_failing,
+    'recoveredAtMs', (extract(epoch from g.recovered_at) * 1000)::float8,
     'resumeMs', (extract(epoch from g.resume_at - now()) * 1000)::float8,
     'needsLanes', g.needs_lanes,
     'throttledMs', case when g.allowance = 0 then (extract(epoch from g.rate_at - now()) * 1000)::float8 end,

@@ -11,7 +11,7 @@ const CLAIMS_BETWEEN = 3;
  * Keeps recent events from waiting for the backlog that an incident has left. Claims take the oldest due deliveries, so
  * during a catch-up some of them start at a later due time. The backlog keeps at least every second claim.
  *
- * Off: a receiver's recovery, or a run of old retries in full claims, leads to On.
+ * Off: a receiver's recovery leads to On. So do full claims that hold what an outage has left, or a run of old retries.
  * On:  a claim from the front of the queue that takes everything leads to Off.
  */
 export class CatchUp {
@@ -22,7 +22,7 @@ export class CatchUp {
   private claimsUntilTurn = 1;
   private retriesInARow = 0;
 
-  /** @param atMs the present time, by the database's clock. */
+  /** @param atMs the end of the incident, by the database's clock. */
   begin(atMs = 0): void {
     this.recentFromUs ??= Math.floor(atMs - RECENT_MS) * 1000;
   }
@@ -47,6 +47,7 @@ export class CatchUp {
     if (result.kind === 'claimed' && result.claim.lastUs !== undefined) {
       const retries = countOldRetries(result.claim);
       this.retriesInARow = retries === 0 ? 0 : this.retriesInARow + retries;
+      if (result.claim.recoveredAtMs !== undefined) this.begin(result.claim.recoveredAtMs);
       if (this.retriesInARow >= RETRIES_OF_A_BACKLOG) this.begin(result.claim.atMs);
       this.claimsUntilTurn = Math.max(0, this.claimsUntilTurn - 1);
       this.skipPast(result.claim.lastUs);

@@ -131,6 +131,7 @@ function facts(names: OutboxNames, variant: ClaimVariant): string {
     'admits', g.admits,
     'isPaused', g.is_paused,
     'isFailing', g.is_failing,
+    'recoveredAtMs', ${inMs('g.recovered_at')},
     'resumeMs', ${inMs('g.resume_at - now()')},
     'needsLanes', g.needs_lanes,
     'throttledMs', case when g.allowance = 0 then ${inMs('g.rate_at - now()')} end,

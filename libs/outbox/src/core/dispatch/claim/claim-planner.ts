@@ -64,6 +64,8 @@ export class ClaimPlanner {
   /** True until a claim has found the circuit breaker closed. */
   private expectsProbe = true;
   private isBacklogFailing = false;
+  /** A pause, the circuit breaker or the rate limit kept the last claim from taking all that was due. */
+  private isHeldBack = false;
   /** Monotonic times. */
   private skippedAheadAt = Number.NEGATIVE_INFINITY;
   private refundedAt = Number.NEGATIVE_INFINITY;
@@ -94,8 +96,7 @@ export class ClaimPlanner {
     if ((this.nextDueAt ?? 0) <= monotonicMs()) this.nextDueAt = undefined;
     if (this.earlyRetrier.hasWork) this.nextDueAt = undefined;
     if (this.sweepAt <= monotonicMs()) await this.sweep(capacity);
-    const claimSize = Math.min(batchSize, capacity.maxChains ?? batchSize);
-    const hasMoreRetries = this.earlyRetrier.hasWork && (await this.earlyRetrier.makePass(claimSize));
+    const hasMoreRetries = this.earlyRetrier.hasWork && (await this.earlyRetrier.makePass(this.expectedRoom(capacity)));
     const mayIsolate = !this.isIsolating;
     this.isIsolating = true;
     if (this.expectsProbe) this.lowWater.reset();
@@ -129,6 +130,10 @@ export class ClaimPlanner {
       hasProbeEnded: planned.closings !== this.breakers.closings,
       contentionJitter: this.contentions > 0 ? this.parts.random() : undefined,
     });
+    if (planned.hasMoreRetries && request.rate !== undefined && claim !== undefined) {
+      // Until the rate limit allows the next claim, a retry that is due could go to another process.
+      return { kind: 'back-off', ms: claim.deliveries.length * request.rate.spacingMs };
+    }
     const leavesBacklog = planned.hasMoreRetries || planned.scanStart === undefined;
     return leavesBacklog && (next.kind === 'when-woken' || next.kind === 'at-once') ? { kind: 'backlog' } : next;
   }
@@ -171,6 +176,7 @@ export class ClaimPlanner {
     const { request, scanStart } = planned;
     this.claimMs = monotonicMs() - planned.requestedAt;
     this.parts.log.notePausedByOperator(result.kind === 'paused-by-hand');
+    this.isHeldBack = isHeldBack(request, result);
     const isStuck = result.kind === 'contended' && !result.madeProgress;
     this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
     if (scanStart === undefined) this.catchUp.noteRecentClaim(result);
@@ -211,6 +217,15 @@ export class ClaimPlanner {
     this.sweepAt = Math.min(this.sweepAt, monotonicMs() + intervalMs);
   }
 
+  /** How many further due deliveries the next claim can be expected to take. */
+  private expectedRoom({ maxChains }: ClaimCapacity): number {
+    if (this.isHeldBack) return 0;
+    const { destination } = this.parts;
+    const rate = rateOf(destination);
+    const burst = rate === undefined ? destination.batchSize : 1 + Math.floor(rate.burstMs / rate.spacingMs);
+    return Math.min(destination.batchSize, maxChains ?? burst, burst);
+  }
+
   private maySkipAhead(): boolean {
     return this.expectsProbe || (this.isBacklogFailing && monotonicMs() - this.skippedAheadAt >= SKIP_AHEAD_EVERY_MS);
   }
@@ -237,6 +252,12 @@ export class ClaimPlanner {
   private expectWorkIn(ms: number): void {
     this.nextDueAt = Math.min(this.nextDueAt ?? Number.POSITIVE_INFINITY, monotonicMs() + ms);
   }
+}
+
+function isHeldBack({ rate }: WindowRequest, result: ClaimAnswer): boolean {
+  if (result.kind === 'claimed') return rate !== undefined && result.claim.lastUs !== undefined;
+  if (result.kind === 'nothing') return result.throttledMs !== undefined;
+  return result.kind !== 'contended';
 }
 
 /** Whether the claim leased the probe of an open circuit breaker, but got no delivery to send. */

@@ -14,6 +14,7 @@ export interface ClaimFacts {
   /** True unless a pause or an open circuit breaker prevented the claim. */
   readonly admits?: boolean;
   readonly isFailing?: boolean | null;
+  readonly recoveredAtMs?: number | null;
   readonly isPaused?: boolean;
   readonly resumeMs?: number;
   /** Nothing was taken, because shareLanesSql must run first. */
@@ -43,6 +44,8 @@ export function toClaimResult(
   const isProbe = facts.isProbe ?? false;
   const isFailing = facts.isFailing || undefined;
   if (found.length > 0) {
+    const { lastUs, recoveredAtMs } = facts;
+    const isLeftByOutage = lastUs != null && recoveredAtMs != null && lastUs <= recoveredAtMs * 1000;
     const claim: Claim = {
       token: String(facts.token),
       destination,
@@ -55,7 +58,8 @@ export function toClaimResult(
         .map(toClaimedDelivery)
         .sort(byId),
       reaped: found.filter(isReaped).map(toReapedDelivery).sort(byId),
-      lastUs: facts.lastUs ?? undefined,
+      lastUs: lastUs ?? undefined,
+      ...(isLeftByOutage && { recoveredAtMs }),
     };
     return { kind: 'claimed', claim };
   }

@@ -81,7 +81,7 @@ export function gate(names: OutboxNames): string {
     t.paused_at is null and (pacing.is_probe is not null or (t.failures = 0 and ${p.spacingMs} is null)) as admits,
     coalesce(pacing.is_probe, false) as is_probe,
     least(case when pacing.is_probe then 1 end, case when ${p.spacingMs} is not null then ${rateAllows} end)::bigint as allowance,
-    t.failing_since is not null as is_failing,
+    t.failing_since is not null as is_failing, t.recovered_at,
     t.resume_at, pacing.rate_at, lanes.shared as lanes, coalesce(lanes.needs_lanes, false) as needs_lanes
   from ${names.destination} t
   left join pacing on true

@@ -158,7 +158,7 @@ export class OutcomeWriter {
     if (held.state === 'writing') held.state = 'open';
     held.lease.resumeWithout(deliveries, missed);
     if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
-    for (const delivery of deliveries) this.parts.crashTurns?.leave(delivery);
+    this.parts.crashTurns?.leave(deliveries);
     this.parts.planner.finalized(deliveries, outcomes);
     for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
     if (missed === 0 && isListener(this.parts.destination)) logRetries(this.parts, deliveries, outcomes);

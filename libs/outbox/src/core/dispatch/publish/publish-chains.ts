@@ -150,14 +150,17 @@ async function call(
   const lease = claim.lease.signal;
   const [first] = sendables;
   if (first === undefined || !mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
-  const { id, expiries = 0, isIsolated } = first.delivery;
+  const { id, attempts, expiries = 0, isIsolated = false } = first.delivery;
   // This process has claimed the delivery again after its lease expired. The earlier call supplies the outcome.
   if (calls.has(id)) return { callOutcomes: (await calls.get(id)) ?? [] };
   // Each outbox of a process isolates its suspects separately. The random delay keeps a harmless event from always
   // running at the same time as another outbox's event that crashes the process.
   if (expiries >= EXPIRIES_IN_ISOLATION) await waitFor(random() * publishTimeoutMs, draining);
   const expired = sendables.find(({ delivery }) => delivery.expiries);
-  if (expired !== undefined) await crashTurns?.enter(expired.delivery, draining);
+  // Other destinations wait only if the next crash would make a dead letter, or if the crashes go on.
+  const isExclusive = isIsolated && (attempts >= destination.maxAttempts || expiries >= EXPIRIES_IN_ISOLATION);
+  if (expired !== undefined)
+    await crashTurns?.enter({ destination: name, delivery: expired.delivery, isExclusive }, draining);
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
   const { acquireSlot } = transport.capabilities.batch ? {} : transport;
   const slot = acquireSlot && Promise.resolve(runIsolated(() => acquireSlot.call(transport, name, lease)));
@@ -166,7 +169,7 @@ async function call(
     : slot);
   if (release === 'late') return { callOutcomes: [], slotFreed: slot?.then((unused) => unused?.()) };
   try {
-    if (isIsolated && crashTurns !== undefined && !draining.aborted) {
+    if (isExclusive && crashTurns !== undefined && !draining.aborted) {
       // If this write fails, a crash is blamed on no event, and this one is isolated again.
       await log.withAvailability('claim', () => store.markIsolated(claim.lease.claim, id)).catch(() => undefined);
     }

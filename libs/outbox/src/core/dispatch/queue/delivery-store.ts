@@ -43,7 +43,7 @@ export interface ClaimedDelivery {
   readonly payloadBytes?: number;
   /** Leases in a row that expired before this claim. Writing an outcome refunds their attempts. */
   readonly expiries?: number;
-  /** The delivery may have crashed a process. A dispatcher holds one for each destination, and sends one at a time. */
+  /** The delivery may have crashed a process. A dispatcher holds one such delivery for each destination. */
   readonly isIsolated?: boolean;
   /** Undefined when the row in the log is missing or cannot be read; `problem` has the reason. */
   readonly envelope: EventEnvelope | undefined;
@@ -79,6 +79,8 @@ export interface Claim {
   readonly isFailing?: true | undefined;
   /** The time of the claim, in ms since 1970 by the database's clock. */
   readonly atMs?: number | undefined;
+  /** Set for a full claim whose deliveries were due before the destination's last outage ended: the time of that end. */
+  readonly recoveredAtMs?: number;
   readonly deliveries: readonly ClaimedDelivery[];
   readonly reaped: readonly ReapedDelivery[];
   /** For a full claim, the due time of its last delivery in µs since 1970. Undefined if it took everything that was due. */

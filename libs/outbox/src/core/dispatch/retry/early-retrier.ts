@@ -44,9 +44,10 @@ export class EarlyRetrier {
   async makePass(claimSize: number): Promise<boolean> {
     const { store, destination, log } = this.parts;
     if (this.isStarting) await this.examineAtStartup();
-    let hasMore = false;
+    let hasMore = claimSize === 0;
     for (const [receiver, progress] of [...this.unfinished]) {
       const limit = progress.occasion === 'startup' ? claimSize : RETRIES_PER_PASS;
+      if (limit === 0) continue;
       const request = { ...progress, destination: destination.name, receiver, limit };
       const lastId = await log.withAvailability('claim', () => store.retryEarly(request)).catch(() => progress.afterId);
       // A concurrent pass or another recovery may have replaced the entry meanwhile.
@@ -85,7 +86,7 @@ export class EarlyRetrier {
     const { destination } = this.parts;
     if (!isListener(destination) || !this.hasDefaultSchedule) return [];
     if (destination.maxAttempts > DEFAULT_ATTEMPT_TIMES_MS.length) return DEFAULT_ATTEMPT_TIMES_MS;
-    // A startup is no evidence of a fix, so it must not spend the last attempt within the first day.
+    // A startup is no evidence of a fix, so it leaves the last attempt of a shortened schedule alone.
     return DEFAULT_ATTEMPT_TIMES_MS.slice(0, Math.max(0, destination.maxAttempts - 2));
   }
 }

@@ -6,11 +6,9 @@ import type { DispatchParts } from '../dispatch-parts.js';
 import { attemptsSpent, type DecidedRetry, type Published } from '../finalize/settle-outcomes.js';
 import { type Claim, waitedMs } from '../queue/delivery-store.js';
 import type { Breakers } from './breakers.js';
-import type { FailureStreak, Visit } from './receiver-store.js';
+import { type FailureStreak, SHORTEST_OUTAGE_MS, type Visit } from './receiver-store.js';
 import { type CallFailure, decideRetry, failureOf, type RetryDecision } from './retry-rule.js';
 
-/** Retries are brought forward only after an outage this long. After a shorter one, they are due soon anyway. */
-const SHORTEST_OUTAGE_MS = 60_000;
 const MOST_SINGLED_OUT = 10_000;
 const UNKNOWN_STREAK: FailureStreak = { failingMs: 0, failedCount: 0, isOpen: false };
 
@@ -147,10 +145,10 @@ export class ReceiverMonitor {
     // The receiver accepted an event before its present streak began.
     const beforeStreakMs = eventFailingMs - streak.failingMs;
     if (beforeStreakMs <= 0) return 0;
-    const firstMs = Math.min(beforeStreakMs, this.singledOutAfterMs.get(deliveryId) ?? beforeStreakMs);
+    const firstMs = Math.min(eventFailingMs, this.singledOutAfterMs.get(deliveryId) ?? eventFailingMs);
     if (this.singledOutAfterMs.size >= MOST_SINGLED_OUT) this.singledOutAfterMs.clear();
     this.singledOutAfterMs.set(deliveryId, firstMs);
-    return beforeStreakMs - firstMs;
+    return Math.min(beforeStreakMs, eventFailingMs - firstMs);
   }
 
   /** An application that chose `maxAttempts` for version 0.2.0 expects the opposite result in these two cases. */

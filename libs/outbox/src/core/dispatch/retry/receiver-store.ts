@@ -1,5 +1,8 @@
 import type { Endpoint } from '../../transport/transport.js';
 
+/** Only the end of an outage this long counts as a recovery. After a shorter one, retries are due soon anyway. */
+export const SHORTEST_OUTAGE_MS = 60_000;
+
 /** What can be down: a destination, or one of its endpoints or hosts. */
 export interface Receiver {
   readonly kind: 'destination' | 'endpoint' | 'host';

@@ -1,7 +1,8 @@
 import { namedParameters } from '../../database/sql.js';
-import { inMs, milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
+import { FAILURES_IN_A_ROW, inMs, milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { ERASED } from '../../manual-changes/erasure.js';
+import { SHORTEST_OUTAGE_MS } from './receiver-store.js';
 
 /** The table of a receiver's row. The columns for the circuit breaker and the failures are the same in both. */
 export type ReceiverTable = 'destination' | 'receiver';
@@ -102,8 +103,10 @@ returning ${streakOf('t')}`;
 
 /** Ends the FailureStreak and returns it: the subquery reads the row as it was. Zero rows mean that there was none. */
 export function noteDeliverySql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
-  const assignments =
-    'failing_since = null, failed_count = 0, last_error = case when t.failures > 0 then t.last_error end';
+  const wasOutage = `t.failing_since <= now() - ${milliseconds(String(SHORTEST_OUTAGE_MS))}
+    and (t.failures > 0 or t.failed_count >= ${FAILURES_IN_A_ROW})`;
+  const assignments = `failing_since = null, failed_count = 0, last_error = case when t.failures > 0 then t.last_error end,
+  recovered_at = case when ${wasOutage} then now() else t.recovered_at end`;
   const isSameRow = `was.destination = t.destination${table === 'receiver' ? ' and was.receiver = t.receiver' : ''}`;
   return `${updateReceiver(names, table, OF_RECEIVER.placeholders, assignments)} and t.failing_since is not null
 returning (select ${streakOf('was')} from ${names[table]} was where ${isSameRow})`;

@@ -7,7 +7,7 @@ import type { PublishOutcome } from '../../transport/publish-outcome.js';
 // 1. listeners/transport/in-process-transport.ts, or any other transport, turns the error into a PublishOutcome.
 // 2. dispatch/publish/publish-chains.ts makes the call, and passes its outcome to the monitor.
 // 3. dispatch/retry/receiver-monitor.ts records the failure of the receiver, and asks for the decision.
-// 4. This file decides.
+// 4. This file decides, with the schedule in config/resolve-destination.ts.
 // 5. dispatch/retry/breakers.ts opens the circuit breaker, if the decision says so.
 // 6. dispatch/finalize/settle-outcomes.ts turns the decision into a retry or a dead letter.
 // 7. dispatch/finalize/outcome-writer.ts writes that with finalize.sql.ts, and calls the hooks.

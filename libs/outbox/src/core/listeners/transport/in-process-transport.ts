@@ -121,6 +121,7 @@ function toPublishOutcome(outcome: BatchOutcome): PublishOutcome {
 
 function outcomeOfError(error: unknown): PublishOutcome {
   const text = describeError(error);
+  // NonRetryableError extends InboxRefusedError.
   if (error instanceof InboxRefusedError || error instanceof InboxConflictError) return { kind: 'dead', error: text };
   if (error instanceof DestinationUnavailableError) return { kind: 'unreachable', error: text };
   if (error instanceof RetryLaterError) return { kind: 'defer', reason: text, delayMs: error.delayMs };

@@ -15,7 +15,7 @@ const EVIDENCE_COLUMNS = {
   is_down: 'boolean not null default false',
   /** Unused, like `only_failed_id`. */
   accepted_at: 'timestamptz',
-  /** Unused, like `only_failed_id`. */
+  /** When its last outage ended. */
   recovered_at: 'timestamptz',
 };
 
