@@ -40,7 +40,7 @@ function groupText(group: FailureGroup | ParkedGroup, connection: ConnectionOpti
   const name = group.state === 'parked' ? group.consumer : group.destination;
   const endpoint = group.state === 'parked' ? undefined : group.endpoint;
   const receiver = group.state === 'parked' ? { consumer: name } : { destination: name, endpoint };
-  const flags = { ...receiver, cause: group.cause, reason: 'the cause is fixed' };
+  const flags = { ...receiver, cause: group.cause, reason: 'fixed' };
   return [
     `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${formatTime(group.oldest)}`,
     `  ${group.pattern || 'No error was kept.'}`,
