@@ -2,16 +2,18 @@ import { InboxModule } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../cli/outbox-cli.js';
 import { failAtConsumer } from '../operations/search/failed-message.js';
 import { mayLackChromium, startChromium } from '../support/chromium.js';
 import { step } from '../support/outbox-app.js';
-import { card, focusedName, lookAgain, type OpenOptions, openPage, pallidTexts } from './browser-scene.js';
+import { card, focusedName, lookAgain, type OpenOptions, openCard, openPage, pallidTexts } from './browser-scene.js';
 import { type DashboardApp, startDashboardApp } from './dashboard-app.js';
 
 const SCREENS = [
   { width: 1280, height: 800 },
   { width: 360, height: 640 },
 ];
+const MAIL_ERROR = "Error: Can't send mail - all recipients were rejected: 550 5.4.5 Daily quota exceeded";
 
 describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 }, () => {
   let browser: Browser;
@@ -128,6 +130,56 @@ describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 
       .getByText('order.step')
       .click();
     await page.getByRole('region', { name: 'Consumer stock' }).getByText('unknown SKU X-1').waitFor();
+  });
+
+  /** Leaves one event pending, two retrying and one dead. */
+  const startWithFailures = async (): Promise<DashboardApp> => {
+    const app = await start();
+    const [pending, dead] = await app.emit(...['P', 'D', 'R-1', 'R-2'].map((id) => step(id, 1)));
+    await app.database.query(
+      'update outbox_delivery set attempts = 5, last_error = $3, status = (event_id = $2)::int where event_id <> $1',
+      [pending, dead, MAIL_ERROR],
+    );
+    return app;
+  };
+
+  it('counts each event in one state, under the same word as `outbox status`, and keeps the JSON', async () => {
+    const app = await startWithFailures();
+    const status = async (...args: string[]): Promise<string> =>
+      (await outboxHere(['status', '--url', app.database.url, ...args])).out;
+    const byTitle = (titles: string[] = [], values: string[] = []): object =>
+      Object.fromEntries(titles.map((title, index) => [title.toLowerCase(), values[index]]));
+    const counts = { pending: '1', retrying: '2', dead: '1' };
+    const allCounts = { ...counts, 'in flight': '0', 'expired leases': '0' };
+
+    const [titles, values] = (await status()).split('\n').map((line) => line.split(/ {2,}/));
+    expect.soft(byTitle(titles, values)).toMatchObject(allCounts);
+    for (const screen of SCREENS) {
+      await open(app, screen);
+      const texts = (selector: string): Promise<string[]> => page.locator(`${selector}:visible`).allTextContents();
+      expect
+        .soft(byTitle(await page.locator('th.number').allTextContents(), await texts('td.number')))
+        .toMatchObject(counts);
+      await openCard(page, 'shipping');
+      expect.soft(byTitle(await texts('.figures dt'), await texts('.figures dd'))).toEqual(allCounts);
+    }
+    const overview = await (await fetch(`${app.url}/api/overview`)).json();
+    expect(overview).toMatchObject({ destinations: [{ pending: 3, retrying: 2 }] });
+    expect(JSON.parse(await status('--json'))).toMatchObject({ destinations: [{ pending: 3 }] });
+  });
+
+  it('shows the end of an error on a phone, in every list', async () => {
+    const app = await startWithFailures();
+    for (const section of ['', 'failures', 'events', 'dead-letters']) {
+      await open(app, { width: 360, height: 640, section });
+      const error = page.getByText(MAIL_ERROR).filter({ visible: true }).first();
+      expect.soft(await error.evaluate((text) => text.scrollHeight - text.clientHeight), section).toBe(0);
+      expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
+    }
+
+    await app.database.query('update outbox_delivery set attempts = 1, status = 0');
+    await open(app, { width: 360, height: 640 });
+    await page.getByRole('row', { name: 'Healthy' }).getByText(MAIL_ERROR).waitFor();
   });
 
   it('stops counting scheduled events at 10,000, and does not report that there is nothing to deliver', async () => {

@@ -26,6 +26,8 @@ interface StatusOptions {
 interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<AssessedHealth, 'oldestMs'> {
   /** `ok`, or what is wrong, or `paused`. */
   readonly state: readonly string[];
+  /** The part of `pending` that the table shows in a column of its own. */
+  readonly retrying: number;
   readonly failures: number;
   readonly delivered: number;
   readonly progressedAt: Date | undefined;
@@ -112,6 +114,7 @@ function rowOf(
   return {
     ...health,
     pending: queue?.pending ?? 0,
+    retrying: queue?.retrying ?? 0,
     processing: queue?.processing ?? 0,
     expiredLeases: queue?.expiredLeases ?? 0,
     oldestUndeliveredMs: oldestMs,
@@ -146,10 +149,11 @@ function formatStatus(rows: readonly DestinationStatus[], connection: Connection
       'oldest',
       ({ oldestUndeliveredMs }) => (oldestUndeliveredMs === undefined ? '-' : durationInWords(oldestUndeliveredMs)),
     ],
-    ['pending', ({ pending }) => pending],
+    ['pending', ({ pending, retrying }) => pending - retrying],
     ['in flight', ({ processing }) => processing],
     ['expired leases', ({ expiredLeases }) => expiredLeases],
     ['dead', ({ dead }) => dead],
+    ['retrying', ({ retrying }) => retrying],
     ['delivered', ({ delivered }) => delivered],
     ['last delivery', ({ progressedAt }) => formatTime(progressedAt) ?? '-'],
   ]);

@@ -39,10 +39,10 @@ export class DestinationCard {
       el(
         'dl',
         { class: 'figures' },
-        number('pending', 'Queued'),
+        number('pending', 'Pending'),
         number('retrying', 'Retrying'),
         number('processing', 'In flight'),
-        number('expiredLeases', 'Lease expired'),
+        number('expiredLeases', 'Expired leases'),
         number('dead', 'Dead'),
       ),
     );
@@ -53,9 +53,10 @@ export class DestinationCard {
     const { status } = figures;
     setText(this.#why, because(figures));
     setText(this.#age, age(figures.oldestUndeliveredMs));
+    const counts = { ...figures, pending: figures.pending - figures.retrying };
     for (const [key, element] of Object.entries(this.#numbers)) {
-      setText(element, count(figures[key]));
-      element.parentElement.classList.toggle('zero', figures[key] === 0);
+      setText(element, count(counts[key]));
+      element.parentElement.classList.toggle('zero', counts[key] === 0);
     }
     this.#numbers.dead.parentElement.classList.toggle('alarming', figures.dead > 0);
     this.#numbers.expiredLeases.parentElement.classList.toggle('alarming', figures.expiredLeases > 0);
@@ -82,7 +83,7 @@ export class DestinationCard {
   #openToggle(onDone) {
     const { pending, processing, pause } = this.#figures;
     const isPaused = pause !== undefined;
-    const waiting = `${several(pending, 'event')} ${pending === 1 ? 'is' : 'are'} pending.`;
+    const waiting = `${several(pending, 'event')} ${pending === 1 ? 'is' : 'are'} pending or retrying.`;
     openAction({
       title: `${isPaused ? 'Resume' : 'Pause'} ${this.#name}`,
       verb: isPaused ? 'Resume' : 'Pause',

@@ -10,8 +10,9 @@ import { drawSign, sign, WORDS } from './signs.js';
 
 /** @type {{ title: string, text: (figures: Figures) => string, isDetail?: boolean }[]} */
 export const NUMBER_COLUMNS = [
-  { title: 'Queued', text: ({ pending }) => count(pending) },
-  { title: 'Retrying', text: ({ retrying }) => count(retrying), isDetail: true },
+  // The API's `pending` includes `retrying`.
+  { title: 'Pending', text: ({ pending, retrying }) => count(pending - retrying) },
+  { title: 'Retrying', text: ({ retrying }) => count(retrying) },
   { title: 'Dead', text: ({ dead }) => count(dead) },
   {
     title: 'Oldest',
@@ -27,7 +28,7 @@ export class DestinationRow {
   #why = el('div', { class: 'why' });
   #numbers = NUMBER_COLUMNS.map((column) => ({
     column,
-    cell: el('td', { role: 'cell', class: column.isDetail ? 'number detail' : 'number' }),
+    cell: el('td', { role: 'cell', class: column.isDetail ? 'number detail' : 'number', 'data-label': column.title }),
   }));
   #details = el('td', { role: 'cell', colspan: 3 + NUMBER_COLUMNS.length });
   #detailsRow = el('tr', { role: 'row', class: 'opened', hidden: true }, this.#details);
@@ -67,6 +68,7 @@ export class DestinationRow {
       this.element.dataset.status = figures.status;
       drawSign(this.#shape, figures.status);
     }
+    this.element.classList.toggle('calm', figures.status === 'healthy' && figures.retrying === 0);
     setText(this.#word, WORDS[figures.status]);
     setText(this.#why, because(figures));
     for (const { column, cell } of this.#numbers) {

@@ -32,8 +32,8 @@ export class DestinationTable {
       { role: 'row' },
       header('Destination'),
       header('Status'),
-      header('Details', 'detail'),
-      ...NUMBER_COLUMNS.map(({ title, isDetail }) => header(title, isDetail ? 'number detail' : 'number')),
+      header('Details'),
+      ...NUMBER_COLUMNS.map(({ title }) => header(title, 'number')),
     ),
   );
   #table = el('table', { role: 'table', class: 'destinations', 'aria-label': 'Destinations' }, this.#head);

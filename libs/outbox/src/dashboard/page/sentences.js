@@ -57,12 +57,12 @@ function cause(destination) {
     case 'degraded':
       return `${destination.reasons.join('; ')}; ${last}.`;
     case 'stopped':
-      return `${several(pending + expiredLeases, 'event')} queued but not being claimed; ${last}. Check that a dispatcher is running.`;
+      return `${several(pending + expiredLeases, 'event')} to deliver, but none is being claimed; ${last}. Check that a dispatcher is running.`;
     case 'lagging':
       return `Events arrive faster than they are delivered, or are waiting for a retry; ${last}.`;
     default:
       if (pending + processing === 0) return `The queue is empty; ${last}.`;
-      return `${several(pending + processing, 'event')} pending or in flight; ${last}.`;
+      return `${several(pending + processing, 'event')} to deliver; ${last}.`;
   }
 }
 
