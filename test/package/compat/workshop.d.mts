@@ -1,0 +1,8 @@
+/** The part of workshop.mjs that TypeScript tests use. */
+export class Workshop {
+  static open(): Promise<Workshop>;
+  close(): Promise<void>;
+  pack(options: { isBuilt: boolean }): Promise<{ tarball: string }>;
+  installSchematics(major: string): Promise<string>;
+  generate(cli: string, name: string, options: { type?: string }): Promise<string>;
+}
