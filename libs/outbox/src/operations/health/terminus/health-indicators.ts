@@ -48,7 +48,7 @@ interface Details {
  * Health indicator for `@nestjs/terminus`. It is `down` if due events are not being delivered, the WAL relay has no
  * reader, or the database is unavailable. It is `degraded` on lag, dead letters, expired leases, a pause, failing
  * endpoints, or a failing, undecided or unreachable destination. Before Terminus 12.1, `degraded` is reported as `up`
- * with the same details.
+ * with the same details. No version fails a check for it, so alert on the status of `OutboxHealthService.check()`.
  */
 @Injectable()
 export class OutboxHealthIndicator {
