@@ -1,6 +1,7 @@
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from 'embedded-postgres-server';
+import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type ChildProgram, endAllChildren, startChild } from '../../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
@@ -148,17 +149,31 @@ describe('the sign-up guide in a new Nest 11 application', { timeout: 300_000 },
   });
 
   it("a seed script leaves other people's mail to the server", async () => {
+    const laptopPort = await findFreePort();
+    const laptop = await startMailServer(application.folder, laptopPort);
     const smtp = await startMailServer(application.folder, smtpPort);
     const emitter = await start('dist/main.js', { DELIVERY: 'manual' });
     await signUp(ADA);
-    await application.run(process.execPath, ['dist/seed.js'], env);
     await emitter.kill('SIGTERM');
-    expect(await database.query('select id from users')).toHaveLength(2);
-    expect(await database.query('select id from outbox_delivery where lease_version = 0')).toHaveLength(2);
-    expect(smtp.recipients).toEqual([]);
 
-    await start();
-    await untilDelivered();
-    expect(smtp.recipients).toEqual([ADA]);
+    // The lock keeps the script running until the mail is sent. It would otherwise end before it could take any.
+    const lock = new pg.Client(database.url);
+    await lock.connect();
+    await lock.query('begin; lock table users in share mode');
+    const seed = startChild(join(application.folder, 'dist/seed.js'), {
+      env: { ...env, SMTP_URL: `smtp://127.0.0.1:${laptopPort}` },
+    });
+    try {
+      await untilRows("select distinct granted from pg_locks where relation = 'users'::regclass and not granted", [
+        { granted: false },
+      ]);
+      await start();
+      await untilRows("select id from outbox_delivery where destination = 'mail'", []);
+    } finally {
+      await lock.end();
+    }
+    expect(await seed.exited).toBe(0);
+    expect(await database.query('select id from users')).toHaveLength(2);
+    expect({ laptop: laptop.recipients, server: smtp.recipients }).toEqual({ laptop: [], server: [ADA] });
   });
 });
