@@ -87,6 +87,14 @@ describe('erasing an aggregate whose events caused others', () => {
     expect(sent.sort()).toEqual(['causation-id', 'correlation-id']);
   });
 
+  it("keeps what another service's aggregate with the same type and id caused", async () => {
+    const app = await start(withListener(Copier));
+    const event = { id: 'theirs', type: 'crm.changed', payload: {}, aggregateType: 'customer', aggregateId: 'a' };
+    await app.module.get(InboxService).process({ consumer: 'crm', event }, () => app.outbox.emit(changed('z')));
+    const erased = await app.outbox.erase({ ...customer('a'), includeCaused: true });
+    expect(erased).toMatchObject({ events: 0, undelivered: 0, untraced: 1 });
+  });
+
   it('reports a caused event of an earlier release once its cause is gone', async () => {
     const app = await startWithCopies();
     await app.database.query("update outbox_event set headers = headers - 'outbox-sensitive'");

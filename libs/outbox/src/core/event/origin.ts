@@ -12,7 +12,7 @@ const LONGEST_ORIGIN = 16;
 const DIGEST_LENGTH = 32;
 
 /** By the headers of a claimed event. The origin is no part of the envelope, so that no transport can send it. */
-const origins = new WeakMap<object, Origin>();
+const origins = new WeakMap<object, Origin | undefined>();
 
 export interface HandledEvent {
   readonly id: string;
@@ -29,19 +29,22 @@ export function originDigest({ aggregateType, aggregateId }: Omit<HandledEvent, 
 /** The origin of the events that a handler emits for this event. */
 export function originAfter(event: HandledEvent): Origin {
   const { headers = {}, aggregateType, aggregateId } = event;
+  // Another service can use the same aggregate type and id for someone else.
+  if (!origins.has(headers)) return [UNTRACED];
   const earlier = origins.get(headers) ?? (headers?.['causation-id'] === undefined ? [] : [UNTRACED]);
   const own = aggregateType == null || aggregateId == null ? UNTRACED : originDigest(event);
   const origin = [...new Set([...earlier, own])];
   return origin.length > LONGEST_ORIGIN ? [UNTRACED, ...origin.slice(1 - LONGEST_ORIGIN)] : origin;
 }
 
+/** Marks the headers as read from an outbox, with the origin that they recorded, if any. */
 export function rememberOrigin(headers: object, origin: Origin | undefined): void {
-  if (origin !== undefined) origins.set(headers, origin);
+  origins.set(headers, origin);
 }
 
 /** A copy that has the same origin. */
 export function copyHeaders<Headers extends object>(headers: Headers): Headers {
   const copy = { ...headers };
-  rememberOrigin(copy, origins.get(headers));
+  if (origins.has(headers)) rememberOrigin(copy, origins.get(headers));
   return copy;
 }

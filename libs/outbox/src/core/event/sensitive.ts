@@ -173,7 +173,10 @@ export function withMarks(headersJson: string, paths: readonly FieldPath[], orig
 export function splitMarks(stored: EventHeaders): { headers: EventHeaders; paths?: readonly FieldPath[] } {
   const marks = stored?.[MARKS_HEADER];
   const paths = typeof marks === 'string' ? peekJson(marks) : undefined;
-  if (!Array.isArray(paths) || !paths.every(Array.isArray)) return { headers: stored };
+  if (!Array.isArray(paths) || !paths.every(Array.isArray)) {
+    if (isObject(stored)) rememberOrigin(stored, undefined);
+    return { headers: stored };
+  }
   const { [MARKS_HEADER]: _marks, ...headers } = stored;
   rememberOrigin(headers, paths.find(([first]) => first === ORIGIN_MARK)?.slice(1));
   return { headers, paths: paths.filter(([first]) => first !== ORIGIN_MARK) };
