@@ -20,12 +20,13 @@ it('`inbox discard --all` discards more messages than a list can show', async ()
   expect((await app.cli('inbox', 'discard', '--all', '--yes')).out).toContain('10001 parked messages discarded');
 });
 
-it('redrive() processes all matching messages in order, unless it has a limit', async () => {
-  await park(103);
+it('redrive() processes 100 messages in order, unless it has a limit or ids', async () => {
+  await park(203);
   const parked = app.app.get(ParkedMessageService);
-  const ids = (await parked.list({ limit: 200 })).map(({ id }) => id);
+  const ids = (await parked.list({ limit: 300 })).map(({ id }) => id);
   expect((await parked.redrive({ limit: 2 })).processed).toEqual(ids.slice(0, 2));
-  expect((await parked.redrive({ consumer: 'stock' })).processed).toEqual(ids.slice(2));
+  expect((await parked.redrive({ consumer: 'stock' })).processed).toEqual(ids.slice(2, 102));
+  expect((await parked.redrive({ ids })).processed).toEqual(ids.slice(102));
 });
 
 it('the dashboard selects a whole group of parked messages', async () => {

@@ -79,7 +79,7 @@ export class ParkedMessageService {
    * Processes parked messages in this process, with the handler's guards and pipes, once for each consumer, in the
    * order in which they were parked. Handlers do not see the caller's async context or transaction.
    *
-   * @param filter with an optional `limit` of 1 to 10,000; by default, all messages that match at the call.
+   * @param filter with a `limit` of 1 to 10,000; default 100, or all of its `ids`.
    * @param change the operator and reason, for the audit log.
    * @throws ConfigurationError when this application has no handler for one of them; earlier messages stay processed.
    */
@@ -90,7 +90,7 @@ export class ParkedMessageService {
     const processed: string[] = [];
     const failed: string[] = [];
     const checked = checkFilter('redrive', filter, [...PARKED_FILTER, 'limit'], { mayBeEmpty: true });
-    const messages = await (checked.limit === undefined ? this.keys(checked) : this.list(checked));
+    const messages = await (checked.ids && checked.limit === undefined ? this.keys(checked) : this.list(checked));
     const work = async (): Promise<number> => {
       for (const { id } of messages) {
         // Read each at its turn: the bodies may not fit in memory, and one may be discarded or erased meanwhile.
