@@ -6,6 +6,8 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import {
   Inbox,
   InboxHealthService,
+  InboxService,
+  type InboxSource,
   InboxTransaction,
   OutboxModule,
   OutboxService,
@@ -152,8 +154,8 @@ describe('an inbox route behind middleware that commits after the response', () 
 describe('an event that was acknowledged before a commit that is lost', () => {
   const PATIENT = { timeout: 20_000 };
 
-  async function startEarly(options: Parameters<typeof start>[1] = {}) {
-    const { app, deliver, afterResponse } = await start(TENANT, { rollsBackOn5xx: true, ...options });
+  async function startEarly(options: Parameters<typeof start>[1] = {}, statement = TENANT) {
+    const { app, deliver, afterResponse } = await start(statement, { rollsBackOn5xx: true, ...options });
     for (let count = 0; count < 3; count += 1) await deliver(orderPlaced());
     afterResponse.mockImplementationOnce((manager: EntityManager) =>
       manager.query('select pg_terminate_backend(pg_backend_pid())').catch(String),
@@ -179,6 +181,15 @@ describe('an event that was acknowledged before a commit that is lost', () => {
     await expect.poll(() => health().status, PATIENT).toBe('up');
   });
 
+  it('is not redriven without a tenant that the middleware set for the session', async () => {
+    const { app, deliver, parked, untilParked } = await startEarly({}, "set app.tenant = 'north'");
+    await deliver();
+    const { id } = await untilParked();
+    const { failed } = await parked.redrive();
+    expect(await app.database.query('select consumer from shipments')).toEqual([]);
+    expect(failed).toEqual([id]);
+  });
+
   it('is kept until the database can store it', async () => {
     const { app, deliver, untilParked, health } = await startEarly();
     await app.database.query(`create sequence tries;
@@ -186,6 +197,30 @@ describe('an event that was acknowledged before a commit that is lost', () => {
     await deliver();
     await untilParked();
     expect(health().status).toBe('degraded');
+  });
+
+  const source: InboxSource = {
+    read: ({ json: { id, type } }) => {
+      return { id, type, aggregateType: 'order', aggregateId: id, payload: { cents: 1n }, stableContent: null };
+    },
+  };
+
+  @Controller()
+  class Converting {
+    @Post('events')
+    @Inbox('shipping', { source })
+    onEvent(): string {
+      return 'done';
+    }
+  }
+
+  it('is processed and parked if its source returns a bigint, and can be erased', async () => {
+    const { app, deliver, parked, untilParked } = await startEarly({ controller: Converting });
+    expect((await deliver()).status).toBe(201);
+    const message = await untilParked();
+    expect(parked.maskedBody(message)).toBe('{"cents":"1"}');
+    const request = { aggregateType: 'order', aggregateId: message.messageId, by: 'test', reason: 'test' };
+    expect(await app.app.get(InboxService).erase(request)).toMatchObject({ parked: 1 });
   });
 
   @Controller()

@@ -30,7 +30,7 @@ export function sourceOfRoute(where: string): string {
 }
 
 export function toUncommittedMessage(where: string, { event, settings }: UncommittedEvent): UncommittedMessage {
-  const json = JSON.stringify({ event: { ...event, sequence: event.sequence?.toString() }, settings });
+  const json = JSON.stringify({ event, settings }, (_, value) => (typeof value === 'bigint' ? String(value) : value));
   return { source: sourceOfRoute(where), body: Buffer.from(json) };
 }
 

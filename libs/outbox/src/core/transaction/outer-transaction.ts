@@ -25,10 +25,14 @@ export async function checkDeferredConstraints(manager: EntityManager): Promise<
 
 export type SettingValues = Readonly<Record<string, string | null>>;
 
-/** Undefined unless this version of the library opened the transaction, and has therefore seen all of its statements. */
+/**
+ * Undefined unless this version of the library opened the transaction and saw it change a local setting. Otherwise a
+ * tenant may have been set for the session, or in a function.
+ */
 export async function localSettingsOf({ queryRunner }: EntityManager): Promise<SettingValues | undefined> {
   const transaction = queryRunner && scopeOn(queryRunner)?.transaction;
-  return transaction?.isOwned ? transaction.savepoints.settings.values?.() : undefined;
+  const values = transaction?.isOwned ? await transaction.savepoints.settings.values?.() : undefined;
+  return Object.keys(values ?? {}).length > 0 ? values : undefined;
 }
 
 export async function applyLocalSettings(manager: EntityManager, settings: SettingValues): Promise<void> {
