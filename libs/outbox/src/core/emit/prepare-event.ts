@@ -304,5 +304,5 @@ export function adviseOnRoute(type: string, { unroutedListeners }: ResolvedOptio
     events.some((event) => requireEventDefinition(event).type === type),
   );
   if (listener === undefined) return 'Add it to "routes" of OutboxModule, or add its listener to "providers".';
-  return `${listener.where} listens to it, but OutboxModule has no "listeners" option. Add listeners: true.`;
+  return `${listener.where} listens to it, but OutboxModule has no "listeners" option. Add listeners: true, or listeners: { transport: new InProcessTransport() } if you import InboxModule.`;
 }

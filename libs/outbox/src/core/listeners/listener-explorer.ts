@@ -116,8 +116,9 @@ export function warnAboutIdleListeners(
       : ['OutboxModule has no in-process destination with that name', 'Add to its options'];
   for (const { consumer, where } of listeners) {
     if (queues.some((queue) => queue.delivers(consumer))) continue;
+    // Not `listeners: true`: this application has an InboxModule, whose handlers would lose their global enhancers.
     new Logger('OutboxListeners').warn(
-      `${where} listens as "${consumer}", but will receive no events, because ${cause}. ${remedy} listeners: true.`,
+      `${where} listens as "${consumer}", but will receive no events, because ${cause}. ${remedy} listeners: { transport: new InProcessTransport() }.`,
     );
   }
 }

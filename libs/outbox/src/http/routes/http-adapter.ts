@@ -114,7 +114,7 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
       const cause =
         queues.length === 0 ? 'OutboxModule is not imported' : `no outbox has an in-process destination "${consumer}"`;
       throw new ConfigurationError(
-        `${where} runs in the background, so its events are stored in the outbox in PostgreSQL, but ${cause}. Import OutboxModule with listeners: true.`,
+        `${where} runs in the background, so its events are stored in the outbox in PostgreSQL, but ${cause}. Import OutboxModule with listeners: { transport: new InProcessTransport() }.`,
       );
     }
     const store = storeForLater(queue);
