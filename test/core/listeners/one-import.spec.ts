@@ -11,6 +11,7 @@ import {
   InboxService,
   inboxMigrations,
   type MigrationClass,
+  OnOutboxEvent,
   OutboxModule,
   type OutboxRootOptions,
   OutboxService,
@@ -183,6 +184,37 @@ describe('OutboxModule with listeners: true', () => {
     await expect(start([outbox({ schema: 'shop' }), InboxModule.forRoot({})])).rejects.toThrow(
       "Set schema: 'shop' in InboxModule",
     );
+  });
+
+  it('refuses an InboxModule that would delete the records of events that can be replayed', async () => {
+    const imports = [outbox({ retention: { deliveredForMs: 90 * DAY_MS } }), InboxModule.forRoot({ retention: {} })];
+    await expect(start(imports)).rejects.toThrow(`Set dedupeWindowMs: ${90 * DAY_MS} in InboxModule`);
+  });
+
+  it.each([
+    [30, undefined],
+    [90, 30 * DAY_MS],
+  ])('accepts events that are kept for %i days with dedupeWindowMs: %s', async (days, dedupeWindowMs) => {
+    const inbox = InboxModule.forRoot({ retention: {}, dedupeWindowMs });
+    expect(await mailsOf([outbox({ retention: { deliveredForMs: days * DAY_MS } }), inbox])).toEqual(['lamp']);
+  });
+
+  it('names the listeners that an inbox on the default DataSource takes from a named one', async () => {
+    const dataSource = getDataSourceToken('shop');
+    @Injectable()
+    class Stock {
+      @OnOutboxEvent('stock', ItemSold, { dataSource: getDataSourceToken() })
+      async onSold({ sku }: ItemSold): Promise<string> {
+        return sku;
+      }
+    }
+    const imports = [
+      TypeOrmModule.forRoot({ name: 'shop', type: 'postgres', url: database.url, retryAttempts: 0 }),
+      OutboxModule.forRoot({ ...SHORT, dataSource }),
+      InboxModule.forRoot({ migrate: 'auto' }),
+    ];
+    await start(imports, { providers: [Mail, Stock] });
+    expect(warnings.filter((line) => line.includes('"dataSource"'))).toEqual([expect.stringContaining('Mail.onSold')]);
   });
 
   it('names an option that InboxModule must repeat', async () => {

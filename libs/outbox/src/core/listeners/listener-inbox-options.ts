@@ -53,13 +53,19 @@ export class InheritedOptions {
     return this.given.migrate ?? this.ownOutbox()?.options?.migrate;
   }
 
-  /** Reports the options that must be repeated. @throws ConfigurationError if the inbox's records could be in two places. */
+  /** Reports the options that must be repeated. @throws ConfigurationError if the inbox's records could be missed or lost. */
   check(): void {
     const { given } = this;
-    const { schema = 'public', retention, currentManager, preparedStatements } = this.ownOutbox()?.options ?? {};
+    const replaced = this.ownOutbox()?.options ?? {};
+    const { schema = 'public', retention, dedupeWindowMs = 0, currentManager, preparedStatements } = replaced;
     if (schema !== 'public' && given.schema === undefined) {
       throw new ConfigurationError(
         `OutboxModule uses the schema "${schema}", but InboxModule names none, so it could miss the records of processed events. Set schema: '${schema}' in InboxModule, or schema: 'public' if its tables are already there.`,
+      );
+    }
+    if (dedupeWindowMs > DEFAULT_DEDUPE_WINDOW_MS && given.retention && given.dedupeWindowMs === undefined) {
+      throw new ConfigurationError(
+        `OutboxModule keeps events longer than InboxModule keeps their records, so a replay could apply an event twice. Set dedupeWindowMs: ${dedupeWindowMs} in InboxModule, or a shorter time if that is intended.`,
       );
     }
     const isSet = { retention, currentManager, preparedStatements: preparedStatements === false };

@@ -1,3 +1,4 @@
+import type { InjectionToken } from '@nestjs/common';
 import type { DestinationSettings, ListenerBatchOptions, ListenerForm } from '../../config/module-options.js';
 import { optionalFunction } from '../../config/option-checks.js';
 import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.js';
@@ -20,6 +21,8 @@ export interface OnOutboxEventOptions extends BackgroundOptions {
   readonly onStale?: 'skip' | 'park';
   /** Calls the method with an array of events, in one transaction. */
   readonly batch?: ListenerBatchOptions;
+  /** Injection token of the DataSource whose inbox and transaction the listener uses. Needed only with several inboxes. */
+  readonly dataSource?: InjectionToken;
 }
 
 export const BACKGROUND_OPTION_NAMES: OptionNames<BackgroundOptions> = { ...SETTING_NAMES, transaction: true };

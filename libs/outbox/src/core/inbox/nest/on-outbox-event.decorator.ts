@@ -17,10 +17,10 @@ import {
 } from './parameter.decorators.js';
 
 /**
- * Earlier versions passed every option on to `@Inbox`, so two of its options work without being declared.
+ * Earlier versions passed every option on to `@Inbox`, so `keepResult` works without being declared.
  * An unknown name in `batch` is an error.
  */
-const OPTION_NAMES: OptionNames<OnOutboxEventOptions & Pick<InboxConsumerOptions, 'dataSource' | 'keepResult'>> = {
+const OPTION_NAMES: OptionNames<OnOutboxEventOptions & Pick<InboxConsumerOptions, 'keepResult'>> = {
   ...BACKGROUND_OPTION_NAMES,
   onStale: true,
   batch: 'opaque',
