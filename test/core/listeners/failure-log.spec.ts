@@ -62,6 +62,11 @@ describe('a sensitive value that is changed on its way to the listener', () => {
   class Renamed extends eventSchema(schema.transform(({ email, plan }) => ({ to: email, plan }))) {}
 
   @OutboxEvent('user.joined', options)
+  class Copied extends eventSchema(
+    schema.extend({ email: z.email() }).transform((user) => ({ ...user, to: user.email.toLowerCase() })),
+  ) {}
+
+  @OutboxEvent('user.joined', options)
   class Decorated {
     @Transform(({ value }) => value.toLowerCase())
     email!: string;
@@ -70,6 +75,7 @@ describe('a sensitive value that is changed on its way to the listener', () => {
   it.each<[string, ...Required<Parameters<typeof startFailing>>]>([
     ['a schema', Error, {}, Lowercased],
     ['a schema that renames it', Error, {}, Renamed],
+    ['a schema that copies it', Error, {}, Copied],
     ['@Transform', NonRetryableError, { transaction: false }, Decorated],
     ['the schema of a batch', DestinationUnavailableError, { batch: {} }, Lowercased],
   ])('by %s is masked in the log and the stored error', async (_title, errorClass, form, eventClass) => {

@@ -31,7 +31,10 @@ export function trackInstance(payload: unknown, instance: object): object {
   return instance;
 }
 
-/** If a transform has moved a sensitive value to another key, any value that it has changed may be that one. */
+/**
+ * Includes the copies that a transform has trimmed or changed in case. If it has moved a sensitive value to another key, any
+ * value that it has changed may be that one.
+ */
 function currentValues(payload: unknown, instance: object): string[] {
   try {
     const paths = sensitivePaths(instance);
@@ -39,8 +42,11 @@ function currentValues(payload: unknown, instance: object): string[] {
       (path) => sensitiveValues(payload, [path]).length > 0 && sensitiveValues(instance, [path]).length === 0,
     );
     const stored = new Set(sensitiveValues(payload, [[]]));
-    const changed = isMoved ? sensitiveValues(instance, [[]]).filter((value) => !stored.has(value)) : [];
-    return [...sensitiveValues(instance, paths), ...changed];
+    const changed = sensitiveValues(instance, [[]]).filter((value) => !stored.has(value));
+    const marked = sensitiveValues(instance, paths);
+    const normalize = (value: string): string => value.trim().toLowerCase();
+    const normalized = new Set(marked.map(normalize));
+    return [...marked, ...changed.filter((value) => isMoved || normalized.has(normalize(value)))];
   } catch {
     return []; // A getter that throws must not keep the handler's own error from being reported.
   }
