@@ -1,4 +1,4 @@
-import { type InjectionToken, Logger, type Provider } from '@nestjs/common';
+import type { InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ExternalContextCreator, HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import { CrashGuard } from './brokers/shared/crash-guard.js';
@@ -38,19 +38,19 @@ export class ListenerInbox {
         `${external.method.where} receives events from outside the application, which needs InboxModule. Import InboxModule.forRoot({ … }) in the root module; it uses the same tables as the listeners.`,
       );
     }
-    this.warnAboutMovedListeners();
+    this.refuseMovedListeners();
     inbox.telemetry.beginAtZero([...new Set(all.map(({ handler }) => handler.consumer))]);
     await prepareTables(this.internals);
   }
 
   /** A listener that names no DataSource leaves this inbox as soon as the default DataSource gets one. */
-  private warnAboutMovedListeners(): void {
+  private refuseMovedListeners(): void {
     const { all, guardedMethods, dataSource } = this.handlers;
     for (const method of guardedMethods) {
       const isOwn = all.some((own) => own.method === method);
       if (isOwn || !method.isInProcess || consumerOf(method)?.dataSource !== undefined) continue;
-      new Logger('OutboxListeners').warn(
-        `${method.where} uses the inbox of the default DataSource, so its writes to ${describeDataSource(dataSource)} could be applied twice. Set "dataSource" in its options to the one that it writes to.`,
+      throw new ConfigurationError(
+        `${method.where} would use the inbox of the default DataSource, so its writes to ${describeDataSource(dataSource)} could be applied twice. Set "dataSource" in its options to the one that it writes to, or import InboxModule for both if all listeners write to the default one.`,
       );
     }
   }

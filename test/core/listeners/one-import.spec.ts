@@ -199,7 +199,7 @@ describe('OutboxModule with listeners: true', () => {
     expect(await mailsOf([outbox({ retention: { deliveredForMs: days * DAY_MS } }), inbox])).toEqual(['lamp']);
   });
 
-  it('names the listeners that an inbox on the default DataSource takes from a named one', async () => {
+  it('needs the DataSource of each listener once the default one has an inbox too', async () => {
     const dataSource = getDataSourceToken('shop');
     @Injectable()
     class Stock {
@@ -213,8 +213,8 @@ describe('OutboxModule with listeners: true', () => {
       OutboxModule.forRoot({ ...SHORT, dataSource }),
       InboxModule.forRoot({ migrate: 'auto' }),
     ];
-    await start(imports, { providers: [Mail, Stock] });
-    expect(warnings.filter((line) => line.includes('"dataSource"'))).toEqual([expect.stringContaining('Mail.onSold')]);
+    await start(imports, { providers: [Stock] });
+    await expect(start(imports, { providers: [Stock, Mail] })).rejects.toThrow(/^Mail\.onSold .* Set "dataSource"/);
   });
 
   it('names an option that InboxModule must repeat', async () => {
