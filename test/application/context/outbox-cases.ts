@@ -79,7 +79,7 @@ export const OUTBOX_CASES: readonly CallbackCase[] = [
   {
     title: 'the callbacks of an emit',
     callbacks: [
-      'OutboxModuleOptions.headers',
+      'OutboxRootOptions.headers',
       'RouteOptions.when',
       'EmitsEvent.map',
       ...COMPUTED_OPTIONS.map((option) => `EmitOptions.${option}`),
@@ -101,7 +101,7 @@ export const OUTBOX_CASES: readonly CallbackCase[] = [
         }
       }
       const headers = (event: object): undefined =>
-        void probe.expectContext('OutboxModuleOptions.headers', tenantOf(event));
+        void probe.expectContext('OutboxRootOptions.headers', tenantOf(event));
       const when = (event: object): boolean => {
         probe.expectContext('RouteOptions.when', tenantOf(event));
         return true;
@@ -117,10 +117,10 @@ export const OUTBOX_CASES: readonly CallbackCase[] = [
 
   {
     title: 'currentManager of the outbox',
-    callbacks: ['OutboxModuleOptions.currentManager'],
+    callbacks: ['OutboxRootOptions.currentManager'],
     async run(probe) {
       let caller: string | undefined;
-      const currentManager = (): undefined => void probe.expectContext('OutboxModuleOptions.currentManager', caller);
+      const currentManager = (): undefined => void probe.expectContext('OutboxRootOptions.currentManager', caller);
       const app = await startInRequest({ outbox: { currentManager } });
       onTestFinished(() => app.close());
       // The callback has no argument that identifies its caller, so the tenants take turns.
