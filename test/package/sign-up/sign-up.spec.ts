@@ -93,7 +93,7 @@ describe('the sign-up guide in a new Nest 11 application', { timeout: 300_000 },
     expect(failures).toContain('Daily quota exceeded');
     await overQuota.kill('SIGTERM');
     const repaired = await startGuideMailServer();
-    await application.run('sh', ['-c', `npx ${/outbox events retry .*/.exec(failures)?.[0]} --yes`], env);
+    await application.run('sh', ['-c', `${/npx outbox events retry .*/.exec(failures)?.[0]} --yes`], env);
     await repaired.waitForLine(/^Subject: Welcome/, PATIENCE_MS);
     await untilAlert(200);
     expect(await database.query('select credits, bounced from users')).toEqual([{ credits: 10, bounced: false }]);

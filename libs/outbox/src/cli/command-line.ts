@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { shellWord } from '../core/support/log-text.js';
 import type { ConnectionOptions } from './session.js';
 import { printable } from './terminal.js';
@@ -10,7 +11,13 @@ export function commandLine(
 ): string {
   const all = Object.entries({ ...flags, config, dotenv, url: url && withoutPassword(url), schema });
   const given = all.flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, value]));
-  return printable(['outbox', ...words, ...given].map(shellWord).join(' '));
+  return printable([...launcher(), 'outbox', ...words, ...given].map(shellWord).join(' '));
+}
+
+/** A package manager puts `outbox` on the path only for the command that it runs, so the next command needs one too. */
+function launcher(): string[] {
+  const isStartedAsOutbox = basename(process.argv[1] ?? '', '.js') === 'outbox';
+  return isStartedAsOutbox && process.env.npm_command === 'exec' ? ['npx'] : [];
 }
 
 /** Output ends up in logs and tickets. A URL that cannot be parsed may hide its password anywhere. */

@@ -59,7 +59,7 @@ export class DispatchLog {
       ...this.where(),
       [hasMore ? 'atLeast' : 'count']: left,
     });
-    const command = `outbox events retry --destination ${shellWord(this.destination)} --reason fixed`;
+    const command = `npx outbox events retry --destination ${shellWord(this.destination)} --reason fixed`;
     this.logger.warn(`${line}. If the cause is fixed, run \`${command}\`.`);
   }
 
