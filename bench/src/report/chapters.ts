@@ -48,6 +48,11 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     ids: ['endpoints'],
   },
   {
+    title: 'What does a long outage leave behind?',
+    text: "The aim for an operator's view is about a second. Grouping or searching by cause matches a pattern in every error, which takes longer.",
+    ids: ['long-outage'],
+  },
+  {
     title: 'What does ordering cost?',
     text: `The destination does no work and nothing emits, so use the ratios, not the rates. "Workers" is \`batchesInFlight\`, a key is an
 aggregate, and "half in one" means that half of the events belong to one aggregate.`,
