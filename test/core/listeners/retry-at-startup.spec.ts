@@ -63,12 +63,27 @@ describe('a dispatcher that starts', () => {
     expect(await (await deploy({ rateLimit: { limit: 100 } })).dispatcher.drain()).toMatchObject({ delivered: 40 });
   });
 
-  it('does not use up the attempts of an event that an outage has put behind its schedule', async () => {
-    const { query } = await failForNineMinutes();
-    await query("update outbox_delivery set failed_at = now() - interval '26 hours'");
-    for (const retried of [1, 0]) {
-      expect(await (await deploy({}, new Error('a bug'))).dispatcher.drain()).toMatchObject({ retried });
+  it('retries them while new events use the whole rate limit', async () => {
+    const old = await failForNineMinutes({ count: 4 });
+    await sell(old.app, 40);
+    const { dispatcher, query } = await deploy({ rateLimit: { limit: 10 } });
+    for (let claims = 0; claims < 10; claims += 1) {
+      await query("update outbox_destination set resume_at = 'epoch'");
+      await dispatcher.dispatchOnce();
     }
+    expect(await query('select from outbox_delivery where available_at > now()')).toEqual([]);
+  });
+
+  it.each([0, 9])('stays one attempt ahead if an outage has held an event up after %i attempts', async (attempts) => {
+    const { query, dispatcher } = await failForNineMinutes();
+    await query(`update outbox_delivery
+      set attempts = ${attempts}, history = null, available_at = now(), failed_at = now() - interval '26 hours'`);
+    await dispatcher.dispatchOnce();
+    for (const _ of [1, 2, 3, 4, 5, 6]) await (await deploy({}, new Error('a bug'))).dispatcher.dispatchOnce();
+    // The first delays are so short that they can pass during the test.
+    const [row] = await query('select status, attempts from outbox_delivery');
+    expect(row.status).toBe(0);
+    expect(row.attempts).toBeLessThanOrEqual(Math.max(5, attempts + 2));
   });
 
   it('gets at most one attempt ahead of the schedule, and then logs the command that retries', async () => {

@@ -65,7 +65,8 @@ function reschedule(delivery: InMemoryDelivery, outcome: Rescheduled, now: numbe
   delivery.holdsKey = delivery.orderingKey !== undefined;
   delivery.lastError = outcome.error;
   delivery.awaitsReceiver = outcome.receiver !== undefined;
-  if (delivery.awaitsReceiver) delivery.failedAt ??= now;
+  const earliest = now - (outcome.scheduleMs ?? Infinity);
+  if (delivery.awaitsReceiver) delivery.failedAt = Math.max(delivery.failedAt ?? now, earliest);
   delivery.attempts -= delivery.expiries + (outcome.refundAttempt ? 1 : 0);
 }
 

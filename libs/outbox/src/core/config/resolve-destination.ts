@@ -33,6 +33,11 @@ export function retryDelayMs(attempt: number, destination: ResolvedDestination, 
   return (DEFAULT_DELAYS_MS[attempt - 1] ?? 24 * HOUR_MS) * (1 + DEFAULT_JITTER * jitter);
 }
 
+/** Only these delays can be shortened by an early retry. */
+export function hasDefaultSchedule({ isExponential, backoff }: ResolvedDestination): boolean {
+  return !isExponential && backoff === undefined;
+}
+
 /** The sum of the delays between all attempts, unless the `backoff` option chooses them. */
 export function retryScheduleMs(destination: ResolvedDestination, jitter: number): number {
   let totalMs = 0;

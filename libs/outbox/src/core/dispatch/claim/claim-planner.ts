@@ -64,8 +64,8 @@ export class ClaimPlanner {
   /** True until a claim has found the circuit breaker closed. */
   private expectsProbe = true;
   private isBacklogFailing = false;
-  /** A pause, the circuit breaker or the rate limit kept the last claim from taking all that was due. */
-  private isHeldBack = false;
+  /** The last claim had to leave due deliveries, so a startup makes no further retries due before the next. */
+  private skipsPass = false;
   /** Monotonic times. */
   private skippedAheadAt = Number.NEGATIVE_INFINITY;
   private refundedAt = Number.NEGATIVE_INFINITY;
@@ -176,7 +176,8 @@ export class ClaimPlanner {
     const { request, scanStart } = planned;
     this.claimMs = monotonicMs() - planned.requestedAt;
     this.parts.log.notePausedByOperator(result.kind === 'paused-by-hand');
-    this.isHeldBack = isHeldBack(request, result);
+    // New events that use the whole rate limit must not starve the early retries, so every second claim makes room.
+    this.skipsPass = isHeldBack(request, result) && !(result.kind === 'claimed' && this.skipsPass);
     const isStuck = result.kind === 'contended' && !result.madeProgress;
     this.contentions = isStuck ? (this.contentions + 1) % CONTENTION_ROUNDS : 0;
     if (scanStart === undefined) this.catchUp.noteRecentClaim(result);
@@ -219,7 +220,7 @@ export class ClaimPlanner {
 
   /** How many further due deliveries the next claim can be expected to take. */
   private expectedRoom({ maxChains }: ClaimCapacity): number {
-    if (this.isHeldBack) return 0;
+    if (this.skipsPass) return 0;
     const { destination } = this.parts;
     const rate = rateOf(destination);
     const burst = rate === undefined ? destination.batchSize : 1 + Math.floor(rate.burstMs / rate.spacingMs);
@@ -254,6 +255,7 @@ export class ClaimPlanner {
   }
 }
 
+/** Whether a pause, the circuit breaker or the rate limit kept the claim from taking all that was due. */
 function isHeldBack({ rate }: WindowRequest, result: ClaimAnswer): boolean {
   if (result.kind === 'claimed') return rate !== undefined && result.claim.lastUs !== undefined;
   if (result.kind === 'nothing') return result.throttledMs !== undefined;

@@ -69,9 +69,10 @@ export function finalizeUndeliveredSql(names: OutboxNames): string {
     last_error = case when o."isPostponed" then d.last_error else o.error end,
     history = case when o."refundAttempt" then d.history else ${withFailedAttempt('o.error', 'o."retryAfterMs"')} end,
     endpoint = coalesce(o.endpoint, d.endpoint), receiver = o.receiver, is_postponed = o."isPostponed" is true,
-    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at else coalesce(d.failed_at, now()) end
+    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at
+      else greatest(coalesce(d.failed_at, now()), now() - ${milliseconds('o."scheduleMs"')}) end
   from json_to_recordset(${p.rescheduled}) as o(id bigint, "delayMs" float8, "refundAttempt" boolean, error text,
-    endpoint text, receiver text, "isPostponed" boolean, "retryAfterMs" float8)
+    endpoint text, receiver text, "isPostponed" boolean, "retryAfterMs" float8, "scheduleMs" float8)
   where d.id = o.id and d.id = any (${p.rescheduledIds}) and ${isOurs}
   returning d.id
 ), dead as (

@@ -1,5 +1,5 @@
 import type { DeliveryReport, FailureReport } from '../../config/module-options.js';
-import type { ResolvedDestination } from '../../config/resolve-destination.js';
+import { hasDefaultSchedule, type ResolvedDestination, retryScheduleMs } from '../../config/resolve-destination.js';
 import type { OnDead } from '../../event/definition.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError, NonRetryableError } from '../../support/errors.js';
@@ -101,12 +101,19 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
       endpoint,
       delayMs: settlement.delayMs,
       retryAfterMs: retry?.retryAfterMs,
+      scheduleMs: scheduleSoFarMs(result, rules.destination),
       refundAttempt: settlement.kind === 'wait',
       receiver: postponement?.receiver.key ?? retry?.receiver,
       isPostponed: postponement !== undefined,
     });
   }
   return { delivered, rescheduled, dead, released };
+}
+
+/** The longest that the default schedule takes to reach this attempt. A refusal is limited by `maxOutageMs` instead. */
+function scheduleSoFarMs({ outcome, delivery }: Published, destination: ResolvedDestination): number | undefined {
+  if (outcome.kind !== 'retry' || !hasDefaultSchedule(destination)) return undefined;
+  return retryScheduleMs({ ...destination, maxAttempts: attemptsSpent(delivery) }, 1);
 }
 
 function settle(result: Published, { destination, random }: SettlementRules): Settlement {

@@ -1,4 +1,4 @@
-import { DEFAULT_ATTEMPT_TIMES_MS, isListener } from '../../config/resolve-destination.js';
+import { DEFAULT_ATTEMPT_TIMES_MS, hasDefaultSchedule, isListener } from '../../config/resolve-destination.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { EarlyRetries } from '../queue/delivery-store.js';
 import { destinationReceiver } from './receiver-store.js';
@@ -35,7 +35,7 @@ export class EarlyRetrier {
   /** @param atMs the time of the recovery, by the database's clock. */
   noteRecovery(receiver: string, atMs: number | undefined): void {
     // The first success after a startup looks like a recovery, but only this process may have recovered.
-    if (!this.hasDefaultSchedule || this.unfinished.get(receiver)?.occasion === 'startup') return;
+    if (!hasDefaultSchedule(this.parts.destination) || this.unfinished.get(receiver)?.occasion === 'startup') return;
     const attemptTimesMs = DEFAULT_ATTEMPT_TIMES_MS;
     this.unfinished.set(receiver, { occasion: 'recovery', afterId: '0', attemptTimesMs, dueAtMs: atMs });
   }
@@ -59,11 +59,6 @@ export class EarlyRetrier {
     return hasMore;
   }
 
-  private get hasDefaultSchedule(): boolean {
-    const { isExponential, backoff } = this.parts.destination;
-    return !isExponential && backoff === undefined;
-  }
-
   private async examineAtStartup(): Promise<void> {
     const { store, destination, log } = this.parts;
     const attemptTimesMs = this.attemptTimesAtStartup();
@@ -84,7 +79,7 @@ export class EarlyRetrier {
   /** The times of the attempts after which a startup brings the next one forward. */
   private attemptTimesAtStartup(): readonly number[] {
     const { destination } = this.parts;
-    if (!isListener(destination) || !this.hasDefaultSchedule) return [];
+    if (!isListener(destination) || !hasDefaultSchedule(destination)) return [];
     if (destination.maxAttempts > DEFAULT_ATTEMPT_TIMES_MS.length) return DEFAULT_ATTEMPT_TIMES_MS;
     // A startup is no evidence of a fix, so it leaves the last attempt of a shortened schedule alone.
     return DEFAULT_ATTEMPT_TIMES_MS.slice(0, Math.max(0, destination.maxAttempts - 2));

@@ -55,13 +55,7 @@ function waiting(names: OutboxNames, destination: string): string {
 /**
  * An expression: the earliest time for the next attempt of `d`, which is when the schedule makes the attempt before it. Null
  * for an attempt that the schedule does not list.
- *
- * An outage or a pause can leave a delivery behind its schedule. It must not catch up at once, so its schedule then counts
- * from its last attempt but one.
  */
 function earliestRetry(attemptTimesMs: string): string {
-  const offsetOf = (attempt: string): string => milliseconds(`(${attemptTimesMs})[${attempt}]`);
-  const isBehind = `d.failed_at + ${offsetOf('d.attempts + 1')} <= now()`;
-  const shiftedStart = `(d.history -> -2 ->> 'at')::timestamptz - ${offsetOf('d.attempts - 1')}`;
-  return `greatest(d.failed_at, case when ${isBehind} then ${shiftedStart} end) + ${offsetOf('d.attempts')}`;
+  return `d.failed_at + ${milliseconds(`(${attemptTimesMs})[d.attempts]`)}`;
 }
