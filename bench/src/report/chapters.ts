@@ -49,7 +49,7 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
   },
   {
     title: 'What does a long outage leave behind?',
-    text: "The aim for an operator's view is about a second. Grouping or searching by cause matches a pattern in every error, which takes longer.",
+    text: "The aim for an operator's view is about a second. Three miss it: the failures and a rare cause match a pattern in every error, and the delivered events lie behind the whole backlog.",
     ids: ['long-outage'],
   },
   {
