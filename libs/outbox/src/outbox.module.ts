@@ -192,6 +192,15 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
  */
 @Module({ providers: [refuseBareImport('OutboxModule')] })
 export class OutboxModule extends ConfigurableModuleClass {
+  /** Registers the module. For an application with listeners, `{ listeners: true }` is enough. */
+  static override forRoot<Use = 'call'>(
+    // A call gets the default of `Use`. `Parameters<>` gets `unknown`, and so keeps the members that releases have required.
+    options: (unknown extends Use ? OutboxModuleOptions : OutboxRootOptions) & OutboxModuleExtras,
+  ): DynamicModule {
+    // biome-ignore lint/complexity/noThisInStatic: Nest registers the class on which the method is called.
+    return super.forRoot(options);
+  }
+
   /** Registers the module with options from a factory or a class. */
   static override forRootAsync(options: typeof ASYNC_OPTIONS_TYPE): DynamicModule {
     warnAboutAsyncOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);

@@ -28,6 +28,11 @@ import {
 declare const config: OutboxConfig;
 declare const factory: OutboxOptionsFactory;
 export const counts = async () => [config.outbox?.routes.length, (await factory.createOutboxOptions()).routes.length];
+export const count = (options: Parameters<typeof OutboxModule.forRoot>[0]) => options.routes.length;
+OutboxModule.forRoot({ listeners: true, isGlobal: false });
+export class Wrapper extends OutboxModule {
+  static override forRoot(options: import('nestjs-transactional-outbox').OutboxModuleOptions) { return super.forRoot(options); }
+}
 class ShortForm implements OutboxOptionsFactory<OutboxRootOptions> {
   createOutboxOptions() { return { listeners: true }; }
 }
@@ -100,7 +105,7 @@ export const module = OutboxModule.forRoot({
   destinations: { audit: { transport: new MemoryTransport() } },
   routes: [{ events: [OrderPlaced, 'order.paid'], to: ['audit'] }],
 });
-OutboxModule.forRoot({ routes: [] }); // error 2345
+OutboxModule.forRoot({ listeners: true, maxPayloadByte: 1 }); // error 2561
 OutboxModule.forRoot({ destinations: {}, routes: [{ events: [OrderPlaced] }] }); // error 2741
 OutboxModule.forRoot({ destinations: { audit: {} }, routes: [] }); // error 2741
 OutboxModule.forRoot({ destinations: {}, routes: [], maxPayloadByte: 1 }); // error 2561`,

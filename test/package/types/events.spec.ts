@@ -71,6 +71,12 @@ const shared = OutboxEvent('price.set', options);
 export class Two<T> { static aggregate = 'item'; constructor(protected readonly id: T) {} }
 export const Wrapped = (...parts: Parameters<typeof OutboxEvent>) => OutboxEvent(...parts);
 export function define<T>(schema: z.ZodType<{ data: T }>) { return class extends eventSchema(schema) {}; }`,
+  'eventSchema() keeps its types as a callback and inside generic code': `${SCHEMA_IMPORTS}
+export const ids: string[] = [z.object({ id: z.string() })].map(eventSchema).map((Base) => new Base().id);
+export function classOf<T extends object>(schema: z.ZodType<T>): new () => T { return eventSchema(schema); }
+export function wrap<T>(data: z.ZodType<T>) { return class extends eventSchema(z.object({ id: z.string(), data })) {}; }
+export class Anything extends eventSchema(z.any()) {}
+export const field: string = new Anything().whatever;`,
   'a list of option names must be complete at every depth': `
 import type { OptionNames } from '../../../../../libs/outbox/src/core/support/options.js';
 interface Options { size?: number; retry?: { limit: number; waitMs?: number } }

@@ -29,11 +29,16 @@ type SchemaOutput<Schema extends StandardSchema> = NonNullable<Schema['~standard
 /** The keys of all members of a union. */
 export type AnyKey<Union> = Union extends unknown ? keyof Union : never;
 type AnyValue<Union, Key> = Union extends unknown ? Union[Key & keyof Union] : never;
-/** `unknown` for a union, and `never` for any other type. */
-type IfUnion<Member, Whole = Member> = Member extends unknown ? ([Whole] extends [Member] ? never : unknown) : never;
 
 /** A union as one object type, in which a key is optional unless every member has it. */
 type Merged<Union> = Pick<Union, keyof Union> & { [Key in Exclude<AnyKey<Union>, keyof Union>]?: AnyValue<Union, Key> };
+
+/** Merges a union, and leaves any other type as it is. */
+type Extendable<Member, Whole = Member> = Member extends unknown
+  ? [Whole] extends [Member]
+    ? Whole
+    : Merged<Whole>
+  : never;
 
 class SchemaEvent {}
 
@@ -44,18 +49,15 @@ class SchemaEvent {}
  * @throws ConfigurationError if the argument is not a Standard Schema.
  */
 export function eventSchema<Schema extends StandardSchema<unknown, object>>(
-  schema: Schema & NoInfer<IfUnion<SchemaOutput<Schema>>>,
+  schema: Schema,
 ): {
   // A class cannot extend a union. `extends` takes the signature without a type parameter, while `new` takes the first and
   // `InstanceType` the last, so those two keep the union.
   new <_ForNew>(): SchemaOutput<Schema>;
-  new (): Merged<SchemaOutput<Schema>>;
+  new (): Extendable<SchemaOutput<Schema>>;
   new <_ForInstanceType>(): SchemaOutput<Schema>;
   readonly schema: Schema;
 };
-export function eventSchema<Schema extends StandardSchema<unknown, object>>(
-  schema: Schema,
-): { new (): SchemaOutput<Schema>; readonly schema: Schema };
 export function eventSchema(schema: StandardSchema): { new (): object; readonly schema: StandardSchema } {
   if (!isStandardSchema(schema)) {
     throw new ConfigurationError(
