@@ -1,3 +1,4 @@
+import { describeError } from '../core/support/log-text.js';
 import type { RetryFilter } from '../operations/search/event-views.js';
 import type { Hold } from '../operations/search/held-deliveries.sql.js';
 import type { Invocation } from './command.js';
@@ -11,7 +12,12 @@ type Change = Pick<Invocation<RecordedChangeOptions>, 'session' | 'options' | 't
 export async function explainHolds(change: Change, { destination, endpoint }: RetryFilter): Promise<void> {
   const { events } = await change.session.outbox();
   // The change has been made, so the command must not fail over its advice.
-  const holds = await events.findHolds({ destination, endpoint }).catch(() => []);
+  const holds = await events.findHolds({ destination, endpoint }).catch((error: unknown) => {
+    change.terminal.log(
+      printable(`Could not check whether anything still holds these events: ${describeError(error)}`),
+    );
+    return [];
+  });
   for (const hold of holds) change.terminal.log(describeHold(hold, change.options));
 }
 
