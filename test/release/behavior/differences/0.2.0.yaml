@@ -201,10 +201,122 @@
       test: what is wrong with a call is said in a sentence, and changes nothing > a warning about the configuration stays out of the standard output
       failure: dist/transports/memory/index.js
 
+- kind: corrected
+  reason: >-
+    A 5xx other than 503 with Retry-After spent no attempt, so a call that may have had an effect was repeated for seven days.
+  tests:
+    - file: test/transports/http-transport.spec.ts
+      test: "HttpTransport > Retry-After > 500 with seconds defers the endpoint by exactly that much"
+      failure: "to deeply equal { kind: 'defer', …(3) }"
+    - file: test/transports/http-transport.spec.ts
+      test: "HttpTransport > Retry-After > 502 with seconds defers the endpoint by exactly that much"
+      failure: "to deeply equal { kind: 'defer', …(3) }"
+    - file: test/transports/http-transport.spec.ts
+      test: "HttpTransport > Retry-After > 504 with seconds defers the endpoint by exactly that much"
+      failure: "to deeply equal { kind: 'defer', …(3) }"
+
 - kind: internal
   reason: >-
-    The advice for a forgotten "listeners" option names the short form.
+    The command that `outbox status` suggests repeats the connection flags, so that it runs as printed.
   tests:
-    - file: test/application/forgotten-setup.spec.ts
-      test: a forgotten "listeners" option > *
-      failure: Mail.onSold listens
+    - file: test/backlog/health-of-failing-receivers.spec.ts
+      test: "failing endpoints and hosts > degrade their destination, which names the three that have failed longest"
+      failure: "to contain 'shipping: 4 endpoints or hosts are fa…'"
+
+- kind: internal
+  reason: >-
+    These tests compare the code that `outbox init` writes into a new application, which is now the short setup.
+  tests:
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with options > offers retention, and writes it on request"
+      failure: "to match /retention: \\{\\},[\\s\\S]*retention: \\{ …/"
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with options > sets currentManager for nestjs-cls, in code that compiles"
+      failure: "to have a length of 2 but got 1"
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with a separate DataSource for the CLI > edits both, so that TypeORM runs and reverts the migrations"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with a separate DataSource for the CLI > edits what it can, and names the file whose list it cannot edit"
+      failure: "to match object { code: 1, out: StringMatching{…} }"
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with a separate DataSource for the CLI > finds the file that a script names, with options that it inherits"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > in an application of Nest 12 writes modules, migrations and an example, and the second time nothing"
+      failure: "to be 'import { Module } from \\'@nestjs/comm…' // Object.is equality"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > in one of Nest 11, which is CommonJS, writes imports without extensions"
+      failure: "to be 'import { Module } from \\'@nestjs/comm…' // Object.is equality"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > shows what it would write, and without a yes writes nothing"
+      failure: "to contain '\\n+     InboxModule.forRoot({ globalE…'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > keeps what is there: a list on one line"
+      failure: "to match /\\n {4}\\/\\* ours \\*\\/ Order…/\\* ours \\*\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > keeps what is there: a comment behind the last entry"
+      failure: "to match /\\), \\/\\/ the database\\n {4}InboxModu…/\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > keeps what is there: a last entry without a comma"
+      failure: "to match /OrdersModule, \\/\\/ ours\\n {4}InboxMo…/\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > keeps what is there: no imports at all"
+      failure: "to match /imports: \\[\\n {4}InboxModule/"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > writes as the file is written: tabs, double quotes, no semicolons, CRLF"
+      failure: 'to contain ''import { InProcessTransport } from "n…'''
+    - file: test/cli/init.spec.ts
+      test: "outbox init > registers the migrations where its own migrations are, for the application and for the command line"
+      failure: "to match /migrations: \\[\\n {2}'src\\/…/migrations\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > registers the migrations in the options of a factory"
+      failure: "to match /migrations: \\[\\.\\.\\.inboxMigrations\\(…/"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > registers the migrations in another file"
+      failure: "to match /^import \\{ inboxMigrations, outboxMig…/"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: TypeOrmModule.forRoot({ type: process.env.DB_TYPE as 'postgres' })"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: new DataSource({ type: process.env.DB_TYPE, url } as DataSourceOptions)"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: TypeOrmModule.forRootAsync({ useFactory: (config) => ({ type: config.get('db.type'), host }) })"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: class { createTypeOrmOptions(): TypeOrmModuleOptions { return { type, url }; } }"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: { 'type': env.DB_TYPE ?? 'postgres', entities: [] }"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: { type: env.DB_TYPE, url } satisfies DataSourceOptions"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand imports from elsewhere: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand options from elsewhere: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand a syntax error: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand no module: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand two modules: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand no PostgreSQL: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand two databases: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand a named database: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > does not understand a name that is taken: says what to add by hand, and writes nothing"
+      failure: "to contain '...outboxMigrations()'"

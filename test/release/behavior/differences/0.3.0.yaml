@@ -9,10 +9,122 @@
       test: a schema at the emit > names the fix for z.date(), which rejects its own JSON
       failure: instead of rejecting
 
+- kind: corrected
+  reason: >-
+    A 5xx other than 503 with Retry-After spent no attempt, so a call that may have had an effect was repeated for seven days.
+  tests:
+    - file: test/http/transport/http-transport.spec.ts
+      test: "HttpTransport > Retry-After > status 500 with a value in seconds defers the endpoint for exactly that long"
+      failure: "to deeply equal { kind: 'defer', …(3) }"
+    - file: test/http/transport/http-transport.spec.ts
+      test: "HttpTransport > Retry-After > status 502 with a value in seconds defers the endpoint for exactly that long"
+      failure: "to deeply equal { kind: 'defer', …(3) }"
+    - file: test/http/transport/http-transport.spec.ts
+      test: "HttpTransport > Retry-After > status 504 with a value in seconds defers the endpoint for exactly that long"
+      failure: "to deeply equal { kind: 'defer', …(3) }"
+
 - kind: internal
   reason: >-
-    The advice for a forgotten "listeners" option names the short form.
+    The command that `outbox status` suggests repeats the connection flags, so that it runs as printed.
   tests:
-    - file: test/application/forgotten-setup.spec.ts
-      test: a forgotten "listeners" option > *
-      failure: Mail.onSold listens
+    - file: test/operations/health/health-of-failing-receivers.spec.ts
+      test: "failing endpoints and hosts > make their destination degraded, and the health reason names the three that have been failing longest"
+      failure: "to contain 'shipping: 4 endpoints or hosts are fa…'"
+
+- kind: internal
+  reason: >-
+    These tests compare the code that `outbox init` writes into a new application, which is now the short setup.
+  tests:
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with options > suggests --retention, and writes the retention options only with that flag"
+      failure: "to match /retention: \\{\\},[\\s\\S]*retention: \\{ …/"
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with options > sets currentManager for nestjs-cls, in code that compiles"
+      failure: "to have a length of 2 but got 1"
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with a separate DataSource for the CLI > edits both DataSources, so that TypeORM runs and reverts the migrations"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init-production.spec.ts
+      test: 'outbox init with a separate DataSource for the CLI > prints a manual step for a "migrations" list that it cannot edit, and still edits the other DataSource'
+      failure: "to match object { code: 1, out: StringMatching{…} }"
+    - file: test/cli/init-production.spec.ts
+      test: "outbox init with a separate DataSource for the CLI > finds the DataSource file that an npm script names, even if it inherits its options"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > writes modules, migrations and an example in a Nest 12 application, and nothing on a second run"
+      failure: "to be 'import { Module } from \\'@nestjs/comm…' // Object.is equality"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > writes imports without extensions in a Nest 11 CommonJS application"
+      failure: "to be 'import { Module } from \\'@nestjs/comm…' // Object.is equality"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > previews its changes, and writes nothing without confirmation"
+      failure: "to contain '\\n+     InboxModule.forRoot({ globalE…'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > preserves existing code with a list on one line"
+      failure: "to match /\\n {4}\\/\\* ours \\*\\/ Order…/\\* ours \\*\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > preserves existing code with a comment after the last entry"
+      failure: "to match /\\), \\/\\/ the database\\n {4}InboxModu…/\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > preserves existing code with a last entry without a comma"
+      failure: "to match /OrdersModule, \\/\\/ ours\\n {4}InboxMo…/\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > preserves existing code with no imports at all"
+      failure: "to match /imports: \\[\\n {4}InboxModule/"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > follows the style of the file: tabs, double quotes, no semicolons, CRLF"
+      failure: 'to contain ''import { InProcessTransport } from "n…'''
+    - file: test/cli/init.spec.ts
+      test: "outbox init > registers the migrations next to the existing ones, for the application and for the command line"
+      failure: "to match /migrations: \\[\\n {2}'src\\/…/migrations\\"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > registers the migrations in the options of a factory"
+      failure: "to match /migrations: \\[\\.\\.\\.inboxMigrations\\(…/"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > registers the migrations in another file"
+      failure: "to match /^import \\{ inboxMigrations, outboxMig…/"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: TypeOrmModule.forRoot({ type: process.env.DB_TYPE as 'postgres' })"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: new DataSource({ type: process.env.DB_TYPE, url } as DataSourceOptions)"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: TypeOrmModule.forRootAsync({ useFactory: (config) => ({ type: config.get('db.type'), host }) })"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: class { createTypeOrmOptions(): TypeOrmModuleOptions { return { type, url }; } }"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: { 'type': env.DB_TYPE ?? 'postgres', entities: [] }"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > recognizes a DataSource whose type is computed: { type: env.DB_TYPE, url } satisfies DataSourceOptions"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with imports that are defined elsewhere"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with options that are defined elsewhere"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with a syntax error"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with no module"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with two modules"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with no PostgreSQL"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with two databases"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with a named database"
+      failure: "to contain '...outboxMigrations()'"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > prints manual steps and writes nothing for an application with a conflicting name"
+      failure: "to contain '...outboxMigrations()'"
