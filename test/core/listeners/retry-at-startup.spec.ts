@@ -111,6 +111,16 @@ describe('a dispatcher that starts', () => {
     },
   );
 
+  it.each([
+    [6, 1],
+    [9, 0],
+  ])('lets 11 attempts outlast a day: after attempt %i it retries %i events', async (attempts, delivered) => {
+    const options = { maxAttempts: 11 };
+    const { query } = await failForNineMinutes({ options });
+    await query(`update outbox_delivery set attempts = ${attempts}, failed_at = now() - interval '5 hours'`);
+    expect(await (await deploy(options)).dispatcher.drain()).toMatchObject({ delivered });
+  });
+
   it('leaves a deferred event alone, even if it has failed before', async () => {
     await failForNineMinutes({ error: new RetryLaterError('not yet', 60_000) });
     expect(await (await deploy()).dispatcher.drain()).toMatchObject({ claimed: 0 });

@@ -4,6 +4,8 @@ import type { EarlyRetries } from '../queue/delivery-store.js';
 import { destinationReceiver } from './receiver-store.js';
 
 const RETRIES_PER_PASS = 1000;
+/** This many delays of the default schedule are at most 15 minutes long. */
+const SHORT_DELAYS = 6;
 
 type Progress = Pick<EarlyRetries, 'afterId' | 'attemptTimesMs' | 'dueAtMs'> & {
   readonly occasion: 'recovery' | 'startup';
@@ -81,7 +83,7 @@ export class EarlyRetrier {
     const { destination } = this.parts;
     if (!isListener(destination) || !hasDefaultSchedule(destination)) return [];
     if (destination.maxAttempts > DEFAULT_ATTEMPT_TIMES_MS.length) return DEFAULT_ATTEMPT_TIMES_MS;
-    // A startup is no evidence of a fix, so it leaves the last attempt of a shortened schedule alone.
-    return DEFAULT_ATTEMPT_TIMES_MS.slice(0, Math.max(0, destination.maxAttempts - 2));
+    // A startup is no evidence of a fix, so a shortened schedule keeps its long delays and its last one.
+    return DEFAULT_ATTEMPT_TIMES_MS.slice(0, Math.min(SHORT_DELAYS, Math.max(0, destination.maxAttempts - 2)));
   }
 }
