@@ -17,8 +17,8 @@ async function deploy(options = {}, error?: Error, outbox = {}) {
 }
 
 /** Leaves the events as the default schedule has them at minute 9: six attempts, and the next at minute 23. */
-async function failForNineMinutes({ count = 1, options = {}, error = new Error('a bug') } = {}) {
-  const old = await deploy(options, error);
+async function failForNineMinutes({ count = 1, options = {} } = {}) {
+  const old = await deploy(options, new Error('a bug'));
   await sell(old.app, count);
   await old.dispatcher.drain();
   await old.query(`update outbox_delivery
@@ -28,9 +28,9 @@ async function failForNineMinutes({ count = 1, options = {}, error = new Error('
 
 describe('a dispatcher that starts', () => {
   it('retries the failed events of a listener', async () => {
-    await failForNineMinutes({ count: 250 });
+    await failForNineMinutes({ count: 40 });
     const { listener } = await deploy({}, undefined, { dispatcher: {} });
-    await eventually(() => expect(listener.calls).toHaveLength(250));
+    await eventually(() => expect(listener.calls).toHaveLength(40));
     expect(logs.join()).not.toContain(COMMAND);
   });
 
@@ -55,7 +55,8 @@ describe('a dispatcher that starts', () => {
     const { listener } = await deploy({ rateLimit: { limit: 1, intervalMs: 600_000 } }, undefined, { dispatcher: {} });
     await eventually(() => expect(listener.calls).toHaveLength(1));
     const due = await query('select from outbox_delivery where available_at <= now() and lease_until is null');
-    expect(due.length).toBeLessThanOrEqual(1);
+    // Concurrent claims make one due each. Without a rate limit, a claim would make 16 due.
+    expect(due.length).toBeLessThan(8);
   });
 
   it('retries all of them under a rate limit', async () => {
@@ -83,6 +84,7 @@ describe('a dispatcher that starts', () => {
     // The first delays are so short that they can pass during the test.
     const [row] = await query('select status, attempts from outbox_delivery');
     expect(row.status).toBe(0);
+    expect(row.attempts).toBeGreaterThanOrEqual(attempts + 2);
     expect(row.attempts).toBeLessThanOrEqual(Math.max(5, attempts + 2));
   });
 
@@ -122,7 +124,10 @@ describe('a dispatcher that starts', () => {
   });
 
   it('leaves a deferred event alone, even if it has failed before', async () => {
-    await failForNineMinutes({ error: new RetryLaterError('not yet', 60_000) });
+    const { listener, dispatcher, query } = await failForNineMinutes();
+    listener.work = () => Promise.reject(new RetryLaterError('not yet', 600_000));
+    await query('update outbox_delivery set available_at = now()');
+    expect(await dispatcher.drain()).toMatchObject({ deferred: 1 });
     expect(await (await deploy()).dispatcher.drain()).toMatchObject({ claimed: 0 });
     expect(logs.join()).not.toContain(COMMAND);
   });

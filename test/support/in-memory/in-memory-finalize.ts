@@ -65,8 +65,7 @@ function reschedule(delivery: InMemoryDelivery, outcome: Rescheduled, now: numbe
   delivery.holdsKey = delivery.orderingKey !== undefined;
   delivery.lastError = outcome.error;
   delivery.awaitsReceiver = outcome.receiver !== undefined;
-  const earliest = now - (outcome.scheduleMs ?? Infinity);
-  if (delivery.awaitsReceiver) delivery.failedAt = Math.max(delivery.failedAt ?? now, earliest);
+  if (delivery.awaitsReceiver) delivery.failedAt ??= now;
   delivery.attempts -= delivery.expiries + (outcome.refundAttempt ? 1 : 0);
 }
 

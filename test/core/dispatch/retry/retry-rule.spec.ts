@@ -154,6 +154,24 @@ describe('the retry rule', { timeout: 90_000 }, () => {
     }
   });
 
+  it('does not restart maxOutageMs when a refused event fails in another way', async () => {
+    const sender = await openSender();
+    const statuses = [503, 502, 503];
+    const receiver = await startReceiver(({ body }) => ({
+      status: (body.includes('"bad/') && statuses.shift()) || 204,
+    }));
+    const app = await sender.start({ url: receiver.url }, { maxAttempts: 2 });
+    const ids = await sender.emit('bad');
+    for (const _ of [1, 2, 3]) {
+      await app.dispatcher.dispatchOnce();
+      await sender.queue.database.query("update outbox_delivery set available_at = now() + interval '1 hour'");
+      await sender.emit('good');
+      await app.dispatcher.dispatchOnce();
+      await sender.passTime('4 days');
+    }
+    expect(await sender.queue.deliveries()).toMatchObject([{ eventId: ids[0], status: 1, attempts: 2 }]);
+  });
+
   it('dead-letters a backlog whose receiver is gone, and a redrive restarts the outage time limit', async () => {
     const [sender, gone] = [await openSender(), await startReceiver()];
     await gone.close();

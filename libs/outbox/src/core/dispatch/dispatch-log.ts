@@ -60,7 +60,7 @@ export class DispatchLog {
       [hasMore ? 'atLeast' : 'count']: left,
     });
     const command = `npx outbox events retry --destination ${shellWord(this.destination)} --reason fixed`;
-    this.logger.warn(`${line}. If the cause is fixed, run \`${command}\`.`);
+    this.logger.warn(`${line}. If the cause is fixed, run \`${command}\` in the application's folder.`);
   }
 
   callAbandoned(eventId: string | undefined, error: string): void {

@@ -1,8 +1,8 @@
 import type { Completion } from '../../config/module-options.js';
 import { namedParameters } from '../../database/sql.js';
-import { DEAD, DONE, milliseconds, PENDING } from '../../database/sql-fragments.js';
+import { DEAD, DONE, inMs, milliseconds, PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
+import { lastAttemptMs, ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
 
 export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });
 const delivered = FINALIZE_DELIVERED.placeholders;
@@ -51,6 +51,11 @@ export const FINALIZE_UNDELIVERED = namedParameters({
   releasedIds: 'bigint[]',
 });
 
+const BEHIND_SCHEDULE_MS = `round(${inMs('now() - d.failed_at')} - o."scheduleMs")`;
+/** What limits an early retry. A delay of less than a minute is not worth recording as `heldUpMs`. */
+const FOR_EARLY_RETRIES = `'retryAfterMs', o."retryAfterMs",
+      'heldUpMs', greatest(${lastAttemptMs('heldUpMs')}, case when ${BEHIND_SCHEDULE_MS} >= 60000 then ${BEHIND_SCHEDULE_MS} end)`;
+
 /**
  * Writes retries, dead letters and releases. The row must still have a lease, even an expired one, so that a repeated
  * write does not refund an attempt twice. A retry or a release also gets back the attempts of its expired leases, because
@@ -67,10 +72,9 @@ export function finalizeUndeliveredSql(names: OutboxNames): string {
     attempts = d.attempts - d.expiries - o."refundAttempt"::int,
     holds_key = d.lane is not null, lease_owner = null, lease_until = null,
     last_error = case when o."isPostponed" then d.last_error else o.error end,
-    history = case when o."refundAttempt" then d.history else ${withFailedAttempt('o.error', 'o."retryAfterMs"')} end,
+    history = case when o."refundAttempt" then d.history else ${withFailedAttempt('o.error', FOR_EARLY_RETRIES)} end,
     endpoint = coalesce(o.endpoint, d.endpoint), receiver = o.receiver, is_postponed = o."isPostponed" is true,
-    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at
-      else greatest(coalesce(d.failed_at, now()), now() - ${milliseconds('o."scheduleMs"')}) end
+    failed_at = case when o.receiver is null or o."isPostponed" then d.failed_at else coalesce(d.failed_at, now()) end
   from json_to_recordset(${p.rescheduled}) as o(id bigint, "delayMs" float8, "refundAttempt" boolean, error text,
     endpoint text, receiver text, "isPostponed" boolean, "retryAfterMs" float8, "scheduleMs" float8)
   where d.id = o.id and d.id = any (${p.rescheduledIds}) and ${isOurs}

@@ -110,9 +110,9 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
   return { delivered, rescheduled, dead, released };
 }
 
-/** The longest that the default schedule takes to reach this attempt. A refusal is limited by `maxOutageMs` instead. */
-function scheduleSoFarMs({ outcome, delivery }: Published, destination: ResolvedDestination): number | undefined {
-  if (outcome.kind !== 'retry' || !hasDefaultSchedule(destination)) return undefined;
+/** The longest that the default schedule takes to reach this attempt. */
+function scheduleSoFarMs({ retry, delivery }: Published, destination: ResolvedDestination): number | undefined {
+  if (!retry?.spendsAttempt || !hasDefaultSchedule(destination)) return undefined;
   return retryScheduleMs({ ...destination, maxAttempts: attemptsSpent(delivery) }, 1);
 }
 

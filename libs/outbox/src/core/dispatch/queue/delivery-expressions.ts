@@ -33,10 +33,15 @@ const LONGEST_HISTORY = 20;
 const LONGEST_ERROR = 500;
 
 /** An expression: the history of delivery `d` with the attempt that has just failed. Refunded attempts are not recorded. */
-export function withFailedAttempt(error: string, retryAfterMs?: string): string {
+export function withFailedAttempt(error: string, optionalFields?: string): string {
   const fields = `'at', clock_timestamp(), 'attempt', d.attempts, 'error', left(${error}, ${LONGEST_ERROR})`;
-  if (retryAfterMs === undefined) return withEntry(`jsonb_build_object(${fields})`);
-  return withEntry(`jsonb_strip_nulls(jsonb_build_object(${fields}, 'retryAfterMs', ${retryAfterMs}))`);
+  if (optionalFields === undefined) return withEntry(`jsonb_build_object(${fields})`);
+  return withEntry(`jsonb_strip_nulls(jsonb_build_object(${fields}, ${optionalFields}))`);
+}
+
+/** An expression: an optional duration in the newest entry of the history of delivery `d`. */
+export function lastAttemptMs(field: 'retryAfterMs' | 'heldUpMs'): string {
+  return `(d.history -> -1 ->> '${field}')::float8`;
 }
 
 /** An expression: the history of delivery `d` with an entry for a redrive. */

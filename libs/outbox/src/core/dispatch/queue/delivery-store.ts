@@ -31,7 +31,7 @@ export interface ClaimedDelivery {
   readonly ageMs: number;
   /** Milliseconds since its last redrive, if it had one. */
   readonly redriveAgeMs?: number | undefined;
-  /** When it first failed since it was queued or redriven, in ms since 1970 by the database's clock. `scheduleMs` can advance it. */
+  /** When it first failed since it was queued or redriven, in ms since 1970 by the database's clock. */
   readonly failedAtMs?: number | undefined;
   /** How many earlier attempts reached their hard limit, also before a redrive. Undefined if none did. */
   readonly timeouts?: number | undefined;
@@ -116,8 +116,8 @@ export interface Rescheduled {
   /** The part of the delay that an early retry must not shorten. */
   readonly retryAfterMs?: number | undefined;
   /**
-   * The delivery counts as having failed for at most this long. Otherwise early retries would make up at once for the time
-   * that an outage or a pause has held it up.
+   * The longest that the schedule takes to reach this attempt. Any further time was an outage or a pause, which early
+   * retries must not make up for.
    */
   readonly scheduleMs?: number | undefined;
   readonly refundAttempt: boolean;

@@ -1,6 +1,7 @@
 import { namedParameters } from '../../database/sql.js';
 import { milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
+import { lastAttemptMs } from '../queue/delivery-expressions.js';
 
 export const COUNT_WAITING_RETRIES = namedParameters({ destination: 'text', attemptTimesMs: 'float8[]' });
 export const RETRY_EARLY = namedParameters({
@@ -15,7 +16,7 @@ export const RETRY_EARLY = namedParameters({
 const MOST_EXAMINED = 10_000;
 
 /** The end of the delay that the receiver asked for with the last failure; null if it asked for none. */
-const RETRY_AFTER = `(history -> -1 ->> 'at')::timestamptz + ${milliseconds("(history -> -1 ->> 'retryAfterMs')::float8")}`;
+const RETRY_AFTER = `(history -> -1 ->> 'at')::timestamptz + ${milliseconds(lastAttemptMs('retryAfterMs'))}`;
 
 /**
  * Brings the next retries of a receiver forward, to at most one attempt ahead of their schedule. Repeated recoveries and
@@ -57,5 +58,6 @@ function waiting(names: OutboxNames, destination: string): string {
  * for an attempt that the schedule does not list.
  */
 function earliestRetry(attemptTimesMs: string): string {
-  return `d.failed_at + ${milliseconds(`(${attemptTimesMs})[d.attempts]`)}`;
+  const start = `d.failed_at + ${milliseconds(`coalesce(${lastAttemptMs('heldUpMs')}, 0)`)}`;
+  return `${start} + ${milliseconds(`(${attemptTimesMs})[d.attempts]`)}`;
 }
