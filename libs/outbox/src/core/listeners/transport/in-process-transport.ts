@@ -55,15 +55,16 @@ export class InProcessTransport implements Transport {
 
   /** @throws ConfigurationError when there is no InboxModule, or the consumer has no handler for a routed type. */
   attach({ destination, types, findAll, waitAtShutdown }: TransportHost): void {
-    const inboxes = [...findAll<EventHandlers>(EVENT_HANDLERS), ...findAll<EventHandlers>(LISTENER_HANDLERS)].filter(
-      Boolean,
-    );
+    const hasConsumer = (inbox: EventHandlers): boolean => inbox.typesOf(destination) !== undefined;
+    const inboxes = [...findAll<EventHandlers>(EVENT_HANDLERS)];
+    // Ask only if needed: a host that an application wrote may throw for a token that no module provides.
+    if (!inboxes.some(hasConsumer)) inboxes.push(...findAll<EventHandlers>(LISTENER_HANDLERS).filter(Boolean));
     if (inboxes.length === 0) {
       throw new ConfigurationError(
         `destination "${destination}" is delivered in this process, which needs the inbox to apply each event once. Import InboxModule.forRoot({ … }) in the root module, and add ...inboxMigrations() to the migrations of the DataSource.`,
       );
     }
-    const handlers = inboxes.find((inbox) => inbox.typesOf(destination) !== undefined);
+    const handlers = inboxes.find(hasConsumer);
     const taken = handlers?.typesOf(destination);
     const missing = types.filter((type) => !(taken?.has(type) ?? false));
     if (missing.length > 0) {
