@@ -177,13 +177,14 @@ describe('HttpTransport', () => {
     });
 
     it.each([
-      ['Wed, 06 Nov 2030 08:50:00 GMT', 60_000],
-      ['Wednesday, 06-Nov-30 08:50:00 GMT', 60_000],
-      ['Wed Nov  6 08:50:00 2030', 60_000],
+      ['Fri, 06 Nov 2020 08:50:00 GMT', 60_000],
+      ['Friday, 06-Nov-20 08:50:00 GMT', 60_000],
+      ['Fri Nov  6 08:50:00 2020', 60_000],
       ['Saturday, 06-Nov-60 08:50:00 GMT', 3_600_000],
       ['Sunday, 06-Nov-94 08:50:00 GMT', undefined],
     ])('the date "%s" asks for a delay of %s ms', async (value, retryAfterMs) => {
-      const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.UTC(2030, 10, 6, 8, 49));
+      // A time in the past, because the event ids of a process never go back to an earlier time.
+      const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.UTC(2020, 10, 6, 8, 49));
       onTestFinished(() => clock.mockRestore());
       answer(503, { 'retry-after': value });
       expect(Object(await publishOne(createTransport())).delayMs).toBe(retryAfterMs);
