@@ -13,7 +13,8 @@ export interface BenchDatabase {
  */
 export class BenchServer {
   private created = 0;
-  private readonly databases = new Set<string>();
+  /** By name: the database's removal, once it has begun. */
+  private readonly databases = new Map<string, Promise<void> | undefined>();
 
   private constructor(
     private readonly url: string,
@@ -29,7 +30,7 @@ export class BenchServer {
 
   /** Drops the databases even during a measurement, which terminates their connections. */
   async stop(): Promise<void> {
-    for (const name of this.databases) await this.drop(name);
+    for (const name of this.databases.keys()) await this.drop(name);
     await this.stopServer();
   }
 
@@ -38,7 +39,7 @@ export class BenchServer {
     this.created += 1;
     const name = `outbox_bench_${process.pid}_${this.created}`;
     await this.administer(`create database ${name}`);
-    this.databases.add(name);
+    this.databases.set(name, undefined);
     const url = new URL(this.url);
     url.pathname = `/${name}`;
     const pool = new pg.Pool({ connectionString: url.href, max: 2 });
@@ -76,8 +77,14 @@ export class BenchServer {
     return Object.fromEntries(rows.map(({ name, setting }) => [name, setting]));
   }
 
-  private async drop(name: string): Promise<void> {
-    if (!this.databases.delete(name)) return; // after an interruption, two want it gone
+  /** After an interruption there are two callers, and both must wait, or the process could exit too early. */
+  private drop(name: string): Promise<void> {
+    const removal = this.databases.get(name) ?? this.remove(name);
+    this.databases.set(name, removal);
+    return removal;
+  }
+
+  private async remove(name: string): Promise<void> {
     // A WAL reader prevents dropping the database, and would reconnect immediately.
     await this.administer(`alter database ${name} with allow_connections false`);
     await this.administer(
