@@ -14,6 +14,10 @@ export function endpointTable({ schema = 'public' }: WebhookTableOptions): strin
 
 /** Returns the SQL that creates the table of endpoints, for a migration tool other than TypeORM. */
 export function webhookSchemaSql(options: WebhookTableOptions = {}): string {
+  return `${endpointsSql(options)}alter table ${endpointTable(options)} add column if not exists receives_from timestamptz default now();`;
+}
+
+function endpointsSql(options: WebhookTableOptions): string {
   return `create table if not exists ${endpointTable(options)} (
   id uuid primary key,
   tenant text not null,
@@ -38,7 +42,7 @@ export function webhookMigrations(options: WebhookTableOptions = {}): MigrationC
     readonly name = `WebhookEndpoints_${createHash('sha256').update(table).digest('hex').slice(0, 8)}_1764420001000`;
 
     async up(runner: QueryRunner): Promise<void> {
-      await runner.query(webhookSchemaSql(options));
+      await runner.query(endpointsSql(options));
     }
 
     async down(runner: QueryRunner): Promise<void> {

@@ -34,6 +34,14 @@ export interface StoredEndpoint {
   readonly now: Date;
 }
 
+/** What the fan-out needs of an endpoint. */
+export interface Subscriber extends Pick<WebhookEndpoint, 'id' | 'tenant' | 'types'> {
+  /** The start of the transaction that created it. Undefined if that was not recorded. */
+  readonly receivesFrom?: Date;
+  /** The database's time. */
+  readonly now: Date;
+}
+
 /** A StoredEndpoint as text, so that the application's type parsers do not change it. */
 const STORED = `json_strip_nulls(json_build_object('secrets', secrets, 'now', clock_timestamp(), 'endpoint', json_build_object(
   'id', id, 'tenant', tenant, 'url', url, 'types', types, 'createdAt', created_at, 'failingSince', failing_since,
@@ -72,6 +80,20 @@ export class EndpointStore implements OnModuleInit {
 
   ofTenant(tenant: string): Promise<StoredEndpoint[]> {
     return this.select('tenant = $1 order by created_at, id', [tenant]);
+  }
+
+  /** Oldest first. */
+  async ofTenants(tenants: readonly string[]): Promise<Subscriber[]> {
+    const rows: { readonly json: string }[] = await this.dataSource.query(
+      `select json_strip_nulls(json_build_object('id', id, 'tenant', tenant, 'types', types,
+        'receivesFrom', receives_from, 'now', clock_timestamp()))::text as json
+      from ${this.table} where tenant = any ($1::text[]) order by created_at, id`,
+      [tenants],
+    );
+    return rows.map(({ json }) => {
+      const { receivesFrom, now, ...fields } = JSON.parse(json);
+      return { ...fields, receivesFrom: receivesFrom && new Date(receivesFrom), now: new Date(now) };
+    });
   }
 
   all(): Promise<StoredEndpoint[]> {

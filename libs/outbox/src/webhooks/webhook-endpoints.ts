@@ -12,14 +12,9 @@ import {
 import type { EndpointStore, StoredEndpoint, WebhookEndpoint } from './endpoint-store.js';
 import type { KeyRing } from './key-ring.js';
 import { InvalidWebhookRequestError, WebhookNotFoundError } from './webhook-errors.js';
-import {
-  DESTINATION,
-  ENDPOINT_AGGREGATE,
-  EndpointChanged,
-  MESSAGE_PREFIX,
-  TEST_TYPE,
-  type WebhookMessages,
-} from './webhook-events.js';
+import { DESTINATION, ENDPOINT_AGGREGATE, EndpointChanged, MESSAGE_PREFIX, TEST_TYPE } from './webhook-events.js';
+import { checkTenant } from './webhook-input.js';
+import type { WebhookMessages } from './webhook-messages.js';
 import type { WebhookSender } from './webhook-sender.js';
 
 const OVERLAP_MS = 24 * 3_600_000;
@@ -268,13 +263,6 @@ export class TenantWebhooks {
     const isValid = Array.isArray(types) && types.length > 0 && types.every((type) => known.includes(type));
     return isValid ? [...new Set(types)] : reject(`"types" must list one or more of: ${known.join(', ')}.`);
   }
-}
-
-/** A missing tenant must not become the text "undefined", which all such callers would share. */
-export function checkTenant(tenant: unknown): string {
-  const isText = typeof tenant === 'string' && /^[^\p{Cc}\p{Cs}]{1,255}$/u.test(tenant);
-  if (isText || Number.isSafeInteger(tenant)) return String(tenant);
-  throw new ConfigurationError('The tenant of a webhook must be an integer, or a string of 1 to 255 characters.');
 }
 
 /** A misspelled "types" would subscribe to everything. */

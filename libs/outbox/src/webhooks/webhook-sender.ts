@@ -12,7 +12,8 @@ import {
 import type { EndpointStore, StoredEndpoint, WebhookEndpoint } from './endpoint-store.js';
 import type { KeyRing } from './key-ring.js';
 import { InvalidWebhookRequestError } from './webhook-errors.js';
-import { WebhookEndpointDisabled, type WebhookMessage } from './webhook-events.js';
+import { WebhookEndpointDisabled } from './webhook-events.js';
+import type { WebhookMessage } from './webhook-messages.js';
 import type { WebhooksModuleOptions } from './webhook-options.js';
 
 /** A little less than the default retry schedule, so that an endpoint is reported even if it has only one message. */

@@ -4,17 +4,12 @@ import { DataSource } from 'typeorm';
 import { InProcessTransport } from '../core/listeners/transport/index.js';
 import { DeadLetterService, EventLogService, OutboxModule, OutboxService, type Transport } from '../index.js';
 import { EndpointStore } from './endpoint-store.js';
+import { FAN_OUT, fanOutListener } from './fan-out.js';
 import { KeyRing } from './key-ring.js';
+import { UNSENT, UnsentMessages } from './unsent-messages.js';
 import { WebhookEndpoints, type WebhookServices } from './webhook-endpoints.js';
-import {
-  DESTINATION,
-  EndpointChanged,
-  MESSAGE_PREFIX,
-  TEST_TYPE,
-  WebhookEndpointDisabled,
-  WebhookMessages,
-} from './webhook-events.js';
-import { FAN_OUT, fanOutListener, UNSENT, UnsentMessages } from './webhook-listeners.js';
+import { DESTINATION, EndpointChanged, MESSAGE_PREFIX, TEST_TYPE, WebhookEndpointDisabled } from './webhook-events.js';
+import { WebhookMessages } from './webhook-messages.js';
 import { rejectUnknownOptions, type WebhooksModuleExtras, type WebhooksModuleOptions } from './webhook-options.js';
 import { WebhookSender } from './webhook-sender.js';
 
@@ -31,8 +26,13 @@ const SERVICES = Symbol('WebhooksModule, which needs a DataSource and OutboxModu
 // biome-ignore lint/complexity/noStaticOnlyClass: a Nest module is a class.
 export class WebhooksModule {
   /** Registers the module. */
-  static forRoot({ events, destination, ...options }: WebhooksModuleOptions & WebhooksModuleExtras): DynamicModule {
-    return WebhooksModule.forRootAsync({ events, destination, useFactory: () => options });
+  static forRoot({
+    events,
+    destination,
+    batch,
+    ...options
+  }: WebhooksModuleOptions & WebhooksModuleExtras): DynamicModule {
+    return WebhooksModule.forRootAsync({ events, destination, batch, useFactory: () => options });
   }
 
   /** Registers the module with options from a factory. */
@@ -42,7 +42,7 @@ export class WebhooksModule {
       Pick<FactoryProvider<WebhooksModuleOptions>, 'useFactory' | 'inject'>,
   ): DynamicModule {
     const { events, imports = [], useFactory, inject } = options;
-    const fanOut = fanOutListener(events);
+    const fanOut = fanOutListener(events, options);
     const types = [...new Set(events.map(({ type }) => type))];
     return {
       module: WebhooksModule,
