@@ -160,6 +160,12 @@ describe('in the testing module', () => {
     expect(outbox.events).toMatchObject([{ headers: { tenant: 'north', user: 'ada' } }]);
   });
 
+  it('"moduleHeaders: false" does not call the "headers" function of the module', async () => {
+    const outbox = new RecordingOutbox({ headers: fail });
+    await outbox.emit(step('a', 1), { moduleHeaders: false, headers: { tenant: 'north' } });
+    expect(outbox.events.map((event) => event.headers)).toEqual([{ tenant: 'north' }]);
+  });
+
   it.each([fail, async () => fail(), () => ({ count: 1 })])(
     'a "headers" callback that fails or returns an invalid value causes InvalidEventError, and stores nothing (%#)',
     async (bad) => {

@@ -31,6 +31,8 @@ import { readAsReceived, validateEvent } from './validate-event.js';
 export interface EmitOptions {
   /** String metadata, such as the tenant, correlation id or trace context. At most 16 KiB as JSON. */
   readonly headers?: EventHeaders;
+  /** `false` does not call the `headers` function of OutboxModule, for background code that has no request. Default true. */
+  readonly moduleHeaders?: boolean;
   /** Schedules the events for this many milliseconds after the emit, by the database's clock. At most 100 years. */
   readonly delayMs?: number;
   /** Schedules the events for this time, by the database's clock. A time in the past is due immediately. */
@@ -45,6 +47,7 @@ export interface EmitOptions {
 
 export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
   headers: 'opaque',
+  moduleHeaders: true,
   delayMs: true,
   deliverAt: 'opaque',
   cancelKey: true,
@@ -250,7 +253,7 @@ export function headersJson(
 ): string {
   let headers = emit.headers ?? {};
   let json = toCheckedJson(headers);
-  if (options.headers !== undefined) {
+  if (options.headers !== undefined && emit.moduleHeaders !== false) {
     headers = { ...moduleHeaders(event, options.headers), ...headers };
     json = toCheckedJson(headers);
   }
