@@ -63,7 +63,7 @@ export const TRANSPORT_CASES: readonly CallbackCase[] = [
 
   transportCase(
     'HttpTransportOptions',
-    ['url', 'endpoint', 'headers', 'secret', 'encode', 'classify', 'lookup'],
+    ['url', 'endpoint', 'headers', 'secret', 'encode', 'classify', 'onAttempt', 'lookup'],
     async (watch) => {
       const receiver = await startRecordingServer();
       onTestFinished(() => receiver.close());
@@ -74,6 +74,7 @@ export const TRANSPORT_CASES: readonly CallbackCase[] = [
         secret: watch('secret', () => SECRET),
         encode: watch('encode', () => MESSAGE),
         classify: watch('classify', () => undefined),
+        onAttempt: watch('onAttempt', () => undefined),
         lookup: watch('lookup', (_name, _options, respond) => respond(null, [{ address: '127.0.0.1', family: 4 }])),
         ssrfGuard: false,
       });

@@ -57,6 +57,11 @@ export interface Unreachable {
    * breaker then opens only after five failures in a row.
    */
   readonly mayBeEvent?: boolean;
+  /**
+   * Set it on evidence that the sender is at fault and not the receiver, such as an unreachable proxy or an unreadable key.
+   * Health is then `degraded`, even with `externalEndpoints`.
+   */
+  readonly isOwnFault?: boolean;
   /** The original error, for hooks. It is never stored or logged. */
   readonly cause?: unknown;
 }

@@ -76,7 +76,7 @@ function computedSigner(secret: string | readonly string[] | undefined): Webhook
 }
 
 /** Omits the message, in which token clients and JSON parsers quote secrets. */
-function codeOf(error: unknown): string {
+export function codeOf(error: unknown): string {
   const { code, cause, name } = Object(error);
   return (
     [code, cause?.code, name].find(

@@ -10,7 +10,12 @@ interface PostRequest {
 interface ExchangeLimits {
   readonly timeoutMs: number;
   readonly maxResponseBytes: number;
+  /** How much of the response body the result keeps. */
+  readonly keptResponseBytes: number;
 }
+
+/** A step towards an open connection. Connector explains each. */
+export type ConnectionPhase = 'lookup' | 'proxy' | 'connect' | 'tls';
 
 /** Why an exchange ended. */
 export type Ending =
@@ -25,6 +30,7 @@ export interface ExchangeResult {
   readonly wasSent: boolean;
   /** The status and headers, if they were received. */
   readonly head: HttpResponseHead | undefined;
+  readonly bodyStart: Buffer;
   readonly ending: Ending;
 }
 
@@ -39,7 +45,7 @@ export function exchange(
   signals: readonly AbortSignal[],
 ): Promise<ExchangeResult> {
   return new Promise((resolve) => {
-    const run = new ExchangeRun(limits.maxResponseBytes, (result) => {
+    const run = new ExchangeRun(limits, (result) => {
       clearTimeout(timer);
       for (const signal of signals) signal.removeEventListener('abort', abort);
       resolve(result);
@@ -65,11 +71,12 @@ export function isTimeout(reason: unknown): boolean {
 class ExchangeRun implements Dispatcher.DispatchHandler {
   #controller: Dispatcher.DispatchController | undefined;
   #head: HttpResponseHead | undefined;
+  readonly #keptChunks: Buffer[] = [];
   #bodyBytes = 0;
   #isOver = false;
 
   constructor(
-    private readonly maxResponseBytes: number,
+    private readonly limits: ExchangeLimits,
     private readonly finish: (result: ExchangeResult) => void,
   ) {}
 
@@ -85,8 +92,11 @@ class ExchangeRun implements Dispatcher.DispatchHandler {
   }
 
   onResponseData(_: Dispatcher.DispatchController, chunk: Buffer): void {
+    const room = Math.min(this.limits.keptResponseBytes, this.limits.maxResponseBytes) - this.#bodyBytes;
+    // Copied, because a small chunk would retain the socket's whole buffer.
+    if (room > 0) this.#keptChunks.push(Buffer.from(chunk.subarray(0, room)));
     this.#bodyBytes += chunk.length;
-    if (this.#bodyBytes > this.maxResponseBytes) this.stop({ kind: 'too-long' });
+    if (this.#bodyBytes > this.limits.maxResponseBytes) this.stop({ kind: 'too-long' });
   }
 
   onResponseEnd(): void {
@@ -105,7 +115,8 @@ class ExchangeRun implements Dispatcher.DispatchHandler {
   #end(ending: Ending): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    this.finish({ wasSent: this.#controller !== undefined, head: this.#head, ending });
+    const bodyStart = Buffer.concat(this.#keptChunks);
+    this.finish({ wasSent: this.#controller !== undefined, head: this.#head, bodyStart, ending });
   }
 }
 

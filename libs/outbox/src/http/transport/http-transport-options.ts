@@ -12,6 +12,7 @@ import { resolveEncoding } from '../../formats/encode-batch.js';
 import { AddressPolicy, guardedLookup, parseTarget, TargetRefusedError } from './address-policy.js';
 import { type HttpTlsOptions, requireSecureContext } from './client-tls.js';
 import { type CredentialOptions, type PerEvent, requireStaticHeaders } from './credentials.js';
+import { type HttpAttempt, ignoringErrors, RESPONSE_START_BYTES } from './http-attempt.js';
 import { requireProxyUrl } from './proxy-connector.js';
 import type { HttpResponseHead } from './response-outcome.js';
 import { WebhookSigner } from './webhook-signer.js';
@@ -66,6 +67,11 @@ export interface HttpTransportOptions {
    */
   readonly classify?: (response: HttpResponseHead) => PublishOutcome | undefined;
   /**
+   * Called before `publish()` resolves, once for each request that was made or that failed before it was sent. It is not
+   * awaited, and its errors do not change the outcome.
+   */
+  readonly onAttempt?: (event: OutgoingEvent, attempt: HttpAttempt) => void;
+  /**
    * Rejects every address that is not public unicast. Default: on if `url` is a function, otherwise off. `allow` lists
    * host names, addresses and CIDR ranges that may be internal.
    */
@@ -89,6 +95,7 @@ const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
   unreachableDelayMs: true,
   connections: true,
   classify: true,
+  onAttempt: true,
   ssrfGuard: { allow: 'opaque' },
   lookup: true,
 };
@@ -122,6 +129,8 @@ export function resolveHttpOptions(options: HttpTransportOptions) {
         : wholeOption('unreachableDelayMs', options.unreachableDelayMs, 1000),
     connections: wholeOption('connections', options.connections ?? 32, 1),
     classify: options.classify ? isolated(options.classify) : () => undefined,
+    onAttempt: options.onAttempt && ignoringErrors(options.onAttempt),
+    keptResponseBytes: options.onAttempt ? RESPONSE_START_BYTES : 0,
     /** Undefined if the SSRF guard is off. */
     addressPolicy,
     lookup: addressPolicy === undefined ? lookup : guardedLookup(lookup ?? systemLookup, addressPolicy),

@@ -4,19 +4,20 @@ import { isIP } from 'node:net';
 import type { Agent } from 'undici';
 import type { EventEnvelope } from '../../core/event/envelope.js';
 import { describeError } from '../../core/support/log-text.js';
-import { halfJitterMs, systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
+import { halfJitterMs, monotonicMs, systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
 import { held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { Endpoint, OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/cloud-event-message.js';
 import type { PreparedEvent } from '../../formats/custom-message.js';
 import { parseTarget, TargetRefusedError } from './address-policy.js';
 import { mayBeCertificateRejection } from './client-tls.js';
+import { Connector } from './connector.js';
 import { type Credentials, loadCredentials } from './credentials.js';
 import { type Ending, type ExchangeResult, exchange, isTimeout } from './exchange.js';
+import { classifyFailure } from './http-attempt.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
-import { proxyConnector } from './proxy-connector.js';
 import { classifyResponse } from './response-outcome.js';
-import { buildConnector, createAgent } from './undici.js';
+import { createAgent } from './undici.js';
 
 const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
 
@@ -30,6 +31,7 @@ export class HttpTransport implements Transport {
   /** Set if `url` is a function. */
   readonly locate: Transport['locate'];
   readonly #options: ResolvedHttpOptions;
+  readonly #connector: Connector;
   readonly #agent: Agent;
   readonly #target: URL | Endpoints;
   readonly #closing = new AbortController();
@@ -37,33 +39,19 @@ export class HttpTransport implements Transport {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: HttpTransportOptions) {
     this.#options = resolveHttpOptions(options);
-    const { url, connections, timeoutMs, lookup, secureContext, proxy } = this.#options;
+    const { url, connections } = this.#options;
     const target = url instanceof URL ? url : new Endpoints(url, this.#options);
     this.#target = target;
     this.locate = target instanceof URL ? undefined : (event) => target.locate(event);
     // Each socket and request adds a listener and removes it later, so Node's leak warning does not apply.
     setMaxListeners(0, this.#closing.signal);
-    // `signal` reaches every socket, so that close() also ends those that are still connecting.
-    const connect = {
-      timeout: timeoutMs,
-      signal: this.#closing.signal,
-      ...(lookup && { lookup }),
-      ...(secureContext && { secureContext }),
-    };
+    this.#connector = new Connector(this.#options, this.#closing.signal);
     this.#agent = createAgent({
       connections,
       // One deadline covers the whole exchange; undici's own timeouts would restart with every byte.
       headersTimeout: 0,
       bodyTimeout: 0,
-      connect:
-        proxy === undefined
-          ? connect
-          : proxyConnector(
-              proxy,
-              this.#options,
-              buildConnector({ ...connect, maxCachedSessions: 0 }),
-              this.#closing.signal,
-            ),
+      connect: (origin, callback) => this.#connector.connect(origin, callback),
     });
   }
 
@@ -103,7 +91,10 @@ export class HttpTransport implements Transport {
     const target = await untilAborted(endpoints.targetOf(event), signal, () => undefined);
     if (target === undefined)
       return isTimeout(signal.reason) ? { kind: 'retry', error: 'the "url" function did not finish in time.' } : held;
-    if (target instanceof TargetRefusedError) return { kind: 'dead', error: target.message };
+    if (target instanceof TargetRefusedError) {
+      this.#options.onAttempt?.(event, { failure: 'address', durationMs: 0, requestHeaders: {} });
+      return { kind: 'dead', error: target.message };
+    }
     const outcome = await this.#post(event, target, signal);
     return isLocated ? this.#withChosenDelay(outcome) : this.#forEventOnly(outcome);
   }
@@ -111,6 +102,7 @@ export class HttpTransport implements Transport {
   #withChosenDelay(outcome: PublishOutcome): PublishOutcome {
     const { unreachableDelayMs } = this.#options;
     if (outcome.kind !== 'unreachable' || outcome.scope !== 'host' || unreachableDelayMs === undefined) return outcome;
+    if (outcome.isOwnFault) return outcome;
     return {
       kind: 'defer',
       reason: outcome.error,
@@ -135,12 +127,33 @@ export class HttpTransport implements Transport {
     if (isDead(content)) return content;
     const body = Buffer.from(content);
     const signals = [signal, this.#closing.signal];
+    const startedMs = monotonicMs();
+    const elapsedMs = (): number => Math.round(monotonicMs() - startedMs);
     const credentials = await loadCredentials(this.#options, event, signals);
     if ('kind' in credentials) {
-      return signals.some(({ aborted, reason }) => aborted && !isTimeout(reason)) ? held : credentials;
+      if (signals.some(({ aborted, reason }) => aborted && !isTimeout(reason))) return held;
+      this.#options.onAttempt?.(event, { failure: 'sender', durationMs: elapsedMs(), requestHeaders: {} });
+      return credentials;
     }
     const request = { url: target, headers: this.#headersOf(event, body, credentials), body };
-    return this.#outcomeOf(target, await exchange(this.#agent, request, this.#options, signals));
+    const result = await exchange(this.#agent, request, this.#options, signals);
+    const { wasSent, head, ending } = result;
+    if (!wasSent && ending.kind === 'aborted') return held;
+
+    const durationMs = elapsedMs();
+    const phase = wasSent ? undefined : this.#connector.findBlockingPhase(target.origin, ending, durationMs);
+    const failure = classifyFailure(result, phase);
+    this.#options.onAttempt?.(event, {
+      ...(head && { status: head.status, responseStart: result.bodyStart }),
+      ...(failure && { failure }),
+      durationMs,
+      requestHeaders: request.headers,
+    });
+    const outcome = this.#outcomeOf(target, result);
+    if (outcome.kind !== 'unreachable' || phase !== 'proxy') return outcome;
+    const error =
+      ending.kind === 'timeout' ? `${outcome.error} The proxy did not accept the connection.` : outcome.error;
+    return withCause({ ...outcome, error, isOwnFault: true }, outcome.cause);
   }
 
   #outcomeOf(target: URL, result: ExchangeResult): PublishOutcome {
@@ -262,7 +275,6 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
 
 /** The outcome of a request that was never sent. Trying again costs the event no attempt. */
 function unsentOutcome(ending: Ending, origin: string): PublishOutcome {
-  if (ending.kind === 'aborted') return held;
   if (ending.kind === 'failed' && ending.error instanceof TargetRefusedError) {
     return { kind: 'dead', error: `${origin}: ${ending.error.message}` };
   }

@@ -8,6 +8,7 @@ import { ConfigurationError, ConnectionError } from '../../core/support/errors.j
 import { describeError } from '../../core/support/log-text.js';
 import type { AddressPolicy } from './address-policy.js';
 import type { HttpTlsOptions } from './client-tls.js';
+import type { ConnectionPhase } from './exchange.js';
 
 export interface ProxyServer {
   readonly url: URL;
@@ -20,6 +21,7 @@ interface TunnelOptions {
   readonly addressPolicy: AddressPolicy | undefined;
   readonly lookup: LookupFunction | undefined;
   readonly timeoutMs: number;
+  readonly enter: (phase: ConnectionPhase) => void;
 }
 
 /** @throws ConfigurationError, which never contains the URL. */
@@ -34,33 +36,25 @@ export function requireProxyUrl(text: string): URL {
  * Connects through CONNECT tunnels. undici's ProxyAgent always lets the proxy resolve the name, which would bypass the
  * address guard.
  */
-export function proxyConnector(
+export async function connectThroughProxy(
   proxy: ProxyServer,
+  { hostname, port, protocol }: buildConnector.Options,
   options: TunnelOptions,
-  startTls: buildConnector.connector,
   closing: AbortSignal,
-): buildConnector.connector {
-  const open = async ({ hostname, port, protocol }: buildConnector.Options): Promise<Socket> => {
-    const hosts = await tunnelHosts(hostname, options);
-    let failure: unknown;
-    for (const host of hosts) {
-      const authority = `${isIPv6(host) ? `[${host}]` : host}:${port || (protocol === 'https:' ? 443 : 80)}`;
-      try {
-        // Leaves time for another address if this one does not respond.
-        return await openTunnel(proxy, authority, options.timeoutMs / Math.min(hosts.length, 3), closing);
-      } catch (error) {
-        failure = error;
-      }
+): Promise<Socket> {
+  const hosts = await tunnelHosts(hostname, options);
+  // Leaves time for another address if one does not respond.
+  const timeoutMs = options.timeoutMs / Math.min(hosts.length, 3);
+  let failure: unknown;
+  for (const host of hosts) {
+    const authority = `${isIPv6(host) ? `[${host}]` : host}:${port || (protocol === 'https:' ? 443 : 80)}`;
+    try {
+      return await openTunnel(proxy, authority, { ...options, timeoutMs }, closing);
+    } catch (error) {
+      failure = error;
     }
-    throw new ConnectionError(`the proxy ${proxy.url.origin} did not open a tunnel: ${describeError(failure)}`);
-  };
-  return (target, callback) => {
-    open(target)
-      .then((httpSocket) =>
-        target.protocol === 'https:' ? startTls({ ...target, httpSocket }, callback) : callback(null, httpSocket),
-      )
-      .catch((error: Error) => callback(error, null));
-  };
+  }
+  throw new ConnectionError(`the proxy ${proxy.url.origin} did not open a tunnel: ${describeError(failure)}`);
 }
 
 /** With the guard on, the proxy gets the checked addresses instead of the name. */
@@ -77,7 +71,7 @@ async function tunnelHosts(hostname: string, { addressPolicy, lookup }: TunnelOp
 async function openTunnel(
   { url, ca, lookup }: ProxyServer,
   authority: string,
-  timeoutMs: number,
+  { timeoutMs, enter }: TunnelOptions,
   signal: AbortSignal,
 ): Promise<Socket> {
   const credentials = Buffer.from(percentDecode(`${url.username}:${url.password}`)).toString('base64');
@@ -95,6 +89,10 @@ async function openTunnel(
     ca,
     lookup,
   });
+  enter('proxy');
+  // From then on, silence or a closed connection can be the receiver's doing.
+  const connected = url.protocol === 'https:' ? 'secureConnect' : 'connect';
+  request.once('socket', (socket) => socket.once(connected, () => enter('connect')));
   const cancel = (): void => void request.destroy(new ConnectionError('the request timed out'));
   const timer = setTimeout(cancel, timeoutMs);
   signal.addEventListener('abort', cancel);
@@ -104,6 +102,7 @@ async function openTunnel(
     socket.on('error', () => undefined); // undici adds its own listeners later
     if (statusCode >= 200 && statusCode < 300) return socket.setNoDelay(true);
     socket.destroy();
+    if (statusCode === 407) enter('proxy');
     throw new ConnectionError(`status ${statusCode}`);
   } finally {
     clearTimeout(timer);
