@@ -151,7 +151,7 @@ describe('a canceled event', () => {
       causationId: { causationId: id },
     };
     for (const [name, given] of Object.entries(searches)) {
-      const page = { afterTime: null, afterId: null, from: null, parkedIds: null, limit: 6 };
+      const page = { afterTime: null, afterId: null, from: null, parkedIds: null, includeInFlight: null, limit: 6 };
       const values = SEARCH_EVENTS.values(given, { ...page, rootEventId: given.correlationId });
       expect.soft((await explain(app.database.url, statement, values)).buffers, name).toBeLessThan(100);
     }

@@ -32,7 +32,8 @@ export function addEvents(cli: CommandContext): void {
   const discardCommand = addCommand(cli, group, 'discard [ids...]', 'discard pending events', discardEvents);
   withRecordedChange(withFilter(discardCommand, PENDING_FILTER)).option('--state <state>', PENDING_STATES.join(', '));
   withRecordedChange(addCommand(cli, group, 'cancel <id>', 'cancel a scheduled event', cancel));
-  withChange(addCommand(cli, group, 'index', 'build the search index concurrently', index));
+  const indexCommand = withChange(addCommand(cli, group, 'index', 'build the search index concurrently', index));
+  indexCommand.option('--destination <name>', 'index only the correlation ids of this destination');
 }
 
 type ListOptions = EventFilter & { readonly limit: number; readonly after?: string; readonly timeBudget?: number };
@@ -104,11 +105,13 @@ async function cancel({ session, options, args, terminal }: Invocation<RecordedC
   });
 }
 
-async function index({ session, options, terminal }: Invocation<ChangeOptions>): Promise<CommandResult> {
+type IndexOptions = ChangeOptions & { readonly destination?: string };
+
+async function index({ session, options, terminal }: Invocation<IndexOptions>): Promise<CommandResult> {
   const { events } = await session.outbox();
   const summary = 'Build the search index. This reads the whole event log while emits continue.';
   return runConfirmed({ summary, data: {} }, options, terminal, async () => {
-    const isCreated = await events.createIndex();
+    const isCreated = await events.createIndex({ destination: options.destination });
     return { data: { isCreated }, text: isCreated ? 'Search index built.' : 'The search index already exists.' };
   });
 }

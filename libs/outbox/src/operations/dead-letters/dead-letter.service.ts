@@ -82,6 +82,8 @@ export interface RedriveRequest extends Confirmed {
   readonly limit: number;
   /** Interval between deliveries in ms; 0 makes all due immediately. */
   readonly spacingMs: number;
+  /** Delay of the first delivery in ms; default 0. */
+  readonly delayMs?: number;
 }
 
 /** Storage operations on dead letters. They must not change pending or completed deliveries. */
@@ -153,10 +155,16 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
   async redrive(
     filter: DeadLetterFilter,
     change: ManualChange,
-    { limit, spacingMs, confirmedIds } = EVERYTHING_AT_ONCE,
+    { limit, spacingMs, delayMs = 0, confirmedIds } = EVERYTHING_AT_ONCE,
   ): Promise<ChangedDeliveries> {
     const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}) };
-    const values = sql.REDRIVE_DEAD.values(filter, { ...auditValues(change, details), limit, confirmedIds, spacingMs });
+    const values = sql.REDRIVE_DEAD.values(filter, {
+      ...auditValues(change, details),
+      limit,
+      confirmedIds,
+      spacingMs,
+      delayMs,
+    });
     return changedIn((await this.client.query(sql.redriveDeadLettersSql(this.names), values)).rows);
   }
 
@@ -179,6 +187,8 @@ const NO_LIMIT = 2_147_483_647;
 export interface RedriveOptions extends Confirmed {
   /** Dead letters per second; 1 to 10,000, default unlimited. */
   readonly perSecond?: number;
+  /** How long the first one waits; default 0. */
+  readonly delayMs?: number;
   /** Maximum number of dead letters, oldest first; default all. */
   readonly limit?: number;
 }
@@ -243,8 +253,9 @@ export class DeadLetterService {
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
+    const delayMs = wholeNumber('delayMs', options.delayMs, 0, 0, NO_LIMIT);
     return this.wakeDispatchers(
-      await this.store.redrive(checked, change, { limit, spacingMs, confirmedIds: options.confirmedIds }),
+      await this.store.redrive(checked, change, { limit, spacingMs, delayMs, confirmedIds: options.confirmedIds }),
     );
   }
 

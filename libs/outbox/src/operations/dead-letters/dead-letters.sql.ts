@@ -10,7 +10,11 @@ const CHANGE_TYPES = { ...AUDIT_TYPES, limit: 'bigint', confirmedIds: 'bigint[]'
 export const MATCH_DEAD = filterParameters(DEAD_LETTER_FILTER, {});
 export const LIST_DEAD = filterParameters(DEAD_LETTER_FILTER, { limit: 'bigint', after: 'bigint' });
 export const DISCARD_DEAD = filterParameters(DEAD_LETTER_FILTER, CHANGE_TYPES);
-export const REDRIVE_DEAD = filterParameters(DEAD_LETTER_FILTER, { ...CHANGE_TYPES, spacingMs: 'float8' });
+export const REDRIVE_DEAD = filterParameters(DEAD_LETTER_FILTER, {
+  ...CHANGE_TYPES,
+  spacingMs: 'float8',
+  delayMs: 'float8',
+});
 
 /** Uses the index `…_dead` (destination, id). */
 const SELECTED = `d.status = ${DEAD} and ${MATCH_DEAD.matches()}`;
@@ -59,20 +63,20 @@ where d.id = $1 and d.status = ${DEAD}`;
 }
 
 /**
- * Queues the oldest `limit` dead letters again, due `spacingMs` apart. A delivery that was blocking, or is not due at
- * once, blocks its aggregate until it is claimed. Locks those rows. Returns one row for each destination.
+ * Queues the oldest `limit` dead letters again, due after `delayMs` and `spacingMs` apart. A delivery that was blocking, or
+ * is not due at once, blocks its aggregate until it is claimed. Locks those rows. Returns one row for each destination.
  */
 export function redriveDeadLettersSql(names: OutboxNames): string {
   const p = REDRIVE_DEAD.placeholders;
   return `with ${operationId(names)}, selected as materialized (
   ${selectedForChange(names, p)}
 ), numbered as (
-  select id, row_number() over (order by id) - 1 as place from selected
+  select id, ${p.delayMs} + (row_number() over (order by id) - 1) * coalesce(${p.spacingMs}, 0) as wait_ms from selected
 ), changed as (
   update ${names.delivery} d
   set status = ${PENDING}, attempts = 0, redrives = (select id from operation), lease_owner = null, lease_until = null,
-    available_at = clock_timestamp() + n.place * coalesce(${p.spacingMs}, 0) * interval '1 millisecond',
-    holds_key = d.holds_key or (d.lane is not null and n.place > 0 and ${p.spacingMs} > 0),
+    available_at = clock_timestamp() + n.wait_ms * interval '1 millisecond',
+    holds_key = d.holds_key or (d.lane is not null and n.wait_ms > 0),
     redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
     history = ${withRedrive(p.actor)}
   from numbered n where d.id = n.id and d.status = ${DEAD}

@@ -10,6 +10,7 @@ import { withDefaultTypes } from '../../core/transaction/connection/default-type
 import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
 import { auditValues } from '../audit/record-operation.js';
 import { outboxTables, requireVisibleRows } from '../recovery/table-recovery.js';
+import { eraseWebhookAttempts } from '../webhook-attempts.js';
 import * as queries from './erase-events.sql.js';
 
 type Query = (sql: (names: OutboxNames) => string, values: readonly unknown[]) => Promise<SqlRow[]>;
@@ -53,6 +54,7 @@ export class PostgresEventErasure implements EventErasure {
     const log: ErasedLog = JSON.parse(String(logged?.result));
     const deliveries = await query(queries.lockDeliveriesSql, [ids, log.fences, key]);
     const archived = await query(queries.eraseDeliveriesSql, [columnOf(deliveries, 'id'), ids]);
+    await eraseWebhookAttempts({ query: async (text, values) => ({ rows: await query(() => text, values) }) }, ids);
 
     const endpoints = columnOf(deliveries, 'endpoint');
     const deliveryIds = columnOf([...deliveries, ...archived], 'id');

@@ -150,6 +150,7 @@ export class PartitionService {
       if (to === undefined || to.getTime() > layout.nowMs - deliveredForMs) continue;
       await this.drop(partition, deliveredForMs, timeoutMs, report);
     }
+    if (report.dropped.length > 0) await this.store.pruneWebhookAttempts(deliveredForMs, signal);
     return report;
   }
 

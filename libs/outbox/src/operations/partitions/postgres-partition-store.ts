@@ -4,6 +4,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import type { Turn, Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
+import { pruneWebhookAttempts } from '../webhook-attempts.js';
 import {
   BOUND_CONSTRAINT,
   CARRY_OVER_SQL,
@@ -63,6 +64,10 @@ export class PostgresPartitionStore {
 
   layout(): Promise<LogLayout> {
     return readLogLayout(this.client, this.names);
+  }
+
+  pruneWebhookAttempts(olderThanMs: number, signal?: AbortSignal): Promise<void> {
+    return pruneWebhookAttempts(this.client, this.names, olderThanMs, signal);
   }
 
   /** Creates the partition of a day, and moves the events of that day out of the default partition. */

@@ -13,6 +13,7 @@ import {
   type PartitionService,
 } from '../partitions/partition.service.js';
 import { queryRows } from '../query-rows.js';
+import { pruneWebhookAttempts } from '../webhook-attempts.js';
 import { MAY_PRUNE_SQL, pruneCancellationsSql, pruneDeliveriesSql, pruneEventsSql } from './retention.sql.js';
 
 const FIRST_CTID = '(0,0)';
@@ -88,6 +89,7 @@ export class RetentionService {
     await run.removeEvents({ includeDays: true });
     await run.removeDeliveries(); // the record of a discard can go only after its event
     await run.removeCancellations();
+    await run.removeWebhookAttempts();
     return run.pruned;
   }
 
@@ -105,6 +107,7 @@ export class RetentionService {
     await run.removeEvents({ includeDays: false });
     await run.removeDeliveries(); // the record of a discard can go only after its event
     await run.removeCancellations();
+    await run.removeWebhookAttempts();
     return { ...run.pruned, yielded: run.pruned.yielded || partitions.yielded, partitions };
   }
 }
@@ -146,6 +149,13 @@ class RetentionRun {
       });
       if (!batch?.pruned) return;
     }
+  }
+
+  async removeWebhookAttempts(): Promise<void> {
+    const locking: SqlClient = {
+      query: async (text, values) => (await this.underLock((client) => client.query(text, values))) ?? { rows: [] },
+    };
+    await pruneWebhookAttempts(locking, this.names, this.request.olderThanMs);
   }
 
   /** @param includeDays false if daily partitions are dropped instead. */

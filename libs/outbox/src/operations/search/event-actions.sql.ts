@@ -10,7 +10,7 @@ import { filterParameters } from '../filter-parameters.js';
 import { queueState } from './expressions.js';
 
 export const COUNT_RETRYING = filterParameters(RETRY_FILTER, {});
-export const RETRY_NOW = filterParameters(RETRY_FILTER, AUDIT_TYPES);
+export const RETRY_NOW = filterParameters(RETRY_FILTER, { ...AUDIT_TYPES, spacingMs: 'float8' });
 export const CANCEL_EVENT = namedParameters({ eventId: 'uuid', ...AUDIT_TYPES });
 export const COUNT_PENDING = filterParameters(PENDING_FILTER, {});
 export const DISCARD_PENDING = filterParameters(PENDING_FILTER, {
@@ -42,7 +42,7 @@ export function countRetryingSql(names: OutboxNames): string {
 }
 
 /**
- * Makes retrying deliveries due. A single event moves to the front of its queue, ahead of a backlog and of other probes.
+ * Makes retrying deliveries due, `spacingMs` apart. A single event moves to the front of its queue, ahead of a backlog and of other probes.
  * Locks the deliveries, and skips those that a dispatcher is claiming.
  * One row for each destination; none if nothing is retrying.
  */
@@ -52,9 +52,13 @@ export function retryNowSql(names: OutboxNames): string {
   const front = `case when ${RETRY_NOW.placeholders.eventId} is not null
     then least(${firstDue(IS_UNORDERED)}, ${firstDue(IS_READY)}) - interval '1 microsecond' end`;
   return `with ${operationId(names)}, selected as materialized (
-  select d.id, d.destination ${retrying(names)} for update of d skip locked
+  select d.id, d.destination, d.available_at ${retrying(names)} for update of d skip locked
+), spaced as (
+  select id, destination,
+    now() + (row_number() over (order by available_at, id) - 1) * ${RETRY_NOW.placeholders.spacingMs} * interval '1 millisecond' as due_at
+  from selected
 ), changed as (
-  update ${names.delivery} d set available_at = least(d.available_at, now(), ${front}) from selected s where d.id = s.id
+  update ${names.delivery} d set available_at = least(d.available_at, s.due_at, ${front}) from spaced s where d.id = s.id
   returning d.destination
 ), ${recordOperation(names, 'retry', RETRY_NOW.placeholders)}
 select destination, count(*)::int as count from changed group by destination`;

@@ -53,6 +53,8 @@ const CURSOR = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z)_[\da-f]{8}(-[\da-f]{4}
 
 /** Finds events, shows what happened to them, and retries, discards or cancels them. Changes are recorded in the audit log. */
 export class EventLogService {
+  /** The quoted, schema-qualified name of the event log, for use in SQL. */
+  readonly table: string;
   private readonly client: SqlClient;
   private readonly searches: EventSearch;
 
@@ -63,6 +65,7 @@ export class EventLogService {
     /** Raised with the name of a destination that has new work. */
     private readonly emitted: Signal<string>,
   ) {
+    this.table = names.event;
     this.client = withoutJit(dataSource);
     this.searches = new EventSearch(dataSource, names, index);
   }
@@ -74,17 +77,24 @@ export class EventLogService {
    * @param options.limit 1 to 10,000, default 50.
    * @param options.after `next` of the previous page.
    * @param options.timeBudgetMs 1 to a day, default 5,000.
+   * @param options.includeInFlight with the state `pending`, also returns the events that are being sent.
    */
   async search(
     given: EventFilter = {},
-    options: { readonly limit?: number; readonly after?: string; readonly timeBudgetMs?: number } = {},
+    options: {
+      readonly limit?: number;
+      readonly after?: string;
+      readonly timeBudgetMs?: number;
+      readonly includeInFlight?: boolean;
+    } = {},
   ): Promise<EventPage> {
     const filter = checkedFilter(given);
     const limit = wholeNumber('limit', options.limit, 50, 1, 10_000);
     const budgetMs = wholeNumber('timeBudgetMs', options.timeBudgetMs, TIME_BUDGET_MS, 1, DAY_MS);
     checkCursor(options.after);
     const timeBudgetMs = filter.emittedAfter === undefined ? budgetMs : undefined;
-    const page = await this.searches.page(filter, { limit, after: options.after, timeBudgetMs });
+    const includeInFlight = options.includeInFlight === true && filter.state === 'pending';
+    const page = await this.searches.page(filter, { limit, after: options.after, includeInFlight, timeBudgetMs });
     if (page.searchedFrom === undefined) return page;
     const stop = `The search ran out of time at ${inSeconds(page.searchedFrom)}. Earlier events have not been searched yet.`;
     return { ...page, notes: [stop, ...(hasKey(filter) ? [INDEX_ADVICE] : []), ...page.notes] };
@@ -157,13 +167,20 @@ export class EventLogService {
    * Ends the backoff of retrying deliveries. An open circuit breaker that holds a selected delivery gets its probe at once,
    * even during a `Retry-After`. Attempt counts, order and an operator's pause still apply.
    *
-   * @returns how many are due now.
+   * @param options.perSecond how many become due each second; 1 to 10,000, default unlimited. None is delayed by it.
+   * @returns how many were selected.
    * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */
-  async retryNow(filter: RetryFilter, change: ManualChange): Promise<number> {
+  async retryNow(
+    filter: RetryFilter,
+    change: ManualChange,
+    options: { readonly perSecond?: number } = {},
+  ): Promise<number> {
     checkChange('retryNow', change);
     const checked = checkFilter('retryNow', filter, RETRY_FILTER);
-    const values = sql.RETRY_NOW.values(checked, auditValues(change, checked));
+    const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
+    const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
+    const values = sql.RETRY_NOW.values(checked, { ...auditValues(change, checked), spacingMs });
     const { count, destinations } = changedIn((await this.client.query(sql.retryNowSql(this.names), values)).rows);
     const probed = await this.probeNow(checked, change, { isRecorded: count > 0 });
     for (const destination of new Set([...destinations, ...probed])) this.emitted.announce(destination);
@@ -229,11 +246,12 @@ export class EventLogService {
    * Builds the search index concurrently, or resumes an interrupted build. The role must own the log. It waits for open
    * transactions, so do not call it inside one.
    *
+   * @param options.destination builds a smaller index instead, for searches by this destination and a correlation id.
    * @returns false if the index already existed.
    */
-  async createIndex(): Promise<boolean> {
-    if (await this.index.exists()) return false;
-    await this.index.create();
+  async createIndex(options?: { readonly destination?: string }): Promise<boolean> {
+    if (await this.index.exists(options?.destination)) return false;
+    await this.index.create(options?.destination);
     return true;
   }
 

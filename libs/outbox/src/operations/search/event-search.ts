@@ -28,6 +28,7 @@ interface SearchRequest {
   readonly from?: Date;
   /** The candidates for the state `parked`. */
   readonly parkedIds?: readonly string[];
+  readonly includeInFlight?: boolean;
   readonly timeoutMs?: number;
 }
 
@@ -39,6 +40,7 @@ interface FoundRow {
 interface PageRequest {
   readonly limit: number;
   readonly after?: string;
+  readonly includeInFlight?: boolean;
   /** Undefined to read the whole range, however long that takes. */
   readonly timeBudgetMs?: number;
 }
@@ -59,10 +61,10 @@ export class EventSearch {
   ) {}
 
   /** Returns one page. Each caller adds its own note about `searchedFrom`, because the meaning differs by caller. */
-  async page(filter: EventFilter, { limit, after, timeBudgetMs }: PageRequest): Promise<EventPage> {
+  async page(filter: EventFilter, { limit, after, includeInFlight, timeBudgetMs }: PageRequest): Promise<EventPage> {
     const inboxes = await InboxOutcomes.find(withoutJit(this.dataSource), this.names);
     const parkedIds = filter.state === 'parked' ? await inboxes.parkedEventIds() : undefined;
-    const request = { limit: limit + 1, after, parkedIds };
+    const request = { limit: limit + 1, after, parkedIds, includeInFlight };
 
     // The schedule is read before the log, so that an event that becomes due meanwhile is still found.
     const scheduled = await this.scheduled(filter, request);
@@ -113,7 +115,7 @@ export class EventSearch {
     const start = startOf(filter);
     if (start === 'scheduled' || start === 'canceled') return { rows: [] };
     if (start === 'queue') return { rows: await this.queued(filter, request) };
-    const isScan = start === 'log' && filter.eventId === undefined && !(hasKey(filter) && (await this.index.exists()));
+    const isScan = start === 'log' && filter.eventId === undefined && !(await this.isIndexed(filter));
     if (!isScan || timeBudgetMs === undefined) return { rows: await this.read(start, filter, request) };
 
     const ends = [filter.emittedBefore, request.after === undefined ? undefined : timeOfCursor(request.after)];
@@ -131,6 +133,13 @@ export class EventSearch {
     });
   }
 
+  private async isIndexed(filter: EventFilter): Promise<boolean> {
+    const { destination, correlationId } = filter;
+    if (typeof destination === 'string' && correlationId !== undefined && (await this.index.exists(destination)))
+      return true;
+    return hasKey(filter) && this.index.exists();
+  }
+
   /** In a long queue, the recent events often fill the page, which saves finding the state and cause of all others. */
   private async queued(filter: EventFilter, request: SearchRequest): Promise<FoundRow[]> {
     const { rows } = await withoutJit(this.dataSource).query(readRecentStartSql(this.names), [RECENT_DELIVERIES]);
@@ -140,10 +149,11 @@ export class EventSearch {
   }
 
   private async read(start: SearchStart, filter: EventFilter, request: SearchRequest): Promise<FoundRow[]> {
-    const { limit, after, from, parkedIds, timeoutMs } = request;
+    const { limit, after, from, parkedIds, includeInFlight, timeoutMs } = request;
     const [afterTime, afterId] = after?.split('_') ?? [];
     const rootEventId = filter.correlationId?.match(EVENT_ID)?.[0];
-    const values = SEARCH_EVENTS.values(filter, { rootEventId, afterTime, afterId, from, parkedIds, limit });
+    const page = { afterTime, afterId, from, limit };
+    const values = SEARCH_EVENTS.values(filter, { ...page, rootEventId, parkedIds, includeInFlight });
     const { rows } = await withoutJit(this.dataSource, timeoutMs).query(searchEventsSql(this.names, start), values);
     return rows.map((row) => ({ cursor: String(row.cursor), event: JSON.parse(String(row.event), revive) }));
   }

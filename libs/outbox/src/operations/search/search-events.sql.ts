@@ -16,8 +16,9 @@ import { headerKey, queueState } from './expressions.js';
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */
 export type SearchStart = 'log' | 'queue' | 'archive' | 'parked' | 'scheduled' | 'canceled';
 
+/** The second comparison is planned only for a long value, because it makes the planner expect far too few rows. */
 const hasHeader = (header: string, parameter: string): string =>
-  `${headerKey(header)} = left(${parameter}, 255) and headers ->> '${header}' = ${parameter}`;
+  `${headerKey(header)} = left(${parameter}, 255) and (length(${parameter}) < 255 or headers ->> '${header}' = ${parameter})`;
 
 export const SEARCH_EVENTS = filterParameters(EVENT_FILTER, {
   /** The correlation id if it is a UUID, which also matches the event that started the chain. */
@@ -27,28 +28,35 @@ export const SEARCH_EVENTS = filterParameters(EVENT_FILTER, {
   from: 'timestamptz',
   parkedIds: 'uuid[]',
   limit: 'bigint',
+  includeInFlight: 'boolean',
 });
 
 const p = SEARCH_EVENTS.placeholders;
 
-const MATCHES_EVENT = SEARCH_EVENTS.matches({
-  destination: `${p.destination} = any (e.destinations)`,
-  correlationId: `${hasHeader('correlation-id', p.correlationId)} or e.id = ${p.rootEventId}`,
-  causationId: hasHeader('causation-id', p.causationId),
-  state: null,
-  cause: null,
-  endpoint: null,
-});
+const IS_IN_CHAIN = hasHeader('correlation-id', p.correlationId);
+const IS_ROOT = `e.id = ${p.rootEventId}`;
 
-const SELECTED = `${MATCHES_EVENT}
+function selected(hasCorrelationId: string): string {
+  const matchesFilter = SEARCH_EVENTS.matches({
+    destination: `${p.destination} = any (e.destinations)`,
+    correlationId: hasCorrelationId,
+    causationId: hasHeader('causation-id', p.causationId),
+    state: null,
+    cause: null,
+    endpoint: null,
+  });
+  return `${matchesFilter}
   and (${p.afterTime} is null or e.created_at <= ${p.afterTime} and (e.created_at < ${p.afterTime} or e.id < ${p.afterId}))
   and (${p.from} is null or e.created_at >= ${p.from}) and (${p.parkedIds} is null or e.id = any (${p.parkedIds}))`;
+}
+
+const SELECTED = selected(`${IS_IN_CHAIN} or ${IS_ROOT}`);
 
 const COLUMNS = `e.id, e.type, e.aggregatetype, e.aggregateid, e.created_at, e.destinations,
   e.headers ->> 'correlation-id' as correlation_id, e.headers ->> 'causation-id' as causation_id`;
 
-/** Causes and endpoints are known only for deliveries in the queue. */
-const IGNORES_QUEUE = `${p.cause} is null and ${p.endpoint} is null`;
+/** Causes, endpoints and leases are known only for deliveries in the queue. */
+const IGNORES_QUEUE = `${p.cause} is null and ${p.endpoint} is null and ${p.includeInFlight} is not true`;
 
 const NEWEST = `order by created_at desc, id desc limit ${p.limit}`;
 
@@ -58,7 +66,7 @@ const NEWEST = `order by created_at desc, id desc limit ${p.limit}`;
  */
 export function searchEventsSql(names: OutboxNames, start: SearchStart = 'queue'): string {
   return `with found as materialized (
-  ${candidates(names, start)} and ${SELECTED} ${start === 'queue' ? '' : `and ${IGNORES_QUEUE}`} ${NEWEST}
+  ${matches(names, start)} ${NEWEST}
 )
 select to_char(e.created_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z_"') || e.id as cursor,
   json_strip_nulls(json_build_object('id', e.id, 'type', e.type, 'aggregateType', e.aggregatetype, 'aggregateId', e.aggregateid,
@@ -83,6 +91,14 @@ export function readPayloadSql(names: OutboxNames, table = names.event): string 
   return `select coalesce(payload::text, 'null') as payload, headers::text from ${table} where id = $1`;
 }
 
+function matches(names: OutboxNames, start: SearchStart): string {
+  const query = `${candidates(names, start)} and ${start === 'queue' ? 'true' : IGNORES_QUEUE}`;
+  if (start !== 'log') return `${query} and ${SELECTED}`;
+  // The first event of a chain is read separately, so that an index can return the others in order.
+  return `(${query} and ${selected(IS_IN_CHAIN)} ${NEWEST})
+  union all (${query} and ${IS_ROOT} and ${selected(`(${IS_IN_CHAIN}) is not true`)})`;
+}
+
 /** A query of events `e` that ends with a condition. */
 function candidates(names: OutboxNames, start: SearchStart): string {
   const logged = `select ${COLUMNS}, e.sequence, e.wal_xid, null::timestamptz as due_at, null::json as cancellation
@@ -97,7 +113,8 @@ function candidates(names: OutboxNames, start: SearchStart): string {
       where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
         and (${p.state} is distinct from 'dead' or d.status = ${DEAD})
         and (${p.endpoint} is null or d.endpoint = ${p.endpoint})
-        and (${p.state} is null or ${queueState(names)} = ${p.state}) and ${hasCause(p.cause)})`,
+        and (${p.state} is null or ${queueState(names)} = ${p.state} or ${p.includeInFlight} and d.lease_until > now())
+        and ${hasCause(p.cause)})`,
     parked: `${logged} where ${p.state} = 'parked'`,
     scheduled: `${unlogged}, e.due_at, null::json as cancellation from ${names.scheduled} e
       where coalesce(${p.state}, 'scheduled') = 'scheduled'`,

@@ -1,4 +1,4 @@
-import type { SqlClient } from '../../core/database/sql.js';
+import { literal, type SqlClient } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { Turns } from '../../core/database/turns.js';
@@ -21,11 +21,24 @@ const PARTS: readonly IndexPart[] = [
   })),
 ];
 
+/** The events of one destination by correlation id, in the order of a search. Other emits do not write to it. */
+function partOf(destination: string): IndexPart {
+  const name = literal(destination);
+  return {
+    definition: `(${headerKey('correlation-id')}, created_at, id, type) where ${name} = any (destinations)`,
+    pattern: `% USING btree ("left"((headers ->> 'correlation-id'::text), 255), created_at, id, type) WHERE (${name.replaceAll(/[%_]/g, '\\$&')}::text = ANY (destinations))`,
+  };
+}
+
+function partsFor(destination: string | undefined): readonly IndexPart[] {
+  return destination === undefined ? PARTS : [partOf(destination)];
+}
+
 const LOCK_TIMEOUT_MS = 50;
 const LOCK_ATTEMPTS = 120;
 const LOCK_PAUSE_MS = 500;
 
-/** The optional indexes of the event log: by aggregate id, correlation id and causation id. */
+/** The optional indexes of the event log: by aggregate id, correlation id and causation id, or that of one destination. */
 export class SearchIndex {
   constructor(
     private readonly client: SqlClient,
@@ -34,13 +47,14 @@ export class SearchIndex {
     private readonly turns: Turns,
   ) {}
 
-  async exists(): Promise<boolean> {
-    const { rows } = await this.client.query(HAS_INDEXES_SQL, [this.names.event, PARTS.map(({ pattern }) => pattern)]);
+  async exists(destination?: string): Promise<boolean> {
+    const patterns = partsFor(destination).map(({ pattern }) => pattern);
+    const { rows } = await this.client.query(HAS_INDEXES_SQL, [this.names.event, patterns]);
     return rows[0]?.is_present === true;
   }
 
-  async create(): Promise<void> {
-    for (const part of PARTS) await this.createPart(part);
+  async create(destination?: string): Promise<void> {
+    for (const part of partsFor(destination)) await this.createPart(part);
   }
 
   /** Reads the catalog before each step, because partitions come and go during a long build. */
