@@ -1,3 +1,4 @@
+import { DestinationService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
@@ -42,7 +43,13 @@ it.each(['after record', 'after event', 'before finalize', 'in a request'])(
 it('one notice is emitted if the dispatcher is killed between disabling an endpoint and the notice', async () => {
   const { url, requests } = await startReceiver(() => ({ status: 410 }));
   const scene = await start();
-  await scene.acme.sendTest((await scene.acme.create({ url })).id);
+  await scene.acme.create({ url });
+  // The fan-out runs here, so that the notice is the first event of the other process.
+  const destinations = scene.app.get(DestinationService);
+  const change = { by: 'test', reason: 'hand-over' };
+  await destinations.pause('customer-webhooks', change);
+  await scene.pay();
+  await destinations.resume('customer-webhooks', change);
   await startDispatcher(scene, 'before event').takeOver();
   expect(requests).toHaveLength(2);
   expect(scene.notices).toMatchObject([{ reason: 'gone' }]);

@@ -16,6 +16,7 @@ import type { RecordedRequest } from '../support/recording-server.js';
 import { KEY, Notices, newKey, useWebhookApps } from './webhook-app.js';
 
 const start = useWebhookApps();
+const OF_A_MESSAGE = ['retry', 'resend', 'delivery'] as const;
 const verify = (secret: string, request?: RecordedRequest, Verifier: typeof Webhook | typeof SvixWebhook = Webhook) =>
   new Verifier(secret).verify(request?.body ?? '', Object(request?.headers));
 
@@ -58,10 +59,11 @@ it('no operation reaches the endpoint or the delivery of another tenant', async 
     ] as const) {
       await expect(other[name](id, {}), name).rejects.toThrow(WebhookNotFoundError);
     }
-    await expect(other.retry(id, message.id)).rejects.toThrow(WebhookNotFoundError);
+    for (const name of OF_A_MESSAGE) await expect(other[name](id, message.id)).rejects.toThrow(WebhookNotFoundError);
   }
   expect(await other.list()).toEqual([]);
-  await expect(other.retry((await other.create({ url })).id, message.id)).rejects.toThrow(WebhookNotFoundError);
+  const own = await other.create({ url });
+  for (const name of OF_A_MESSAGE) await expect(other[name](own.id, message.id)).rejects.toThrow(WebhookNotFoundError);
   expect(await acme.list()).toEqual([endpoint]);
   for (const tenant of [undefined, null, '', {}])
     expect(() => endpoints.of(tenant as never)).toThrow(ConfigurationError);
@@ -156,13 +158,15 @@ it.each([
   [{ keys: [undefined] }, '"keys"'],
   [{ keys: ['secret'] }, '"keys"'],
   [Object({ allowHTTP: true }), '"allowHTTP"'],
+  [{ keepResponseBytes: 10_000 }, '0 to 8192'],
+  [{ expireFailedAfterMs: 30 }, '1000 or more'],
   [{ events: [] }, '"events"'],
   [{ migrate: undefined }, 'webhookMigrations()'],
 ])('startup fails with the options %o', async (options, message) => {
   await expect(start(options)).rejects.toThrow(message);
 });
 
-it('the migration creates the table, and reverting it drops the table', async () => {
+it('the migrations create the tables, and reverting them drops the tables', async () => {
   const database = await createTestDatabase();
   const source = await new DataSource({
     type: 'postgres',
@@ -172,6 +176,8 @@ it('the migration creates the table, and reverting it drops the table', async ()
   onTestFinished(() => source.destroy().then(() => database.drop()));
   await source.runMigrations();
   expect(await source.query('select * from outbox_webhook_endpoint')).toEqual([]);
+  await source.undoLastMigration();
+  await expect(source.query('select * from outbox_webhook_attempt')).rejects.toThrow('does not exist');
   await source.undoLastMigration();
   await expect(source.query('select * from outbox_webhook_endpoint')).rejects.toThrow('does not exist');
 });

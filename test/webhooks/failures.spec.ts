@@ -1,24 +1,9 @@
 import { DeadLetterService, EventLogService, OutboxHealthService } from 'nestjs-transactional-outbox';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { expect, it } from 'vitest';
-import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
-import { useWebhookApps } from './webhook-app.js';
+import { useEndpoint } from './webhook-app.js';
 
-const start = useWebhookApps();
-
-async function endpointResponding(status: number, options?: Parameters<typeof start>[0]) {
-  const receiver = await startReceiver(() => ({ status }));
-  const scene = await start(options);
-  const { id } = await scene.acme.create({ url: receiver.url });
-  return {
-    ...scene,
-    id,
-    receiver,
-    requests: receiver.requests,
-    recover: () => receiver.answerWith(() => ({ status: 204 })),
-    states: async () => (await scene.acme.deliveries(id)).deliveries.map(({ state }) => state),
-  };
-}
+const endpointResponding = useEndpoint();
 
 it.each([301, 400, 422, 500])(
   'status %i is retried with the same id and body, and blocks no later event',

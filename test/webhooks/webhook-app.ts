@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import {
   AggregateId,
   createEvent,
+  type InboxModuleOptions,
   OnOutboxEvent,
   OutboxDispatcher,
   OutboxEvent,
@@ -14,11 +15,14 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import {
   WebhookEndpointDisabled,
+  WebhookEndpointFailing,
+  WebhookEndpointRecovered,
   WebhookEndpoints,
   WebhooksModule,
   webhook,
 } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
+import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { useApplications } from '../core/listeners/listener-app.js';
 
 export const newKey = () => randomBytes(32).toString('base64');
@@ -31,7 +35,7 @@ export class InvoicePaid {
   @Sensitive() email!: string;
 }
 
-const events = [
+export const events = [
   webhook('invoice.paid', InvoicePaid, ({ customerId, invoiceId, email }) => ({
     tenant: customerId,
     data: { invoiceId, to: email },
@@ -44,6 +48,12 @@ const events = [
 @Injectable()
 export class Notices {
   readonly seen: WebhookEndpointDisabled[] = [];
+  readonly incidents: object[] = [];
+
+  @OnOutboxEvent('incidents', WebhookEndpointFailing, WebhookEndpointRecovered)
+  async onIncident(event: object) {
+    this.incidents.push(event);
+  }
 
   @OnOutboxEvent('notices', WebhookEndpointDisabled)
   async onDisabled(event: WebhookEndpointDisabled) {
@@ -57,10 +67,12 @@ export function useWebhookApps() {
   return async (
     options: Partial<Parameters<typeof WebhooksModule.forRoot>[0]> = {},
     outboxOptions: Partial<OutboxModuleOptions> = {},
+    inbox: InboxModuleOptions = {},
   ) => {
     const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
     const app = await start({
       outbox: { listeners: { transport: new InProcessTransport() }, ...outboxOptions },
+      inbox,
       imports: [WebhooksModule.forRoot({ keys: [KEY], events, migrate: 'auto', ...local, ...options })],
       providers: [Notices],
     });
@@ -82,9 +94,28 @@ export function useWebhookApps() {
       dispatch,
       acme: endpoints.of('acme'),
       notices: app.get(Notices).seen,
+      incidents: app.get(Notices).incidents,
       query: (sql: string) => app.get(DataSource).query(sql),
       pay: (invoiceId?: string, customerId?: string) => emit(invoiceId, customerId).then(dispatch),
       retry: () => makeRetriesDue(app).then(dispatch),
+    };
+  };
+}
+
+/** As `useWebhookApps()`, with one endpoint of `acme` whose receiver responds with the status. */
+export function useEndpoint() {
+  const start = useWebhookApps();
+  return async (status: number, ...options: Parameters<typeof start>) => {
+    const receiver = await startReceiver(() => ({ status }));
+    const scene = await start(...options);
+    const { id } = await scene.acme.create({ url: receiver.url });
+    return {
+      ...scene,
+      id,
+      receiver,
+      requests: receiver.requests,
+      recover: () => receiver.answerWith(() => ({ status: 204 })),
+      states: async () => (await scene.acme.deliveries(id)).deliveries.map(({ state }) => state),
     };
   };
 }

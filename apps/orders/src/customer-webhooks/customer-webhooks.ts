@@ -1,6 +1,7 @@
 import { Body, Controller, Delete, type DynamicModule, Get, Module, Param, Post } from '@nestjs/common';
 import {
   type WebhookDelivery,
+  type WebhookDeliveryDetails,
   type WebhookEndpoint,
   type WebhookEndpointFields,
   WebhookEndpoints,
@@ -30,6 +31,15 @@ class CustomerWebhooksController {
     return (await this.endpoints.of(customer).deliveries(id)).deliveries;
   }
 
+  @Get(':id/deliveries/:deliveryId')
+  delivery(
+    @Param('customer') customer: string,
+    @Param('id') id: string,
+    @Param('deliveryId') deliveryId: string,
+  ): Promise<WebhookDeliveryDetails> {
+    return this.endpoints.of(customer).delivery(id, deliveryId);
+  }
+
   @Delete(':id')
   delete(@Param('customer') customer: string, @Param('id') id: string): Promise<void> {
     return this.endpoints.of(customer).delete(id);
@@ -50,5 +60,8 @@ export function customerWebhooks({ CUSTOMER_WEBHOOK_KEY: key }: Environment): Dy
     allowHttp: true,
     http: { ssrfGuard: { allow: ['127.0.0.1'] } },
   };
-  return [WebhooksModule.forRoot({ keys: [key], events: [orderPlaced], ...local }), { module: CustomerWebhooksModule }];
+  return [
+    WebhooksModule.forRoot({ keys: [key], events: [orderPlaced], batch: true, ...local }),
+    { module: CustomerWebhooksModule },
+  ];
 }

@@ -2,22 +2,60 @@ import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 import type { MigrationClass } from '../index.js';
 
-/** Where the endpoints are stored. */
+/** Where the endpoints and the attempts are stored. */
 export interface WebhookTableOptions {
-  /** Schema of the table `outbox_webhook_endpoint`; default `public`. */
+  /** Schema of the tables `outbox_webhook_endpoint` and `outbox_webhook_attempt`; default `public`. */
   readonly schema?: string;
 }
 
-export function endpointTable({ schema = 'public' }: WebhookTableOptions): string {
-  return `"${schema.replaceAll('"', '""')}".outbox_webhook_endpoint`;
+export function endpointTable(options: WebhookTableOptions): string {
+  return qualified('outbox_webhook_endpoint', options);
 }
 
-/** Returns the SQL that creates the table of endpoints, for a migration tool other than TypeORM. */
+export function attemptTable(options: WebhookTableOptions): string {
+  return qualified('outbox_webhook_attempt', options);
+}
+
+/** Returns one statement that creates or upgrades the tables, for a migration tool other than TypeORM. It can be repeated. */
 export function webhookSchemaSql(options: WebhookTableOptions = {}): string {
-  return `${endpointsSql(options)}alter table ${endpointTable(options)} add column if not exists receives_from timestamptz default now();`;
+  return block(createEndpoints(options) + addLogAndHeaders(options));
 }
 
-function endpointsSql(options: WebhookTableOptions): string {
+/** Returns the TypeORM migration classes of the tables. */
+export function webhookMigrations(options: WebhookTableOptions = {}): MigrationClass[] {
+  const table = endpointTable(options);
+  // TypeORM runs a name only once, so each schema needs its own.
+  const place = createHash('sha256').update(table).digest('hex').slice(0, 8);
+
+  class CreateEndpoints implements MigrationInterface {
+    readonly name = `WebhookEndpoints_${place}_1764420001000`;
+
+    async up(runner: QueryRunner): Promise<void> {
+      await runner.query(createEndpoints(options));
+    }
+
+    async down(runner: QueryRunner): Promise<void> {
+      await runner.query(`drop table ${table}`);
+    }
+  }
+
+  class AddLogAndHeaders implements MigrationInterface {
+    readonly name = `WebhookLogAndHeaders_${place}_1764420002000`;
+
+    async up(runner: QueryRunner): Promise<void> {
+      await runner.query(block(addLogAndHeaders(options)));
+    }
+
+    async down(runner: QueryRunner): Promise<void> {
+      await runner.query(`drop table ${attemptTable(options)}`);
+      await runner.query(`alter table ${table} drop description, drop headers, drop receives_from, drop reported_at`);
+      await runner.query(`drop index if exists ${qualified('outbox_webhook_messages', options)}`);
+    }
+  }
+  return [CreateEndpoints, AddLogAndHeaders];
+}
+
+function createEndpoints(options: WebhookTableOptions): string {
   return `create table if not exists ${endpointTable(options)} (
   id uuid primary key,
   tenant text not null,
@@ -34,20 +72,72 @@ function endpointsSql(options: WebhookTableOptions): string {
 `;
 }
 
-/** Returns the TypeORM migration classes of the table of endpoints. */
-export function webhookMigrations(options: WebhookTableOptions = {}): MigrationClass[] {
-  const table = endpointTable(options);
-  class CreateEndpoints implements MigrationInterface {
-    /** TypeORM runs a name only once, so each schema needs its own. */
-    readonly name = `WebhookEndpoints_${createHash('sha256').update(table).digest('hex').slice(0, 8)}_1764420001000`;
+/**
+ * `receives_from` gets its default separately, so that it stays null for existing endpoints. The attempts have no foreign
+ * key, which would prevent partitioning the event log: erasure and retention find the table by its name.
+ */
+function addLogAndHeaders(options: WebhookTableOptions): string {
+  const endpoints = endpointTable(options);
+  const attempts = attemptTable(options);
+  return `alter table ${endpoints}
+  add column if not exists description text,
+  add column if not exists headers jsonb,
+  add column if not exists receives_from timestamptz,
+  add column if not exists reported_at timestamptz;
+alter table ${endpoints} alter receives_from set default now();
+create table if not exists ${attempts} (
+  message_id uuid primary key,
+  event_table text not null,
+  attempts jsonb not null default '[]',
+  is_requested boolean not null default false
+);
+${copyGrants(options)}
+${indexEmptyLog(options)}
+`;
+}
 
-    async up(runner: QueryRunner): Promise<void> {
-      await runner.query(endpointsSql(options));
-    }
+/**
+ * The attempts are for the roles that change endpoints or delete events. Default privileges, such as those of Supabase,
+ * must not open them to a role that cannot read the endpoints.
+ */
+function copyGrants(options: WebhookTableOptions): string {
+  const endpoints = endpointTable(options);
+  const attempts = attemptTable(options);
+  const holders = (privilege: string, table: string): string =>
+    `select case a.grantee when 0 then 'public' else a.grantee::regrole::text end
+  from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
+  where c.oid = to_regclass(${literal(table)}) and a.privilege_type = '${privilege}'`;
+  const forEach = (roles: string, command: string): string => `for holder in ${roles}
+loop
+  execute ${literal(`${command} `)} || holder;
+end loop;`;
+  const others = `${holders('SELECT', attempts)} and a.grantee <> c.relowner\n  except ${holders('SELECT', endpoints)}`;
+  return [
+    forEach(others, `revoke all on ${attempts} from`),
+    forEach(holders('UPDATE', endpoints), `grant select, insert, update, delete on ${attempts} to`),
+    forEach(holders('DELETE', qualified('outbox_event', options)), `grant select, delete on ${attempts} to`),
+  ].join('\n');
+}
 
-    async down(runner: QueryRunner): Promise<void> {
-      await runner.query(`drop table ${table}`);
-    }
-  }
-  return [CreateEndpoints];
+/** This build would block the emits to a log that is in use. WebhookUpkeep builds the index of such a log concurrently. */
+function indexEmptyLog(options: WebhookTableOptions): string {
+  const events = qualified('outbox_event', options);
+  return `if exists (select from pg_class c join pg_attribute a on a.attrelid = c.oid and a.attname = 'destinations'
+  where c.oid = to_regclass(${literal(events)}) and c.relkind = 'r' and pg_relation_size(c.oid) = 0 and pg_has_role(c.relowner, 'usage'))
+then
+  create index if not exists outbox_webhook_messages
+  on ${events} (left(headers ->> 'correlation-id', 255), created_at, id, type) where 'customer-webhooks' = any (destinations);
+end if;`;
+}
+
+function block(statements: string): string {
+  return `do $webhooks$\ndeclare\n  holder text;\nbegin\n${statements}end $webhooks$;\n`;
+}
+
+function qualified(name: string, { schema = 'public' }: WebhookTableOptions): string {
+  return `"${schema.replaceAll('"', '""')}".${name}`;
+}
+
+function literal(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`;
 }

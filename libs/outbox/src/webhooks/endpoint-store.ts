@@ -1,9 +1,9 @@
 import type { OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../index.js';
-import { endpointTable, webhookSchemaSql } from './endpoint-migration.js';
-import type { KeyRing } from './key-ring.js';
-import type { WebhooksModuleOptions } from './webhook-options.js';
+import type { KeyRing, SealedHeaders } from './key-ring.js';
+import { isTestMessage, MESSAGE_PREFIX } from './webhook-events.js';
+import type { WebhookTables } from './webhook-tables.js';
 
 /** A URL at which a customer receives webhooks. */
 export interface WebhookEndpoint {
@@ -12,6 +12,9 @@ export interface WebhookEndpoint {
   readonly url: string;
   /** The event types that it receives. Undefined means all, including those that are added later. */
   readonly types?: readonly string[];
+  readonly description?: string;
+  /** The names of its own headers, in lower case. Their values cannot be read. */
+  readonly headerNames?: readonly string[];
   readonly createdAt: Date;
   /** Set while every request since this time has failed. */
   readonly failingSince?: Date;
@@ -19,6 +22,8 @@ export interface WebhookEndpoint {
   /** `manual`: by `disable()`. `gone`: it responded 410. `failing`: it had only failed for `disableAfterMs`. */
   readonly disabledReason?: 'manual' | 'gone' | 'failing';
 }
+
+type NewEndpoint = Pick<WebhookEndpoint, 'id' | 'tenant' | 'url' | 'types' | 'description'>;
 
 export interface SealedSecret {
   readonly sealed: string;
@@ -30,6 +35,9 @@ export interface StoredEndpoint {
   readonly endpoint: WebhookEndpoint;
   /** Those that have not expired, newest first. */
   readonly secrets: readonly SealedSecret[];
+  readonly sealedHeaders?: SealedHeaders;
+  /** When WebhookEndpointFailing was emitted, unless the endpoint has recovered since. */
+  readonly reportedAt?: Date;
   /** The database's time. */
   readonly now: Date;
 }
@@ -42,11 +50,11 @@ export interface Subscriber extends Pick<WebhookEndpoint, 'id' | 'tenant' | 'typ
   readonly now: Date;
 }
 
-/** A StoredEndpoint as text, so that the application's type parsers do not change it. */
-const STORED = `json_strip_nulls(json_build_object('secrets', secrets, 'now', clock_timestamp(), 'endpoint', json_build_object(
-  'id', id, 'tenant', tenant, 'url', url, 'types', types, 'createdAt', created_at, 'failingSince', failing_since,
-  'disabledAt', disabled_at, 'disabledReason', disabled_reason)))::text as stored`;
-const TIMES: readonly string[] = ['now', 'createdAt', 'failingSince', 'disabledAt'];
+/**
+ * The row `e` as text, so that the application's type parsers do not change it. It names no column, so it works before the
+ * last migration, and never misses headers that another process has stored since.
+ */
+const STORED = "json_strip_nulls(json_build_object('row', e, 'now', clock_timestamp()))::text as stored";
 
 /** The table of endpoints. Its statements join the ambient transaction, and find rows by id or by tenant. */
 export class EndpointStore implements OnModuleInit {
@@ -55,23 +63,14 @@ export class EndpointStore implements OnModuleInit {
   constructor(
     private readonly dataSource: DataSource,
     private readonly keys: KeyRing,
-    private readonly options: Pick<WebhooksModuleOptions, 'schema' | 'migrate'>,
+    private readonly tables: WebhookTables,
   ) {
-    this.table = endpointTable(options);
+    this.table = tables.endpoints;
   }
 
   async onModuleInit(): Promise<void> {
-    const found: unknown[] = await this.dataSource.query('select 1 where to_regclass($1) is not null', [this.table]);
-    if (found.length > 0) return this.checkKeys();
-    if (this.options.migrate !== 'auto') {
-      throw new ConfigurationError(
-        `The table ${this.table} does not exist. Add ...webhookMigrations() to the migrations of the DataSource and run them, or set migrate: 'auto' in WebhooksModule.`,
-      );
-    }
-    await this.dataSource.transaction(async (manager) => {
-      await manager.query('select pg_advisory_xact_lock(hashtext($1))', [this.table]);
-      await manager.query(webhookSchemaSql(this.options));
-    });
+    await this.tables.prepare();
+    await this.checkKeys();
   }
 
   byIds(ids: readonly string[]): Promise<StoredEndpoint[]> {
@@ -86,8 +85,8 @@ export class EndpointStore implements OnModuleInit {
   async ofTenants(tenants: readonly string[]): Promise<Subscriber[]> {
     const rows: { readonly json: string }[] = await this.dataSource.query(
       `select json_strip_nulls(json_build_object('id', id, 'tenant', tenant, 'types', types,
-        'receivesFrom', receives_from, 'now', clock_timestamp()))::text as json
-      from ${this.table} where tenant = any ($1::text[]) order by created_at, id`,
+        'receivesFrom', to_jsonb(e) -> 'receives_from', 'now', clock_timestamp()))::text as json
+      from ${this.table} e where tenant = any ($1::text[]) order by created_at, id`,
       [tenants],
     );
     return rows.map(({ json }) => {
@@ -105,9 +104,23 @@ export class EndpointStore implements OnModuleInit {
     return (await this.select('tenant = $1 and id = $2 for no key update', [tenant, id]))[0];
   }
 
-  async insert({ id, tenant, url, types }: Omit<WebhookEndpoint, 'createdAt'>, secret: SealedSecret): Promise<void> {
-    const sql = `insert into ${this.table} (id, tenant, url, types, secrets) values ($1, $2, $3, $4, $5)`;
-    await this.dataSource.query(sql, [id, tenant, url, types, JSON.stringify([secret])]);
+  /** Other transactions that count the tenant's endpoints wait until this one ends. */
+  async lockAndCount(tenant: string): Promise<number> {
+    await this.dataSource.query('select pg_advisory_xact_lock(hashtext($1), hashtext($2))', [this.table, tenant]);
+    const [{ count }] = await this.dataSource.query(`select count(*)::text from ${this.table} where tenant = $1`, [
+      tenant,
+    ]);
+    return Number(count);
+  }
+
+  /** Names only the columns that have a value, because a pending migration may add the others. */
+  async insert(endpoint: NewEndpoint, secret: SealedSecret, headers: SealedHeaders | undefined): Promise<void> {
+    const row = { ...endpoint, secrets: JSON.stringify([secret]), headers: JSON.stringify(headers) };
+    const given = Object.entries(row).filter(([, value]) => value !== undefined);
+    const columns = given.map(([column]) => column).join(', ');
+    const places = given.map((_, index) => `$${index + 1}`).join(', ');
+    const values = given.map(([, value]) => value);
+    await this.dataSource.query(`insert into ${this.table} (${columns}) values (${places})`, values);
   }
 
   async delete(id: string): Promise<void> {
@@ -121,6 +134,14 @@ export class EndpointStore implements OnModuleInit {
 
   async setTypes(id: string, types: readonly string[] | undefined): Promise<void> {
     await this.update('types = $2 where id = $1', [id, types]);
+  }
+
+  async setDescription(id: string, description: string | undefined): Promise<void> {
+    await this.update('description = $2 where id = $1', [id, description]);
+  }
+
+  async setHeaders(id: string, headers: SealedHeaders | undefined): Promise<void> {
+    await this.update('headers = $2 where id = $1', [id, JSON.stringify(headers)]);
   }
 
   async setSecrets(id: string, secrets: readonly SealedSecret[]): Promise<void> {
@@ -137,24 +158,43 @@ export class EndpointStore implements OnModuleInit {
     return (await this.update(change, [id, url, reason])) !== undefined;
   }
 
-  async recordSuccess({ id, url }: WebhookEndpoint): Promise<void> {
-    await this.update('failing_since = null where id = $1 and url = $2 and failing_since is not null', [id, url]);
+  /** @returns undefined if it was not failing. */
+  recordSuccess({ id, url }: WebhookEndpoint): Promise<StoredEndpoint | undefined> {
+    return this.update('failing_since = null where id = $1 and url = $2 and failing_since is not null', [id, url]);
   }
 
   /**
    * Retries are at most about a day apart. After two days without a failure, nothing was sent, so the count starts again.
    *
-   * @returns for how many milliseconds the URL has been failing.
+   * @returns undefined if it has another URL by now.
    */
-  async recordFailure({ id, url }: WebhookEndpoint): Promise<number> {
+  recordFailure({ id, url }: WebhookEndpoint): Promise<StoredEndpoint | undefined> {
     const change = `failed_at = now(),
       failing_since = coalesce(case when failed_at > now() - interval '2 days' then failing_since end, now())
       where id = $1 and url = $2`;
-    const stored = await this.update(change, [id, url]);
-    return stored === undefined ? 0 : Number(stored.now) - Number(stored.endpoint.failingSince);
+    return this.update(change, [id, url]);
   }
 
-  /** With the wrong keys, no webhook would leave, and health does not report the failures of endpoints. */
+  /** Without `failed_at`, the next `recordFailure()` starts the count again. */
+  async recordFailedTest({ id, url }: WebhookEndpoint): Promise<void> {
+    const change = 'failing_since = now(), failed_at = null where id = $1 and url = $2 and failing_since is null';
+    await this.update(change, [id, url]);
+  }
+
+  /** @returns false if the current incident is already reported, or has ended. */
+  async markReported({ id, url }: WebhookEndpoint): Promise<boolean> {
+    const change = `reported_at = clock_timestamp()
+      where id = $1 and url = $2 and disabled_at is null and coalesce(reported_at, '-infinity') < failing_since`;
+    return (await this.tables.areCurrent()) && (await this.update(change, [id, url])) !== undefined;
+  }
+
+  /** @returns false if no incident is reported. */
+  async clearReport({ id, url }: WebhookEndpoint): Promise<boolean> {
+    const change = 'reported_at = null where id = $1 and url = $2 and reported_at is not null and disabled_at is null';
+    return (await this.update(change, [id, url])) !== undefined;
+  }
+
+  /** With the wrong keys, no webhook would leave. */
   private async checkKeys(): Promise<void> {
     const newest = await this.select("secrets <> '[]' order by created_at desc limit 100", []);
     const opens = ({ endpoint, secrets }: StoredEndpoint): boolean =>
@@ -166,20 +206,39 @@ export class EndpointStore implements OnModuleInit {
   }
 
   private async select(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {
-    const rows = await this.dataSource.query(`select ${STORED} from ${this.table} where ${condition}`, values);
+    const rows = await this.dataSource.query(`select ${STORED} from ${this.table} e where ${condition}`, values);
     return rows.map(parseRow);
   }
 
   private async update(change: string, values: unknown[]): Promise<StoredEndpoint | undefined> {
-    const [rows] = await this.dataSource.query(`update ${this.table} set ${change} returning ${STORED}`, values);
+    const [rows] = await this.dataSource.query(`update ${this.table} e set ${change} returning ${STORED}`, values);
     return rows.map(parseRow)[0];
   }
 }
 
-function parseRow(row: { readonly stored: string }): StoredEndpoint {
-  const stored: StoredEndpoint = JSON.parse(row.stored, (key, value) =>
-    TIMES.includes(key) ? new Date(value) : value,
-  );
-  const secrets = stored.secrets.filter(({ expiresAtMs = Infinity }) => expiresAtMs > stored.now.getTime());
-  return { ...stored, secrets };
+/** Whether the endpoint's types include that of the message. */
+export function receives({ types }: WebhookEndpoint, message: Record<'type' | 'aggregateType', string>): boolean {
+  return types === undefined || types.includes(message.type.slice(MESSAGE_PREFIX.length)) || isTestMessage(message);
+}
+
+function parseRow({ stored }: { readonly stored: string }): StoredEndpoint {
+  const { row, now } = JSON.parse(stored);
+  const secrets: readonly SealedSecret[] = row.secrets;
+  return {
+    endpoint: {
+      id: row.id,
+      tenant: row.tenant,
+      url: row.url,
+      ...(row.types && { types: row.types }),
+      ...(row.description && { description: row.description }),
+      ...(row.headers && { headerNames: row.headers.names }),
+      createdAt: new Date(row.created_at),
+      ...(row.failing_since && { failingSince: new Date(row.failing_since) }),
+      ...(row.disabled_at && { disabledAt: new Date(row.disabled_at), disabledReason: row.disabled_reason }),
+    },
+    secrets: secrets.filter(({ expiresAtMs = Infinity }) => expiresAtMs > Date.parse(now)),
+    sealedHeaders: row.headers,
+    reportedAt: row.reported_at && new Date(row.reported_at),
+    now: new Date(now),
+  };
 }

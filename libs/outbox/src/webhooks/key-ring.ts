@@ -4,6 +4,11 @@ import { ConfigurationError } from '../index.js';
 const CIPHER = 'aes-256-gcm';
 const KEY_IN_BASE64 = /^[\w+/-]{43}=?$/;
 
+export interface SealedHeaders {
+  readonly names: readonly string[];
+  readonly sealed: string;
+}
+
 /** Seals secrets with the application's keys. A sealed secret opens only for the endpoint that it was sealed for. */
 export class KeyRing {
   readonly #current: Buffer;
@@ -37,6 +42,16 @@ export class KeyRing {
       }
     }
     return undefined;
+  }
+
+  sealHeaders(headers: Readonly<Record<string, string>>, endpointId: string): SealedHeaders {
+    return { names: Object.keys(headers), sealed: this.seal(JSON.stringify(headers), `headers of ${endpointId}`) };
+  }
+
+  /** @returns undefined if no key opens them. */
+  openHeaders({ sealed }: SealedHeaders, endpointId: string): Record<string, string> | undefined {
+    const json = this.open(sealed, `headers of ${endpointId}`);
+    return json === undefined ? undefined : JSON.parse(json);
   }
 }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DeadLetterService, EventLogService, OnOutboxEvent, RetryLaterError } from '../index.js';
+import { DeadLetterService, EventLogService, type ManualChange, OnOutboxEvent, RetryLaterError } from '../index.js';
 import { DESTINATION, EndpointChanged } from './webhook-events.js';
 
 export const UNSENT = 'customer-webhooks-unsent';
@@ -13,19 +13,30 @@ export class UnsentMessages {
   ) {}
 
   @OnOutboxEvent(UNSENT, EndpointChanged, { transaction: false })
-  async onChanged({ endpointId, change, sinceMs = 0 }: EndpointChanged): Promise<void> {
-    const record = { by: 'WebhooksModule', reason: `the endpoint was ${change}` };
+  async onChanged(event: EndpointChanged): Promise<void> {
+    const record = { by: 'WebhooksModule', reason: `the endpoint was ${event.change}` };
+    await (event.change === 'deleted' ? this.discardAll(event, record) : this.send(event, record));
+  }
+
+  private async send(event: EndpointChanged, record: ManualChange): Promise<void> {
+    const { endpointId, change, sinceMs = 0, discardSkipped, perSecond } = event;
     const ofEndpoint = { destination: DESTINATION, endpoint: endpointId };
-    if (change !== 'deleted') {
-      await this.events.retryNow(ofEndpoint, record);
-      if (change === 'enabled')
-        await this.deadLetters.redrive({ ...ofEndpoint, createdAfter: new Date(sinceMs) }, record);
-      return;
-    }
+    const retried = await this.events.retryNow(ofEndpoint, record, { perSecond });
+    if (change !== 'enabled') return;
+
+    const since = new Date(sinceMs);
+    const pace = perSecond === undefined ? {} : { perSecond, delayMs: Math.ceil((retried * 1000) / perSecond) };
+    await this.deadLetters.redrive({ ...ofEndpoint, createdAfter: since }, record, pace);
+    if (!discardSkipped) return;
+    const reason = 'the messages were skipped when the endpoint was enabled';
+    await this.deadLetters.discard({ ...ofEndpoint, createdBefore: since }, { ...record, reason });
+  }
+
+  private async discardAll({ endpointId }: EndpointChanged, record: ManualChange): Promise<void> {
     // A message has its endpoint's label only after a failure, but always its correlation id.
     const pending = { destination: DESTINATION, correlationId: endpointId };
     const { inFlight } = await this.events.discardPending(pending, record);
-    await this.deadLetters.discard(ofEndpoint, record);
+    await this.deadLetters.discard({ destination: DESTINATION, endpoint: endpointId }, record);
     if (inFlight > 0) throw new RetryLaterError('a request to the deleted endpoint is still running.', 2000);
   }
 }

@@ -1,22 +1,34 @@
 import { randomBytes, randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { validate as isUuid } from 'uuid';
 import {
-  ConfigurationError,
   createEvent,
   type DeadLetterService,
   type EventLogService,
-  type EventState,
-  type FoundEvent,
   type OutboxService,
+  type ReplayService,
 } from '../index.js';
-import type { EndpointStore, StoredEndpoint, WebhookEndpoint } from './endpoint-store.js';
+import type { AttemptStore } from './attempt-store.js';
+import type { DeliveryLog, WebhookDelivery, WebhookDeliveryDetails, WebhookDeliveryQuery } from './delivery-log.js';
+import { type EndpointStore, receives, type StoredEndpoint, type WebhookEndpoint } from './endpoint-store.js';
 import type { KeyRing } from './key-ring.js';
-import { InvalidWebhookRequestError, WebhookNotFoundError } from './webhook-errors.js';
-import { DESTINATION, ENDPOINT_AGGREGATE, EndpointChanged, MESSAGE_PREFIX, TEST_TYPE } from './webhook-events.js';
-import { checkTenant } from './webhook-input.js';
+import { WebhookNotFoundError } from './webhook-errors.js';
+import { DESTINATION, ENDPOINT_AGGREGATE, EndpointChanged, TEST_TYPE } from './webhook-events.js';
+import {
+  checkDate,
+  checkDescription,
+  checkFields,
+  checkHeaders,
+  checkSecret,
+  checkTenant,
+  checkTypes,
+  reject,
+} from './webhook-input.js';
 import type { WebhookMessages } from './webhook-messages.js';
 import type { WebhookSender } from './webhook-sender.js';
+import type { WebhookTables } from './webhook-tables.js';
 
+const FIELDS: readonly string[] = ['url', 'types', 'description', 'headers'];
 const OVERLAP_MS = 24 * 3_600_000;
 /** Each one adds a signature to every request. */
 const MAX_SECRETS = 10;
@@ -28,32 +40,38 @@ export interface WebhookEndpointFields {
   readonly url: string;
   /** The event types to send. Null, the default, means all. */
   readonly types?: readonly string[] | null;
+  /** At most 1,000 characters. Null removes it. */
+  readonly description?: string | null;
+  /** Sent with each request, such as an API key. They are sealed, and replaced as a whole. Null removes them. */
+  readonly headers?: Readonly<Record<string, string>> | null;
 }
 
-/** One message to an endpoint. */
-export interface WebhookDelivery {
-  /** The `webhook-id` header of its requests. */
-  readonly id: string;
-  readonly type: string;
-  readonly createdAt: Date;
-  /** `failed`: its attempts are spent, or the endpoint was disabled. `discarded`: by an operator. */
-  readonly state: 'pending' | 'retrying' | 'delivered' | 'failed' | 'discarded';
-  /** The last 20, oldest first. They contain no response body. */
-  readonly failures: readonly { readonly at: Date; readonly error: string }[];
-  /** Why it is not delivered. */
-  readonly error?: string;
-  readonly nextAttemptAt?: Date;
+/** Which failed messages `enable()` sends, and how fast. */
+export interface WebhookEnableOptions {
+  /** Skips the messages from before this time. Default: all are sent. */
+  readonly since?: Date;
+  /** Discards the skipped messages. Default false: they stay failed, and can be sent later. */
+  readonly discardSkipped?: boolean;
+  /** Messages per second; 1 to 10,000, default unlimited. New messages do not wait for them. */
+  readonly perSecond?: number;
 }
 
 export interface WebhookServices {
   readonly types: readonly string[];
+  /** The names in the option `http.headers`, in lower case. */
+  readonly applicationHeaders: readonly string[];
+  readonly maxEndpointsPerTenant: number | undefined;
+  readonly tables: WebhookTables;
   readonly store: EndpointStore;
+  readonly attempts: AttemptStore;
+  readonly log: DeliveryLog;
   readonly keys: KeyRing;
   readonly sender: WebhookSender;
   readonly messages: WebhookMessages;
   readonly outbox: OutboxService;
   readonly events: EventLogService;
   readonly deadLetters: DeadLetterService;
+  readonly replays: ReplayService;
 }
 
 /** The webhook endpoints of all customers. */
@@ -71,22 +89,27 @@ export class WebhookEndpoints {
   }
 
   /**
-   * Seals all secrets with the first key, so that the other keys can be removed.
+   * Seals all secrets and headers with the first key, so that the other keys can be removed.
    *
-   * @returns the ids of the endpoints with a secret that no key opens. Those secrets are unchanged.
+   * @returns the ids of the endpoints with a secret or headers that no key opens. Those are unchanged.
    */
   async reseal(): Promise<{ readonly unreadable: readonly string[] }> {
     const { store, keys, outbox } = this.services;
     const unreadable = new Set<string>();
     for (const { id, tenant } of (await store.all()).map(({ endpoint }) => endpoint)) {
       await outbox.transaction(async () => {
-        const secrets = (await store.lock(tenant, id))?.secrets ?? [];
+        const { secrets = [], sealedHeaders } = (await store.lock(tenant, id)) ?? {};
         const resealed = secrets.map((secret) => {
           const opened = keys.open(secret.sealed, id);
           if (opened === undefined) unreadable.add(id);
           return opened === undefined ? secret : { ...secret, sealed: keys.seal(opened, id) };
         });
         await store.setSecrets(id, resealed);
+
+        if (sealedHeaders === undefined) return;
+        const headers = keys.openHeaders(sealedHeaders, id);
+        if (headers === undefined) unreadable.add(id);
+        else await store.setHeaders(id, keys.sealHeaders(headers, id));
       });
     }
     return { unreadable: [...unreadable] };
@@ -94,8 +117,9 @@ export class WebhookEndpoints {
 }
 
 /**
- * The endpoints of one customer. Changes join the ambient transaction, except `retry()`. Every method rejects with
- * WebhookNotFoundError for an id that is not this customer's, and with InvalidWebhookRequestError for other bad input.
+ * The endpoints of one customer. Changes join the ambient transaction, except `retry()` and `resend()`. Every method
+ * rejects with WebhookNotFoundError for an id that is not this customer's, and with InvalidWebhookRequestError for other
+ * bad input.
  */
 export class TenantWebhooks {
   constructor(
@@ -111,13 +135,24 @@ export class TenantWebhooks {
   async create(
     fields: WebhookEndpointFields & { readonly secret?: string },
   ): Promise<WebhookEndpoint & { readonly secret: string }> {
-    const { store, keys, sender } = this.services;
-    checkFields(fields, ['url', 'types', 'secret']);
-    const types = this.checkTypes(fields.types);
+    const { store, keys, sender, outbox, maxEndpointsPerTenant: limit } = this.services;
+    checkFields(fields, [...FIELDS, 'secret']);
+    const { types, description, headers } = await this.checkSettings(fields);
     const secret = fields.secret === undefined ? newSecret() : checkSecret(fields.secret);
     const url = await sender.checkUrl(fields.url);
     const id = randomUUID();
-    await store.insert({ id, tenant: this.tenant, url, types }, { sealed: keys.seal(secret, id) });
+    const insert = (): Promise<void> => {
+      const endpoint = { id, tenant: this.tenant, url, types, description };
+      return store.insert(endpoint, { sealed: keys.seal(secret, id) }, headers && keys.sealHeaders(headers, id));
+    };
+    if (limit === undefined) await insert();
+    else {
+      await outbox.transaction(async () => {
+        if ((await store.lockAndCount(this.tenant)) >= limit)
+          reject(`The limit of ${limit} endpoints is reached. Delete one first.`);
+        await insert();
+      });
+    }
     return { ...(await this.get(id)), secret };
   }
 
@@ -133,18 +168,25 @@ export class TenantWebhooks {
     return stored.endpoint;
   }
 
-  /** Changes the given fields. Unsent messages go to the new URL. A disabled endpoint stays disabled. */
+  /**
+   * Changes the given fields. Unsent messages get the new URL and headers, and fail if their type was removed. A disabled
+   * endpoint stays disabled.
+   */
   async update(id: string, fields: Partial<WebhookEndpointFields>): Promise<WebhookEndpoint> {
-    const { store, sender } = this.services;
-    checkFields(fields, ['url', 'types']);
-    const types = this.checkTypes(fields.types);
+    const { store, keys, sender } = this.services;
+    checkFields(fields, FIELDS);
+    const { types, description, headers } = await this.checkSettings(fields);
     const url = fields.url === undefined ? undefined : await sender.checkUrl(fields.url);
-    return this.withLock(id, async ({ endpoint }) => {
-      if (url !== undefined && url !== endpoint.url) {
-        await store.setUrl(id, url);
-        await this.emitChange({ endpointId: endpoint.id, change: 'moved' });
-      }
+    return this.withLock(id, async ({ endpoint, sealedHeaders }) => {
+      const hasNewUrl = url !== undefined && url !== endpoint.url;
+      const earlierHeaders = sealedHeaders && (keys.openHeaders(sealedHeaders, endpoint.id) ?? 'unreadable');
+      const hasNewHeaders = fields.headers !== undefined && !isDeepStrictEqual(headers, earlierHeaders);
+      if (hasNewUrl) await store.setUrl(id, url);
+      if (hasNewHeaders) await store.setHeaders(id, headers && keys.sealHeaders(headers, endpoint.id));
+      if (hasNewUrl || hasNewHeaders) await this.emitChange({ endpointId: endpoint.id, change: 'moved' });
       if (fields.types !== undefined) await store.setTypes(id, types);
+      if (fields.description !== undefined && description !== endpoint.description)
+        await store.setDescription(id, description);
       return this.get(id);
     });
   }
@@ -184,18 +226,19 @@ export class TenantWebhooks {
     await this.withLock(id, ({ endpoint }) => this.services.store.disable(endpoint, 'manual'));
   }
 
-  /**
-   * Resumes the requests, and sends the failed messages again.
-   *
-   * @param options.since leaves out the messages from before this time. Default: all are sent.
-   */
-  async enable(id: string, options: { readonly since?: Date } = {}): Promise<void> {
-    checkFields(options, ['since']);
-    const sinceMs = options.since?.getTime?.();
-    if (options.since !== undefined && !Number.isFinite(sinceMs)) reject('"since" must be a valid Date.');
+  /** Resumes the requests, and sends the failed messages again. */
+  async enable(id: string, options: WebhookEnableOptions = {}): Promise<void> {
+    checkFields(options, ['since', 'discardSkipped', 'perSecond']);
+    const { since, discardSkipped, perSecond } = options;
+    checkDate('since', since);
+    if (discardSkipped !== undefined && typeof discardSkipped !== 'boolean')
+      reject('"discardSkipped" must be true or false.');
+    if (perSecond !== undefined && !(Number.isInteger(perSecond) && perSecond >= 1 && perSecond <= 10_000))
+      reject('"perSecond" must be a whole number, 1 to 10000.');
     await this.withLock(id, async ({ endpoint }) => {
       await this.services.store.enable(id);
-      await this.emitChange({ endpointId: endpoint.id, change: 'enabled', sinceMs });
+      const sinceMs = since?.getTime();
+      await this.emitChange({ endpointId: endpoint.id, change: 'enabled', sinceMs, discardSkipped, perSecond });
     });
   }
 
@@ -209,37 +252,46 @@ export class TenantWebhooks {
     });
   }
 
-  /**
-   * Returns the endpoint's messages, newest first. There may be more as long as `next` is set.
-   *
-   * @param options.limit 1 to 10,000, default 50.
-   * @param options.after `next` of the previous page.
-   */
+  /** Returns the endpoint's messages without their bodies, newest first. There may be more as long as `next` is set. */
   async deliveries(
     id: string,
-    options: { readonly limit?: number; readonly after?: string } = {},
+    options: WebhookDeliveryQuery = {},
   ): Promise<{ readonly deliveries: WebhookDelivery[]; readonly next?: string }> {
-    checkFields(options, ['limit', 'after']);
-    const filter = { destination: DESTINATION, correlationId: (await this.get(id)).id };
-    const { events, next } = await this.services.events.search(filter, options).catch((error: unknown) => {
-      throw error instanceof ConfigurationError ? new InvalidWebhookRequestError(error.message, error) : error;
-    });
-    return { deliveries: events.map(toDelivery), next };
+    return this.services.log.page((await this.get(id)).id, options);
+  }
+
+  /** Returns one message with its body, its attempts and their responses. No other method returns bodies. */
+  async delivery(id: string, deliveryId: string): Promise<WebhookDeliveryDetails> {
+    return this.services.log.details((await this.get(id)).id, deliveryId);
   }
 
   /** Sends a failed or retrying message now, with the same id. @returns false for a message in any other state. */
-  async retry(id: string, deliveryId: string): Promise<boolean> {
-    const { events, deadLetters } = this.services;
+  retry(id: string, deliveryId: string): Promise<boolean> {
+    return this.sendAgain(id, deliveryId, { includeDelivered: false });
+  }
+
+  /** Like `retry()`, but also sends a delivered message again. It keeps its id, so a receiver may ignore it as a duplicate. */
+  resend(id: string, deliveryId: string): Promise<boolean> {
+    return this.sendAgain(id, deliveryId, { includeDelivered: true });
+  }
+
+  private async sendAgain(
+    id: string,
+    deliveryId: string,
+    options: { readonly includeDelivered: boolean },
+  ): Promise<boolean> {
+    const { log, attempts, events, deadLetters, replays } = this.services;
     const endpoint = await this.get(id);
     requireEnabled(endpoint);
-    const filter = { destination: DESTINATION, eventId: deliveryId };
-    const [message] = isUuid(deliveryId) ? (await events.search(filter)).events : [];
-    if (message?.correlationId !== endpoint.id) throw new WebhookNotFoundError('delivery');
+    const message = await log.find(endpoint.id, deliveryId);
+    if (!receives(endpoint, message)) await attempts.markRequested(message.id);
 
     const record = { by: 'WebhooksModule', reason: 'the customer requested a retry' };
-    const deadId = message.deliveries.find(({ state }) => state === 'dead')?.id;
-    if (deadId === undefined) return (await events.retryNow(filter, record)) > 0;
-    return (await deadLetters.redrive({ ids: [deadId] }, record)) > 0;
+    const { id: queuedId, state } = message.deliveries.find(({ destination }) => destination === DESTINATION) ?? {};
+    if (state === 'dead' && queuedId !== undefined) return (await deadLetters.redrive({ ids: [queuedId] }, record)) > 0;
+    if (state === 'delivered' && options.includeDelivered)
+      return (await replays.replay({ destination: DESTINATION, eventIds: [message.id] }, record)) > 0;
+    return (await events.retryNow({ destination: DESTINATION, eventId: message.id }, record)) > 0;
   }
 
   private withLock<T>(id: string, work: (stored: StoredEndpoint) => Promise<T>): Promise<T> {
@@ -250,32 +302,32 @@ export class TenantWebhooks {
     });
   }
 
-  /** The second event covers the messages whose attempt or fan-out had already read the endpoint's old state. */
+  /**
+   * The second event covers the messages whose attempt or fan-out had already read the endpoint's old state. It replaces
+   * that of an earlier call, which may have had other options.
+   */
   private async emitChange(fields: EndpointChanged): Promise<void> {
+    const { outbox } = this.services;
     const event = createEvent(EndpointChanged, fields);
-    await this.services.outbox.emit(event);
-    await this.services.outbox.emit(event, { delayMs: SECOND_PASS_MS });
+    const cancelKey = `webhook endpoint ${fields.endpointId} ${fields.change}`;
+    await outbox.cancel({ key: cancelKey });
+    await outbox.emit(event);
+    await outbox.emit(event, { delayMs: SECOND_PASS_MS, cancelKey });
   }
 
-  private checkTypes(types: unknown): string[] | undefined {
-    if (types == null) return undefined;
-    const known = this.services.types;
-    const isValid = Array.isArray(types) && types.length > 0 && types.every((type) => known.includes(type));
-    return isValid ? [...new Set(types)] : reject(`"types" must list one or more of: ${known.join(', ')}.`);
+  private async checkSettings(fields: Partial<WebhookEndpointFields>): Promise<Settings> {
+    const { tables, applicationHeaders } = this.services;
+    const types = checkTypes(fields.types, this.services.types);
+    const description = checkDescription(fields.description);
+    const headers = checkHeaders(fields.headers, applicationHeaders);
+    if (description !== undefined) await tables.requireCurrent('description');
+    if (headers !== undefined) await tables.requireCurrent('headers');
+    return { types, description, headers };
   }
 }
 
-/** A misspelled "types" would subscribe to everything. */
-function checkFields(fields: unknown, names: readonly string[]): void {
-  const isKnown = ([name, value]: [string, unknown]): boolean => names.includes(name) || value === undefined;
-  const isObject = Object.prototype.toString.call(fields) === '[object Object]';
-  if (isObject && Object.entries(Object(fields)).every(isKnown)) return;
-  reject(`Expected an object with only these fields: ${names.join(', ')}.`);
-}
-
-function checkSecret(secret: unknown): string {
-  if (typeof secret === 'string' && /^whsec_[A-Za-z0-9+/]{22,200}={0,2}$/.test(secret.trim())) return secret.trim();
-  return reject('"secret" must be "whsec_" followed by 16 to 150 bytes in base64.');
+interface Settings extends Pick<WebhookEndpoint, 'types' | 'description'> {
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 function newSecret(): string {
@@ -284,27 +336,4 @@ function newSecret(): string {
 
 function requireEnabled({ disabledAt }: WebhookEndpoint): void {
   if (disabledAt !== undefined) reject('The endpoint is disabled. Enable it first.');
-}
-
-function reject(message: string): never {
-  throw new InvalidWebhookRequestError(message);
-}
-
-const STATES: Partial<Record<EventState, WebhookDelivery['state']>> = {
-  retrying: 'retrying',
-  delivered: 'delivered',
-  dead: 'failed',
-  discarded: 'discarded',
-};
-
-function toDelivery({ id, type, emittedAt, deliveries: [delivery] }: FoundEvent): WebhookDelivery {
-  return {
-    id,
-    type: type.slice(MESSAGE_PREFIX.length),
-    createdAt: emittedAt,
-    state: (delivery && STATES[delivery.state]) ?? 'pending',
-    failures: (delivery?.history ?? []).flatMap(({ at, error }) => (error === undefined ? [] : { at, error })),
-    error: delivery?.error,
-    nextAttemptAt: delivery?.nextAttemptAt,
-  };
 }

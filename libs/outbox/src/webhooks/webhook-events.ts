@@ -35,11 +35,39 @@ export function webhook<Event extends object>(
   event: EventClass<Event>,
   map: Webhook<Event>['map'],
 ): Webhook<Event> {
-  const isType = typeof type === 'string' && /^[\w.:/-]{1,200}$/.test(type);
-  if (isType && typeof event === 'function' && typeof map === 'function') return { type, event, map };
+  if (isWebhookType(type) && typeof event === 'function' && typeof map === 'function') return { type, event, map };
   throw new ConfigurationError(
     "webhook() takes a type without spaces, an event class and a function: webhook('invoice.paid', InvoicePaid, (event) => ({ tenant, data })).",
   );
+}
+
+export function isWebhookType(type: unknown): boolean {
+  return typeof type === 'string' && /^[\w.:/-]{1,200}$/.test(type);
+}
+
+/** Whether `sendTest()` queued this message. */
+export function isTestMessage({ type, aggregateType }: Record<'type' | 'aggregateType', string>): boolean {
+  return type === MESSAGE_PREFIX + TEST_TYPE && aggregateType === ENDPOINT_AGGREGATE;
+}
+
+/** Emitted once for an incident, when an endpoint has only failed for an hour, or for a tenth of `disableAfterMs` if that is less. */
+@OutboxEvent('webhook.endpoint-failing', { aggregate: ENDPOINT_AGGREGATE })
+export class WebhookEndpointFailing {
+  @AggregateId() endpointId: string;
+  tenant: string;
+  /** Masked for operators, because a URL can contain a token. */
+  @Sensitive() url: string;
+  /** The time of the first failure, in ISO 8601. */
+  failingSince: string;
+}
+
+/** Emitted once, when an endpoint accepts a message after WebhookEndpointFailing. */
+@OutboxEvent('webhook.endpoint-recovered', { aggregate: ENDPOINT_AGGREGATE })
+export class WebhookEndpointRecovered {
+  @AggregateId() endpointId: string;
+  tenant: string;
+  /** Masked for operators, because a URL can contain a token. */
+  @Sensitive() url: string;
 }
 
 /** Emitted once, in the transaction that disables an endpoint because of its responses. `disable()` does not emit it. */
@@ -53,11 +81,13 @@ export class WebhookEndpointDisabled {
   reason: 'gone' | 'failing';
 }
 
-/** An endpoint was enabled, moved to a new URL or deleted, so its unsent messages have to be sent or discarded. */
+/** An endpoint was enabled, got a new URL or new headers (`moved`), or was deleted, so its unsent messages have to be sent or discarded. */
 @OutboxEvent('webhook.endpoint-changed', { aggregate: ENDPOINT_AGGREGATE })
 export class EndpointChanged {
   @AggregateId() endpointId: string;
   change: 'enabled' | 'moved' | 'deleted';
   /** Messages from before this time are not sent. */
   sinceMs?: number;
+  discardSkipped?: boolean;
+  perSecond?: number;
 }

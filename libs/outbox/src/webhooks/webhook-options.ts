@@ -5,18 +5,24 @@ import type { Webhook } from './webhook-events.js';
 
 /** How endpoints are stored and called. */
 export interface WebhooksModuleOptions extends WebhookTableOptions {
-  /** Seal the endpoints' secrets. Each is 32 bytes in base64. The first one encrypts, and all of them decrypt. */
+  /** Seal the endpoints' secrets and headers. Each is 32 bytes in base64. The first one encrypts, and all of them decrypt. */
   readonly keys: readonly (string | undefined)[];
   /** Accepts `http:` URLs; default false. */
   readonly allowHttp?: boolean;
   /** An endpoint that has only failed for this long is disabled; default two days. */
   readonly disableAfterMs?: number;
+  /** A failed message is discarded when it is this old; at least 1,000. Default: it stays until `enable()` or `delete()`. */
+  readonly expireFailedAfterMs?: number;
+  /** How much of each response's body `delivery()` shows; 0 to 8,192, default 0. */
+  readonly keepResponseBytes?: number;
+  /** `create()` rejects further endpoints. Default: no limit. */
+  readonly maxEndpointsPerTenant?: number;
   /** Options of the HTTP client. The address guard is on, and `timeoutMs` defaults to 15,000. */
   readonly http?: Pick<
     HttpTransportOptions,
     'ssrfGuard' | 'timeoutMs' | 'connections' | 'headers' | 'proxy' | 'tls' | 'lookup'
   >;
-  /** If the table is missing at startup, `verify` fails and `auto` creates it; default `verify`. */
+  /** If the tables are missing at startup, `verify` fails. `auto` creates or upgrades them; default `verify`. */
   readonly migrate?: 'verify' | 'auto';
 }
 
@@ -33,11 +39,33 @@ export interface WebhooksModuleExtras {
   readonly destination?: DestinationSettings;
 }
 
-const OPTION_NAMES: readonly string[] = ['keys', 'allowHttp', 'disableAfterMs', 'http', 'migrate', 'schema'];
+const RANGES = [
+  { name: 'expireFailedAfterMs', min: 1000, max: Infinity },
+  { name: 'keepResponseBytes', min: 0, max: 8192 },
+  { name: 'maxEndpointsPerTenant', min: 1, max: Infinity },
+] as const;
 
-/** @throws ConfigurationError for a misspelled option. */
-export function rejectUnknownOptions(options: WebhooksModuleOptions): void {
+const OPTION_NAMES: readonly string[] = [
+  ...['keys', 'allowHttp', 'disableAfterMs', 'http', 'migrate', 'schema'],
+  ...RANGES.map(({ name }) => name),
+];
+
+/** @throws ConfigurationError for a misspelled option or an invalid number. */
+export function checkOptions(options: WebhooksModuleOptions): void {
   const unknown = Object.keys(options).find((name) => !OPTION_NAMES.includes(name));
-  if (unknown === undefined) return;
-  throw new ConfigurationError(`WebhooksModule: "${unknown}" is not one of the options ${OPTION_NAMES.join(', ')}.`);
+  if (unknown === 'batch') rejectOption(unknown, 'belongs beside "useFactory", not in its result');
+  if (unknown !== undefined) rejectOption(unknown, `is not one of the options ${OPTION_NAMES.join(', ')}`);
+
+  const { disableAfterMs } = options;
+  if (disableAfterMs !== undefined && !(typeof disableAfterMs === 'number' && disableAfterMs > 0))
+    rejectOption('disableAfterMs', 'must be a positive number of milliseconds');
+  for (const { name, min, max } of RANGES) {
+    const value = options[name];
+    if (value === undefined || (Number.isSafeInteger(value) && value >= min && value <= max)) continue;
+    rejectOption(name, `must be a whole number, ${max === Infinity ? `${min} or more` : `${min} to ${max}`}`);
+  }
+}
+
+function rejectOption(name: string, problem: string): never {
+  throw new ConfigurationError(`WebhooksModule: "${name}" ${problem}.`);
 }

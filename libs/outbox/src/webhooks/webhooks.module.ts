@@ -2,16 +2,36 @@ import { type DynamicModule, type FactoryProvider, Module, type ModuleMetadata }
 import type { ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { InProcessTransport } from '../core/listeners/transport/index.js';
-import { DeadLetterService, EventLogService, OutboxModule, OutboxService, type Transport } from '../index.js';
+import {
+  DeadLetterService,
+  EventLogService,
+  OutboxModule,
+  OutboxService,
+  ReplayService,
+  type Transport,
+} from '../index.js';
+import { AttemptStore } from './attempt-store.js';
+import { DeliveryLog } from './delivery-log.js';
+import { EndpointMonitor } from './endpoint-monitor.js';
 import { EndpointStore } from './endpoint-store.js';
 import { FAN_OUT, fanOutListener } from './fan-out.js';
 import { KeyRing } from './key-ring.js';
 import { UNSENT, UnsentMessages } from './unsent-messages.js';
 import { WebhookEndpoints, type WebhookServices } from './webhook-endpoints.js';
-import { DESTINATION, EndpointChanged, MESSAGE_PREFIX, TEST_TYPE, WebhookEndpointDisabled } from './webhook-events.js';
+import {
+  DESTINATION,
+  EndpointChanged,
+  MESSAGE_PREFIX,
+  TEST_TYPE,
+  WebhookEndpointDisabled,
+  WebhookEndpointFailing,
+  WebhookEndpointRecovered,
+} from './webhook-events.js';
 import { WebhookMessages } from './webhook-messages.js';
-import { rejectUnknownOptions, type WebhooksModuleExtras, type WebhooksModuleOptions } from './webhook-options.js';
+import { checkOptions, type WebhooksModuleExtras, type WebhooksModuleOptions } from './webhook-options.js';
 import { WebhookSender } from './webhook-sender.js';
+import { WebhookTables } from './webhook-tables.js';
+import { WebhookUpkeep } from './webhook-upkeep.js';
 
 const OPTIONS = Symbol('WebhooksModule:options');
 /** Nest prints this text if a dependency is missing. */
@@ -54,6 +74,12 @@ export class WebhooksModule {
         { provide: EndpointStore, useFactory: ({ store }) => store, inject: [SERVICES] },
         { provide: WebhookMessages, useFactory: ({ messages }) => messages, inject: [SERVICES] },
         { provide: WebhookEndpoints, useFactory: (services) => new WebhookEndpoints(services), inject: [SERVICES] },
+        {
+          provide: WebhookUpkeep,
+          useFactory: ({ events, deadLetters }, { expireFailedAfterMs }) =>
+            new WebhookUpkeep(events, deadLetters, expireFailedAfterMs),
+          inject: [SERVICES, OPTIONS],
+        },
         fanOut,
         UnsentMessages,
       ],
@@ -65,13 +91,30 @@ export class WebhooksModule {
 function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServices> {
   return {
     provide: SERVICES,
-    inject: [OPTIONS, DataSource, OutboxService, EventLogService, DeadLetterService],
-    useFactory: (options, dataSource, outbox, events, deadLetters) => {
+    inject: [OPTIONS, DataSource, OutboxService, EventLogService, DeadLetterService, ReplayService],
+    useFactory: (options: WebhooksModuleOptions, dataSource, outbox, events: EventLogService, deadLetters, replays) => {
       const keys = new KeyRing(options?.keys);
-      rejectUnknownOptions(options);
-      const store = new EndpointStore(dataSource, keys, options);
-      const sender = new WebhookSender(store, keys, outbox, options);
-      return { types, store, keys, sender, messages: new WebhookMessages(outbox), outbox, events, deadLetters };
+      checkOptions(options);
+      const tables = new WebhookTables(dataSource, options);
+      const store = new EndpointStore(dataSource, keys, tables);
+      const attempts = new AttemptStore(dataSource, tables, events.table);
+      const monitor = new EndpointMonitor(store, outbox, options.disableAfterMs);
+      return {
+        types,
+        applicationHeaders: Object.keys(options.http?.headers ?? {}).map((name) => name.toLowerCase()),
+        maxEndpointsPerTenant: options.maxEndpointsPerTenant,
+        tables,
+        store,
+        attempts,
+        log: new DeliveryLog(events, attempts),
+        keys,
+        sender: new WebhookSender(store, keys, monitor, attempts, options),
+        messages: new WebhookMessages(outbox),
+        outbox,
+        events,
+        deadLetters,
+        replays,
+      };
     },
   };
 }
@@ -92,7 +135,7 @@ function outboxFeature({ events, destination }: WebhooksModuleExtras, types: rea
       { events: events.map(({ event }) => event), to: [FAN_OUT] },
       { events: [...types, TEST_TYPE].map((type) => MESSAGE_PREFIX + type), to: [DESTINATION] },
       { events: [EndpointChanged], to: [UNSENT] },
-      { events: [WebhookEndpointDisabled], to: [] },
+      { events: [WebhookEndpointFailing, WebhookEndpointRecovered, WebhookEndpointDisabled], to: [] },
     ],
   });
 }

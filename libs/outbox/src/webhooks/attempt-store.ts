@@ -1,0 +1,125 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { Logger } from '@nestjs/common';
+import type { DataSource } from 'typeorm';
+import type { WebhookAttempt } from './webhook-attempt.js';
+import type { WebhookTables } from './webhook-tables.js';
+
+/** Of one message, as in the outbox's history. An endpoint that is down is probed thousands of times. */
+export const KEPT_ATTEMPTS = 20;
+const GATHER_MS = 25;
+const MAX_UNWRITTEN = 10_000;
+const LONGEST_FLUSH_MS = 2000;
+
+export interface StoredAttempt extends Omit<WebhookAttempt, 'at' | 'error'> {
+  readonly atMs: number;
+  /** The number under which the outbox's history has this failure too. */
+  readonly number?: number;
+}
+
+/**
+ * The attempts of each message. They are written in the background, many in one statement, so a write that fails or
+ * hangs loses entries of the log, and never delays or repeats a request. No statement joins the ambient transaction.
+ */
+export class AttemptStore {
+  private readonly logger = new Logger('Webhooks');
+  private unwritten = new Map<string, StoredAttempt[]>();
+  private lastWrite: Promise<void> = Promise.resolve();
+  private isLosing = false;
+
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly tables: WebhookTables,
+    private readonly eventTable: string,
+  ) {}
+
+  add(messageId: string, attempt: StoredAttempt): void {
+    if (this.unwritten.size >= MAX_UNWRITTEN) {
+      this.reportLoss('the previous write has not finished.');
+      return;
+    }
+    if (this.unwritten.size === 0) this.lastWrite = this.lastWrite.then(() => this.writeSoon());
+    this.unwritten.set(messageId, [...(this.unwritten.get(messageId) ?? []), attempt].slice(-KEPT_ATTEMPTS));
+  }
+
+  /** Waits, for a short time at most, until what this process has added is written. */
+  async flush(): Promise<void> {
+    const waiting = new AbortController();
+    await Promise.race([this.lastWrite, delay(LONGEST_FLUSH_MS, undefined, { signal: waiting.signal })]);
+    waiting.abort();
+  }
+
+  /** Returns the attempts by message id, oldest first. If they cannot be read, the log shows what the outbox knows. */
+  async read(messageIds: readonly string[]): Promise<Map<string, StoredAttempt[]>> {
+    if (messageIds.length === 0 || !(await this.tables.areCurrent())) return new Map();
+    await this.flush();
+    const sql = `select message_id::text as id, attempts::text from ${this.tables.attempts} where message_id = any ($1::uuid[])`;
+    const rows = await this.query<Record<'id' | 'attempts', string>>(sql, [messageIds]).catch((error: unknown) => {
+      this.logger.error(`could not read the attempts: ${error}`);
+      return [];
+    });
+    return new Map(rows.map(({ id, attempts }) => [id, JSON.parse(attempts)]));
+  }
+
+  /** Undefined if the message has been removed. */
+  async readBody(messageId: string): Promise<string | undefined> {
+    const sql = `select payload ->> 'body' as body from ${this.eventTable} where id = $1`;
+    return (await this.query<{ body: string }>(sql, [messageId]))[0]?.body;
+  }
+
+  /** Records that the customer asked for this message, although the endpoint no longer receives its type. */
+  async markRequested(messageId: string): Promise<void> {
+    if (!(await this.tables.areCurrent())) return;
+    const sql = `insert into ${this.tables.attempts} (message_id, event_table, is_requested) values ($1, $2, true)
+      on conflict (message_id) do update set is_requested = true`;
+    await this.query(sql, [messageId, this.eventTable]);
+  }
+
+  /** Without the table, a request cannot be ruled out. */
+  async mayBeRequested(messageId: string): Promise<boolean> {
+    if (!(await this.tables.areCurrent())) return true;
+    const sql = `select from ${this.tables.attempts} where message_id = $1 and is_requested`;
+    return (await this.query(sql, [messageId])).length > 0;
+  }
+
+  /** Never rejects. */
+  private async writeSoon(): Promise<void> {
+    await delay(GATHER_MS);
+    const messages = [...this.unwritten].map(([id, attempts]) => ({ id, attempts }));
+    this.unwritten = new Map();
+    const hasResponse = messages.some(({ attempts }) => attempts.some(({ response }) => response !== undefined));
+    try {
+      if (!(await this.tables.areCurrent())) return;
+      await this.query(this.appendSql({ hasResponse }), [JSON.stringify(messages), this.eventTable]);
+      this.isLosing = false;
+    } catch (error) {
+      this.reportLoss(error);
+    }
+  }
+
+  /**
+   * Skips a message that was erased during its request. A response can contain personal data, so its event is locked: an
+   * erasure has then either deleted the event, even if it has not committed, or waits and deletes this row too.
+   */
+  private appendSql({ hasResponse }: { readonly hasResponse: boolean }): string {
+    return `insert into ${this.tables.attempts} as kept (message_id, event_table, attempts)
+      select m.id, $2, m.attempts from jsonb_to_recordset($1::jsonb) as m(id uuid, attempts jsonb),
+        lateral (select from ${this.eventTable} e where e.id = m.id limit 1 ${hasResponse ? 'for key share skip locked' : ''}) e
+      order by m.id
+      on conflict (message_id) do update
+      set attempts = jsonb_path_query_array(kept.attempts || excluded.attempts, '$[last - ${KEPT_ATTEMPTS - 1} to last]')`;
+  }
+
+  private reportLoss(cause: unknown): void {
+    if (!this.isLosing) this.logger.error(`could not log attempts, but webhooks are still sent: ${cause}`);
+    this.isLosing = true;
+  }
+
+  private async query<Row>(sql: string, values: unknown[]): Promise<Row[]> {
+    const runner = this.dataSource.createQueryRunner('master');
+    try {
+      return await runner.query(sql, values);
+    } finally {
+      await runner.release();
+    }
+  }
+}

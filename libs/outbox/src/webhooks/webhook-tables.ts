@@ -1,0 +1,78 @@
+import { Logger } from '@nestjs/common';
+import type { DataSource } from 'typeorm';
+import { ConfigurationError } from '../index.js';
+import { attemptTable, endpointTable, webhookSchemaSql } from './endpoint-migration.js';
+import type { WebhooksModuleOptions } from './webhook-options.js';
+
+const ADVICE =
+  "Add ...webhookMigrations() to the migrations of the DataSource and run them, or set migrate: 'auto' in WebhooksModule.";
+const RECHECK_MS = 5000;
+
+/** Whether the table $1 exists, and whether it and the table $2 are as the last migration leaves them. One row. */
+const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
+  when to_regclass($2) is not null and exists (select from pg_attribute where attrelid = to_regclass($1) and attname = 'reported_at')
+  then 'current' else 'outdated' end as state`;
+
+/**
+ * Checks and migrates the module's tables. Webhooks are also sent with only the table of the first migration, so that an
+ * upgrade needs no migration and no privilege to keep working. What needs the second one asks `areCurrent()`.
+ */
+export class WebhookTables {
+  readonly endpoints: string;
+  readonly attempts: string;
+  private readonly logger = new Logger('Webhooks');
+  private state: 'missing' | 'outdated' | 'current' = 'missing';
+  private checkedAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly options: Pick<WebhooksModuleOptions, 'schema' | 'migrate'>,
+  ) {
+    this.endpoints = endpointTable(options);
+    this.attempts = attemptTable(options);
+  }
+
+  /** @throws ConfigurationError if there is no table of endpoints. */
+  async prepare(): Promise<void> {
+    await this.check();
+    if (this.state !== 'current' && this.options.migrate === 'auto') await this.migrate();
+    if (this.state === 'missing') throw new ConfigurationError(`The table ${this.endpoints} does not exist. ${ADVICE}`);
+    if (this.state === 'outdated') {
+      this.logger.warn(`a migration is pending. Webhooks are sent, but their attempts are not logged. ${ADVICE}`);
+    }
+  }
+
+  /** Notices a migration that runs after startup. */
+  async areCurrent(): Promise<boolean> {
+    if (this.state !== 'current' && performance.now() - this.checkedAtMs > RECHECK_MS) await this.check();
+    return this.state === 'current';
+  }
+
+  /** @throws ConfigurationError if a migration is pending. */
+  async requireCurrent(field: string): Promise<void> {
+    if (this.state !== 'current') await this.check();
+    if (this.state === 'current') return;
+    throw new ConfigurationError(`An endpoint cannot have "${field}" until a pending migration has run. ${ADVICE}`);
+  }
+
+  private async check(): Promise<void> {
+    this.checkedAtMs = performance.now();
+    const [{ state }] = await this.dataSource.query(READ_STATE_SQL, [this.endpoints, this.attempts]);
+    this.state = state;
+  }
+
+  private async migrate(): Promise<void> {
+    try {
+      await this.dataSource.transaction(async (manager) => {
+        await manager.query('select pg_advisory_xact_lock(hashtext($1))', [this.endpoints]);
+        // The webhooks of other processes wait while this one waits for the table.
+        if (this.state === 'outdated') await manager.query("set local lock_timeout = '5s'");
+        await manager.query(webhookSchemaSql(this.options));
+      });
+    } catch (error) {
+      if (this.state === 'missing') throw error;
+      this.logger.warn(`could not migrate ${this.endpoints}: ${error}`);
+    }
+    await this.check();
+  }
+}

@@ -1,0 +1,103 @@
+import { Test } from '@nestjs/testing';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { ConfigurationError, createEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { drain } from 'nestjs-transactional-outbox/testing';
+import { WebhookEndpoints, WebhooksModule, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
+import { beforeEach, expect, it } from 'vitest';
+import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
+import { releasedFile } from '../release/released-files.js';
+import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import { eventually } from '../support/eventually.js';
+import { withRestrictedRole } from '../support/restricted-role.js';
+import { events, InvoicePaid, KEY } from './webhook-app.js';
+
+let database: TestDatabase;
+beforeEach(async () => {
+  database = await createTestDatabase();
+  for (const name of ['outbox', 'inbox', 'webhooks']) await database.query(releasedFile('4a6c54e3', `${name}.sql`));
+  return () => database.drop();
+});
+
+async function start(url: string, migrate: 'auto' | 'verify') {
+  const warnings: string[] = [];
+  const warn = (text: string): void => void warnings.push(text);
+  const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
+  const app = await Test.createTestingModule({
+    imports: [
+      TypeOrmModule.forRoot({ type: 'postgres', url, retryAttempts: 0 }),
+      OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
+      WebhooksModule.forRoot({ keys: [KEY], events, migrate, destination: { maxAttempts: 1 }, ...local }),
+    ],
+  })
+    .setLogger({ log: () => undefined, warn, error: warn })
+    .compile();
+  await app.init();
+  const outbox = app.get(OutboxService);
+  const pay = async () => {
+    await outbox.transaction(() =>
+      outbox.emit(createEvent(InvoicePaid, { invoiceId: '1', customerId: 'acme', email: '' })),
+    );
+    await drain(app);
+    await drain(app);
+  };
+  return { app, pay, warnings, acme: app.get(WebhookEndpoints).of('acme') };
+}
+
+it.each(['verify', 'auto'] as const)(
+  'with migrate: %s, a role with the grants of 0.3.0 sends before the migration, and logs after it',
+  async (migrate) => {
+    const { url, requests } = await startReceiver((_, index) => ({ status: index === 0 ? 500 : 204 }));
+    const headers = { 'x-key': 'value' };
+    const use = async (roleUrl: string) => {
+      const { app, acme, pay, warnings } = await start(roleUrl, migrate);
+      try {
+        expect(warnings.join()).toContain('a migration is pending');
+        const { id } = await acme.create({ url });
+        await acme.update(id, { description: '', headers: {} });
+        await expect(acme.update(id, { headers })).rejects.toThrow(ConfigurationError);
+        await pay();
+        expect((await acme.deliveries(id)).deliveries).toMatchObject([{ failures: [{ status: 500 }] }]);
+
+        await database.query(webhookSchemaSql());
+        await acme.update(id, { headers });
+        await pay();
+        expect(requests[1]?.headers).toMatchObject(headers);
+        const message = await acme.delivery(id, String(requests[1]?.headers['webhook-id']));
+        expect(message.attempts).toMatchObject([{ status: 204 }]);
+      } finally {
+        await app.close();
+      }
+    };
+    await withRestrictedRole(database, () => '', use);
+  },
+);
+
+it("migrate: 'auto' upgrades the table, and the index of a log in use is built in the background", async () => {
+  const before = await start(database.url, 'verify');
+  const { url, requests } = await startReceiver();
+  const { id } = await before.acme.create({ url });
+  await before.pay();
+  await before.app.close();
+
+  const [one, other] = await Promise.all([start(database.url, 'auto'), start(database.url, 'auto')]);
+  await other.app.close();
+  try {
+    const message = await one.acme.delivery(id, String(requests[0]?.headers['webhook-id']));
+    expect(message).toMatchObject({ state: 'delivered', body: String(requests[0]?.body) });
+    expect(await one.acme.update(id, { description: 'Billing' })).toHaveProperty('description');
+    const indexes = "select from pg_index where indisvalid and pg_get_indexdef(indexrelid) like '%customer-webhooks%'";
+    await eventually(async () => expect(await database.query(indexes)).toHaveLength(1), { timeoutMs: 50_000 });
+  } finally {
+    await one.app.close();
+  }
+}, 90_000);
+
+it('default privileges do not open the attempts to a role that cannot read the endpoints', async () => {
+  const restrict = (role: string) =>
+    `revoke all on all tables in schema public from ${role}; alter default privileges grant all on tables to ${role}`;
+  await withRestrictedRole(database, restrict, async (url) => {
+    await database.query(webhookSchemaSql());
+    const sql = "select has_table_privilege($1, 'outbox_webhook_attempt', 'select') as may_read";
+    expect(await database.query(sql, [new URL(url).username])).toEqual([{ may_read: false }]);
+  });
+});
