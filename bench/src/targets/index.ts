@@ -28,6 +28,7 @@ import { scheduled } from './scheduled.js';
 import { sizing } from './sizing.js';
 import { slowReceiverBacklog, slowReceiverLatency } from './slow-receiver.js';
 import type { Target } from './target.js';
+import { webhookLog } from './webhook-log.js';
 import { wholeJob } from './whole-job.js';
 
 export const targets: readonly Target[] = [
@@ -45,6 +46,7 @@ export const targets: readonly Target[] = [
   emitOverhead,
   scheduled,
   eventSearch,
+  webhookLog,
   longOutage,
   wakeUpThroughput,
   ordered,
