@@ -46,6 +46,8 @@ export interface ReceivedEvent {
   /** Position among the ordered events of its aggregate, from 1 without gaps. */
   readonly sequence: bigint | undefined;
   readonly createdAt: Date | undefined;
+  /** Set only for a listener, if a replay or a redrive has queued the event again. */
+  readonly isResent?: boolean;
 }
 
 /** A new event id: UUID version 7 (RFC 9562), so that ids of one process sort by the time they were made. */

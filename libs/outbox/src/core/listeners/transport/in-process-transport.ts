@@ -1,3 +1,4 @@
+import type { ReceivedEvent } from '../../event/envelope.js';
 import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers, LISTENER_HANDLERS } from '../../event/handlers.js';
 import {
   ConfigurationError,
@@ -90,19 +91,21 @@ export class InProcessTransport implements Transport {
     if (handlers?.handleBatch === undefined || !handlers.takesBatches?.(destination)) {
       return Promise.all(batch.map((event) => this.#handle(event, signal)));
     }
-    const deliveries = batch.map(({ envelope, attempt }) => ({
-      event: { ...envelope, source: this.#source },
-      attempt,
-    }));
+    const deliveries = batch.map((outgoing) => ({ event: this.#received(outgoing), attempt: outgoing.attempt }));
     return (await handlers.handleBatch(destination, deliveries, signal)).map(toPublishOutcome);
   }
 
+  #received({ envelope, redrives }: OutgoingEvent): ReceivedEvent {
+    return { ...envelope, source: this.#source, ...(redrives > 0 && { isResent: true }) };
+  }
+
   /** Awaits the listener even after the signal aborts, because its late result still counts. Never rejects. */
-  async #handle({ destination, envelope, attempt }: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+  async #handle(outgoing: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
+    const { destination, attempt } = outgoing;
     try {
       const handlers = this.#handlers.get(destination);
       if (handlers === undefined) throw new ConfigurationError('the application has not started yet.');
-      const handled = handlers.handle(destination, { ...envelope, source: this.#source }, { number: attempt, signal });
+      const handled = handlers.handle(destination, this.#received(outgoing), { number: attempt, signal });
       signal.addEventListener('abort', () => this.#waitAtShutdown?.(handled));
       return toPublishOutcome(await handled);
     } catch (error) {
