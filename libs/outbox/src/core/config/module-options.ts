@@ -312,6 +312,11 @@ export interface ListenerBatchOptions {
    * the same headers; otherwise all.
    */
   readonly groupBy?: (event: ReceivedEvent) => string | number | undefined;
+  /**
+   * For independent events. Each has its own `aroundHandler` context, which `runForEvent()` enters. If a call fails or takes
+   * two seconds, its events run alone and concurrently. Default false.
+   */
+  readonly isolate?: boolean;
 }
 
 export interface ListenerForm {

@@ -27,7 +27,7 @@ export interface OnOutboxEventOptions extends BackgroundOptions {
 
 export const BACKGROUND_OPTION_NAMES: OptionNames<BackgroundOptions> = { ...SETTING_NAMES, transaction: true };
 
-const BATCH_OPTIONS: readonly string[] = ['size', 'waitMs', 'groupBy'];
+const BATCH_OPTIONS: readonly string[] = ['size', 'waitMs', 'groupBy', 'isolate'];
 
 /**
  * Applies the defaults. The destination's settings are checked by OutboxModule, which merges them with its own.
@@ -61,7 +61,13 @@ function resolveBatch(where: string, batch: ListenerBatchOptions): ListenerForm[
       `${where}: "batch" is ${JSON.stringify(batch)}. Use the form { size: 100, waitMs: 50 }.`,
     );
   }
+  const { isolate = false } = batch;
+  if (typeof isolate !== 'boolean') throw new ConfigurationError(`${where}: "batch.isolate" must be true or false.`);
+  if (isolate && batch.groupBy !== undefined) {
+    throw new ConfigurationError(`${where}: "batch.isolate" cannot be combined with "batch.groupBy".`);
+  }
   return {
+    isolate,
     size: wholeNumber(`${where}: batch.size`, batch.size, 100, 1, 1000),
     waitMs: wholeNumber(`${where}: batch.waitMs`, batch.waitMs, 0, 0, 60_000),
     groupBy: optionalFunction(`${where}: batch.groupBy`, batch.groupBy),
