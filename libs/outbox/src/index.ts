@@ -35,7 +35,7 @@ export {
   type MappedEvent,
 } from './core/emit/emits-event.decorator.js';
 export { OutboxService } from './core/emit/outbox.service.js';
-export type { EmitOptions } from './core/emit/prepare-event.js';
+export type { EmitOptions, PerEventOptions } from './core/emit/prepare-event.js';
 export type { CancelTarget } from './core/emit/store/event-store.js';
 export {
   AggregateId,
@@ -49,6 +49,7 @@ export {
   type Upcast,
 } from './core/event/definition.js';
 export type { EventEnvelope, EventHeaders, ReceivedEvent } from './core/event/envelope.js';
+export { runForEvent } from './core/event/event-context.js';
 export { eventSchema, type SchemaInput, type StandardSchema } from './core/event/event-schema.js';
 export type { HandlerAttempt, ListenerAttempt } from './core/event/handlers.js';
 export { Sensitive } from './core/event/sensitive.js';

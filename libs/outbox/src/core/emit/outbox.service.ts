@@ -20,7 +20,7 @@ import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
-import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, prepareEvent, storeOptionsOf } from './prepare-event.js';
+import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, prepareEvents, storeOptionsOf } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
 import {
   type CancelTarget,
@@ -225,8 +225,7 @@ export class OutboxService {
 
   private async prepare({ events, options }: Emission, trace: EventHeaders | undefined): Promise<PreparedEmission> {
     const storeOptions = storeOptionsOf(events, options);
-    const prepared = events.map((event) => prepareEvent(event, options, this.options, trace));
-    return { events: await Promise.all(prepared), options: storeOptions };
+    return { events: await prepareEvents(events, options, this.options, trace), options: storeOptions };
   }
 
   private async writeAll(client: EmitClient, emissions: readonly PreparedEmission[]): Promise<string[]> {

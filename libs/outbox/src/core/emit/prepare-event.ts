@@ -16,13 +16,17 @@ import {
   newEventId,
   newEventIdAt,
   orderingKey,
+  type ReceivedEvent,
 } from '../event/envelope.js';
+import { runForEvent } from '../event/event-context.js';
+import { isObject } from '../event/json.js';
 import { toPayloadJson } from '../event/payload-json.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import type { OptionNames } from '../support/options.js';
 import { DAY_MS, wallClockMs } from '../support/timing.js';
+import { traceHeadersAfter } from '../telemetry/inbox-telemetry.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
 import type { CancelTarget, Schedule, StorableEvent, StoreOptions } from './store/event-store.js';
 import { readAsReceived, validateEvent } from './validate-event.js';
@@ -31,6 +35,8 @@ import { readAsReceived, validateEvent } from './validate-event.js';
 export interface EmitOptions {
   /** String metadata, such as the tenant, correlation id or trace context. At most 16 KiB as JSON. */
   readonly headers?: EventHeaders;
+  /** Headers and a cause for each event: a list in the order of the events, and of the same length. */
+  readonly each?: readonly PerEventOptions[];
   /** `false` does not call the `headers` function of OutboxModule, for background code that has no request. Default true. */
   readonly moduleHeaders?: boolean;
   /** Schedules the events for this many milliseconds after the emit, by the database's clock. At most 100 years. */
@@ -45,8 +51,17 @@ export interface EmitOptions {
   readonly dedupeWindowMs?: number;
 }
 
+/** The options of one event among those of a call. */
+export interface PerEventOptions {
+  /** Override the headers of the call that have the same name. */
+  readonly headers?: EventHeaders;
+  /** In a batch listener, the element of `@InboxEnvelope()` that led to the event. It gives the cause ids, trace and origin. */
+  readonly cause?: ReceivedEvent;
+}
+
 export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
   headers: 'opaque',
+  each: 'opaque',
   moduleHeaders: true,
   delayMs: true,
   deliverAt: 'opaque',
@@ -146,6 +161,44 @@ function requireLength(field: string, value: string): void {
   if (characters > MAX_ID_CHARACTERS) throw new LimitExceededError(field, characters, MAX_ID_CHARACTERS, 'characters');
 }
 
+/** Calls `prepareEvent` for the events of one call, each with its own headers and cause. */
+export function prepareEvents(
+  events: readonly object[],
+  emit: EmitOptions,
+  options: ResolvedOptions,
+  trace: EventHeaders | undefined,
+): Promise<StorableEvent[]> {
+  const each = perEventOptionsOf(events, emit);
+  const prepared = events.map((event, index) => {
+    const { headers, cause } = each?.[index] ?? {};
+    const own = headers === undefined ? emit : { ...emit, headers: { ...emit.headers, ...headers } };
+    if (cause === undefined) return prepareEvent(event, own, options, trace);
+    const causeTrace = trace && traceHeadersAfter(cause);
+    return runForEvent(cause, () => prepareEvent(event, own, options, causeTrace));
+  });
+  return Promise.all(prepared);
+}
+
+/** @throws InvalidEventError, which quotes no value, because a cause has a payload. */
+export function perEventOptionsOf(events: readonly object[], { each }: EmitOptions): EmitOptions['each'] {
+  if (each === undefined) return undefined;
+  if (!Array.isArray(each) || each.length !== events.length) {
+    throw new InvalidEventError(`"each" must be a list with as many entries as there are events (${events.length}).`);
+  }
+  const index = each.findIndex((entry) => !isPerEventOptions(entry));
+  if (index === -1) return each;
+  throw new InvalidEventError(
+    `each[${index}] must have the form { headers, cause }. Both are optional, and the cause is an envelope from @InboxEnvelope().`,
+  );
+}
+
+function isPerEventOptions(entry: unknown): boolean {
+  if (!isObject(entry)) return false;
+  const { headers = {}, cause, ...others } = entry;
+  const isEnvelope = isObject(cause) && typeof cause.id === 'string' && isObject(cause.headers);
+  return isObject(headers) && (cause === undefined || isEnvelope) && Object.keys(others).length === 0;
+}
+
 /**
  * Checks one event completely before any SQL is sent, so that the caller's transaction stays usable when it is refused.
  * The content is taken before the first await, because the caller may change the event afterwards.
@@ -153,7 +206,7 @@ function requireLength(field: string, value: string): void {
  * @param trace headers of the active span; trace headers from the caller take precedence.
  * @throws InvalidEventError, UnserializablePayloadError, LimitExceededError, UnroutedEventError
  */
-export async function prepareEvent(
+async function prepareEvent(
   event: object,
   emit: EmitOptions,
   options: ResolvedOptions,

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EntityManager } from 'typeorm';
 import { type EventHeaders, isPerEventHeader, type ReceivedEvent, runCausedByBatch } from '../event/envelope.js';
+import { runForEvent } from '../event/event-context.js';
 import type { BatchDelivery, BatchOutcome } from '../event/handlers.js';
 import { copyJson, isPlainObject } from '../event/json.js';
 import { copyHeaders } from '../event/origin.js';
@@ -18,6 +19,7 @@ import {
   RetryLaterError,
 } from '../support/errors.js';
 import { deferUnknownType, InProcessContext, type Listener } from './listener.js';
+import { runInSeparateContexts } from './separate-contexts.js';
 
 /** Limits `smallerSizes`, whose entries are never removed if another process finishes their events. */
 const MAX_REMEMBERED = 10_000;
@@ -36,14 +38,16 @@ interface Item extends BatchDelivery, Plannable {
  * - An outage has no culprit, and smaller calls would meet it too. The whole call gets the error, and the rest is held.
  * - When the time is up, the running call is rolled back and the rest is held. That call's events run in calls of half the
  *   size next time, and only an event that has had the whole time alone gets the timeout.
+ *
+ * With `batch.isolate`, the events of a call that fails are held instead of halved. IsolatingBatchRun takes them from there.
  */
 export class BatchRun {
   /** Resolves when the last transaction has ended, which can be after `run()` has resolved. */
   finished: Promise<void> = Promise.resolve();
+  hasMetOutage = false;
   private readonly failedAggregates = new Set<string | undefined>();
   private running: readonly Item[] = [];
   private calls = 0;
-  private hasMetOutage = false;
 
   /** @param smallerSizes the reduced batch size of each event that failed or timed out. Shared by all runs. */
   constructor(
@@ -64,7 +68,8 @@ export class BatchRun {
     const { event } = delivery;
     const { batch } = this.listener.form;
     const maxSize = this.smallerSizes.get(event.id) ?? batch?.size ?? 1;
-    const keyOf = batch?.groupBy ?? (this.listener.handler.inbox.options.aroundHandler && headersKey);
+    const sharesContext = !batch?.isolate && this.listener.handler.inbox.options.aroundHandler !== undefined;
+    const keyOf = batch?.groupBy ?? (sharesContext ? headersKey : undefined);
     try {
       if (!this.listener.takes(event)) throw deferUnknownType(this.listener.handler.consumer, event);
       return { ...delivery, maxSize, key: keyOf && runIsolated(() => keyOf(event)) };
@@ -113,7 +118,7 @@ export class BatchRun {
       const half = Math.ceil(items.length / 2);
       if (this.hasMetOutage) for (const item of items) item.outcome = { error };
       else if (items.length === 1) this.blame(first, error);
-      else return [items.slice(0, half), items.slice(half)];
+      else if (!this.listener.form.batch?.isolate) return [items.slice(0, half), items.slice(half)];
       return [];
     }
   }
@@ -127,12 +132,20 @@ export class BatchRun {
       const { service, options } = handler.inbox;
       const callWith = (manager: EntityManager, fresh: readonly [ReceivedEvent, ...ReceivedEvent[]]) => {
         onRecorded(fresh);
-        return runInBatchContext(fresh, options.aroundHandler, async () => {
+        const isSeparate = this.listener.form.batch?.isolate && fresh.length > 1;
+        const work = async (): Promise<unknown> => {
           const instances: (object | undefined)[] = [];
-          for (const event of fresh) instances.push(await instanceFor(handler, event));
+          for (const event of fresh) {
+            const build = () => instanceFor(handler, event);
+            instances.push(await (isSeparate ? runForEvent(event, build) : build()));
+          }
           this.signal.throwIfAborted();
           return call({ manager, instance: instances, envelope: fresh });
-        });
+        };
+        const around = options.aroundHandler;
+        return isSeparate
+          ? runInSeparateContexts(fresh, { around, manager }, work)
+          : runInBatchContext(fresh, around, work);
       };
       await service.processBatch(handler.consumer, events, callWith, this.signal);
       return { outcome: 'processed', result: undefined };

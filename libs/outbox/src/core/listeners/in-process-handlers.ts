@@ -4,6 +4,7 @@ import type { InboxHandlers } from '../inbox/discovery/inbox-handlers.js';
 import type { HandlerCaller } from '../inbox/nest/handler-caller.js';
 import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';
 import { BatchRun } from './batch-run.js';
+import { IsolatingBatchRun } from './isolating-batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';
 
@@ -69,7 +70,9 @@ export class InProcessHandlers implements EventHandlers {
   ): Promise<BatchOutcome[]> {
     const { listeners: [listener] = [], smallerSizes = new Map() } = this.prepare().get(consumer) ?? {};
     if (listener === undefined) return deliveries.map(({ event }) => ({ error: deferUnknownType(consumer, event) }));
-    const run = new BatchRun(listener, smallerSizes, signal);
+    const run = listener.form.batch?.isolate
+      ? new IsolatingBatchRun(listener, smallerSizes, this.slots(consumer), signal)
+      : new BatchRun(listener, smallerSizes, signal);
     const outcomes = await run.run(deliveries);
     if (signal.aborted) {
       // Occupy a slot until the rollback has ended, because the connection is still in use.

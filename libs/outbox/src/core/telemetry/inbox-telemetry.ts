@@ -24,6 +24,7 @@ import {
   SAME_TRACE_MAX_AGE_MS,
   SYSTEM,
   startSpan,
+  traceHeadersOf,
 } from './instrumentation.js';
 
 const OUTCOMES = ['processed', 'duplicate', 'conflict', 'refused', 'unavailable', 'failed'] as const;
@@ -190,6 +191,16 @@ const origins = new WeakMap<object, Origin>();
 /** Gives an event without a trace of its own that of `origin`, such as the request that stored it. */
 export function traceThrough(event: Processing['event'], origin: Origin): void {
   if (emitSpanOf(event.headers) === undefined) origins.set(event, origin);
+}
+
+/** Runs `work` in the trace in which a handler of this event alone would run. */
+export function inTraceOf<T>(event: Processing['event'], work: () => T): T {
+  return isTracing() ? context.with(relationOf(event).parent, work) : work();
+}
+
+/** The trace headers for an event that `cause` leads to: its trace while it is recent, otherwise the active one. */
+export function traceHeadersAfter(cause: Processing['event']): EventHeaders | undefined {
+  return inTraceOf(cause, () => traceHeadersOf(context.active()));
 }
 
 /** A recent message is processed in the trace in which its event was emitted; an older one is linked with it. */

@@ -1,4 +1,4 @@
-import type { EmitOptions } from '../../core/emit/prepare-event.js';
+import { type EmitOptions, perEventOptionsOf } from '../../core/emit/prepare-event.js';
 import { newEventId, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/handlers.js';
 import { fromStoredEvent } from '../../core/inbox/stored-event.js';
@@ -117,7 +117,10 @@ export class TestListeners {
     options: EmitOptions = {},
   ): Promise<Record<string, ('processed' | 'duplicate')[]>> {
     const received: ReceivedEvent[] = [];
-    for (const event of events) received.push(...(await this.receive(event, options)));
+    const each = perEventOptionsOf(events, options);
+    for (const [index, event] of events.entries()) {
+      received.push(...(await this.receive(event, { ...options, each: each?.slice(index, index + 1) })));
+    }
     return this.deliverReceived(received);
   }
 
