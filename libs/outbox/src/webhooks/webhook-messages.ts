@@ -1,5 +1,17 @@
-import { AggregateId, createEvent, OutboxEvent, type OutboxService, Sensitive } from '../index.js';
+import {
+  AggregateId,
+  createEvent,
+  type EventHeaders,
+  OutboxEvent,
+  type OutboxService,
+  type PerEventOptions,
+  type ReceivedEvent,
+  Sensitive,
+} from '../index.js';
 import { MESSAGE_PREFIX } from './webhook-events.js';
+
+/** An insert ends at either limit, which bounds its memory and the time for which it blocks the event loop. */
+const INSERT_LIMITS = { messages: 1000, characters: 4_000_000 };
 
 /** One request to one endpoint. The body is stored as text, so that every attempt sends the same bytes. */
 export class WebhookMessage {
@@ -9,12 +21,24 @@ export class WebhookMessage {
   @Sensitive() body: string;
 }
 
-interface MessageSource {
+export interface MessageSource {
   readonly type: string;
   readonly timestamp: Date;
   readonly data: unknown;
   readonly aggregateType: string;
   readonly aggregateId: string;
+}
+
+/** A webhook of a batch, with its recipients. */
+export interface AddressedWebhook {
+  readonly source: MessageSource;
+  readonly body: string;
+  readonly cause: ReceivedEvent;
+  readonly endpointIds: readonly string[];
+}
+
+export function bodyOf({ type, timestamp, data }: MessageSource): string {
+  return JSON.stringify({ type, timestamp, data });
 }
 
 /**
@@ -28,11 +52,37 @@ export class WebhookMessages {
 
   /** @returns the id of the message, which the customer receives as `webhook-id`. */
   async emit(endpointId: string, source: MessageSource): Promise<string> {
-    const { type, timestamp, data, aggregateId } = source;
-    const body = JSON.stringify({ type, timestamp, data });
-    const message = createEvent(this.classFor(source), { aggregateId, endpointId, body });
-    const [id] = await this.outbox.emit(message, { headers: { 'correlation-id': endpointId } });
+    const { message, headers } = this.messageFor(endpointId, source, bodyOf(source));
+    const [id] = await this.outbox.emit(message, { headers });
     return String(id);
+  }
+
+  /** Stores the messages of a batch in as few inserts as their size allows. */
+  async emitAll(webhooks: readonly AddressedWebhook[]): Promise<void> {
+    const messages: WebhookMessage[] = [];
+    const each: PerEventOptions[] = [];
+    let characters = 0;
+    for (const { source, body, cause, endpointIds } of webhooks) {
+      for (const endpointId of endpointIds) {
+        const { message, headers } = this.messageFor(endpointId, source, body);
+        messages.push(message);
+        each.push({ headers, cause });
+        characters += body.length;
+        if (messages.length < INSERT_LIMITS.messages && characters < INSERT_LIMITS.characters) continue;
+        await this.outbox.emit(messages.splice(0), { each: each.splice(0) });
+        characters = 0;
+      }
+    }
+    await this.outbox.emit(messages, { each });
+  }
+
+  private messageFor(
+    endpointId: string,
+    source: MessageSource,
+    body: string,
+  ): { message: WebhookMessage; headers: EventHeaders } {
+    const message = createEvent(this.classFor(source), { aggregateId: source.aggregateId, endpointId, body });
+    return { message, headers: { 'correlation-id': endpointId } };
   }
 
   /** An event's class determines its type and its aggregate type. */
