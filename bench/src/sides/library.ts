@@ -8,6 +8,7 @@ import {
   type DispatcherOptions,
   OutboxDispatcher,
   OutboxModule,
+  type OutboxModuleOptions,
   OutboxService,
   type Relay,
 } from 'nestjs-transactional-outbox';
@@ -23,6 +24,7 @@ export interface LibraryOptions {
   readonly imports?: readonly DynamicModule[];
   /** Default: by hand, nothing runs by itself. */
   readonly dispatcher?: DispatcherOptions;
+  readonly headers?: OutboxModuleOptions['headers'];
   readonly relay?: Relay;
   readonly entities?: readonly (EntitySchema | Type)[];
   readonly poolSize?: number;
@@ -68,6 +70,7 @@ export function libraryModule(database: Pick<BenchDatabase, 'url'>, options: Lib
         routes: [{ events: [BenchNoted, BenchStepped], to: options.destination ? [DESTINATION] : [] }],
         migrate: 'auto',
         dispatcher: options.dispatcher ?? { schedule: false },
+        headers: options.headers,
         relay: options.relay,
       }),
       ...(options.imports ?? []),

@@ -29,6 +29,7 @@ import { sizing } from './sizing.js';
 import { slowReceiverBacklog, slowReceiverLatency } from './slow-receiver.js';
 import type { Target } from './target.js';
 import { webhookLog } from './webhook-log.js';
+import { webhookBacklog, webhookRate } from './webhook-rate.js';
 import { wholeJob } from './whole-job.js';
 
 export const targets: readonly Target[] = [
@@ -40,6 +41,8 @@ export const targets: readonly Target[] = [
   slowReceiverBacklog,
   heldBack,
   endpoints,
+  webhookRate,
+  webhookBacklog,
   flat,
   latency,
   emit,
