@@ -1,5 +1,7 @@
 import type { OutboxNames } from '../../database/table-names.js';
 
+export const IS_SAME_TRANSACTION = '($2::xid8 is null or pg_current_xact_id_if_assigned() = $2::xid8)';
+
 /**
  * $1 is the list of events as one JSON text (see `toEventRows`), because a set of arrays costs three times as much to
  * take apart for a single event, and because with one parameter PostgreSQL plans a prepared statement once. $2 is null,
@@ -10,7 +12,7 @@ export const EMITTED = `select place, id, aggregatetype, aggregateid, type, coal
     ordering_key, adds, behind, payload_bytes, destinations
   from json_to_recordset($1::json) as t(place int, id uuid, aggregatetype text, aggregateid text, type text, payload jsonb,
     headers jsonb, version int, ordering_key bigint, adds int, behind int, payload_bytes int, destinations text[])
-  where ($2::xid8 is null or pg_current_xact_id_if_assigned() = $2::xid8)`;
+  where ${IS_SAME_TRANSACTION}`;
 
 /** The part of a statement that decides which events it stores. */
 export interface EmittedInput {

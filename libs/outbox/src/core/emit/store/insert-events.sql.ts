@@ -1,5 +1,5 @@
 import type { OutboxNames } from '../../database/table-names.js';
-import { ALL_EMITTED, EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
+import { ALL_EMITTED, EMITTED, type EmittedInput, IS_SAME_TRANSACTION, unlessDuplicate } from './emitted-input.js';
 import { RELAYED_XID, selectTakeover } from './event-relay.js';
 import { insertDeliveries } from './insert-deliveries.js';
 
@@ -59,6 +59,38 @@ function insertUnordered(names: OutboxNames, input: string, isRelayed: string, c
   where not ${isRelayed}
 )
 ${SELECT_RESULT}${columns} from input`;
+}
+
+/** As insertUnorderedEventsSql, for one event. It has no list to take apart, so it is cheaper to plan and to run. */
+export function insertOneEventSql(names: OutboxNames): string {
+  return insertOne(names, "takeover <> 'events'");
+}
+
+/** As insertEventsAtCommitSql, for one event. */
+export function insertOneEventAtCommitSql(names: OutboxNames): string {
+  return insertOne(names, 'true');
+}
+
+/** $2 is the transaction's id, as in emitted-input.ts. The other parameters are the event's columns. */
+function insertOne(names: OutboxNames, condition: string): string {
+  const insert = insertDeliveries(names, {
+    event_id: '$1::uuid',
+    destination: 'unnest($9::text[])',
+    payload_bytes: '$10::int',
+  });
+  return `with relay as materialized (
+  select takeover, (${condition} and ${IS_SAME_TRANSACTION}) is true as stores
+  from (${selectTakeover(names)}) mode
+), stored as (
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
+  select $1::uuid, $3::text, $4::text, $5::text, $6::jsonb, $7::jsonb, $8::int, $9::text[],
+    case when takeover = 'deliveries' then pg_current_xact_id() end
+  from relay where stores
+), queued as (
+  ${insert}
+  from relay where stores and takeover <> 'deliveries'
+)
+select stores::int as stored, takeover, pg_backend_pid() as backend_pid from relay`;
 }
 
 /**

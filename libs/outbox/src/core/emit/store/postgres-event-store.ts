@@ -13,10 +13,21 @@ import * as sql from './insert-events.sql.js';
 
 type Statements = Readonly<Record<'unordered' | 'ordered', ApplicationStatement>>;
 
+type Values = (transactionId: string | null) => unknown[];
+
+interface Insert {
+  readonly now: ApplicationStatement;
+  /** The form that can be sent with COMMIT, if there is one. */
+  readonly atCommit?: ApplicationStatement;
+  /** Default: the parameters of emitted-input.ts. */
+  readonly values?: Values;
+}
+
 export class PostgresEventStore implements EventStore {
   private readonly plain: Statements;
   private readonly deduplicating: Statements;
   private readonly atCommit: ApplicationStatement;
+  private readonly single: Insert;
   private readonly scheduling: ApplicationStatement;
 
   /** The takeover that was last seen, if any. Each statement checks the current one itself. */
@@ -36,6 +47,10 @@ export class PostgresEventStore implements EventStore {
     this.plain = statements(ALL_EMITTED);
     this.deduplicating = statements(unlessDuplicate(names));
     this.atCommit = statement(sql.insertEventsAtCommitSql(names));
+    this.single = {
+      now: statement(sql.insertOneEventSql(names)),
+      atCommit: statement(sql.insertOneEventAtCommitSql(names)),
+    };
     this.scheduling = statement(sql.scheduleEventsSql(names));
   }
 
@@ -45,25 +60,23 @@ export class PostgresEventStore implements EventStore {
     options: StoreOptions = {},
   ): Promise<StoredEvents> {
     if (events.length === 0) return { areQueued: false };
-    const statements = options.dedupe === undefined ? this.plain : this.deduplicating;
-    const inserted = events.some((event) => event.orderingKey !== undefined)
-      ? statements.ordered
-      : statements.unordered;
-    const rowsJson = toEventRows(events);
+    let rowsJson: string | undefined;
+    const list: Values = (transactionId) => {
+      rowsJson ??= toEventRows(events);
+      return [rowsJson, transactionId, ...valuesOf(options)];
+    };
     const emit: PendingEmit = {
       hasDedupeKey: options.dedupe !== undefined,
-      async execute({ text, name }) {
-        const { rows } = await client.query((id) => ({ text, name, values: [rowsJson, id, ...valuesOf(options)] }));
-        return rows[0] ?? {};
-      },
+      execute: (statement) => queryRow(client, statement, list),
     };
     if (options.schedule !== undefined) {
       return outcomeOf(await emit.execute(this.scheduling), events.length) ?? throwEnded();
     }
-    if (inserted === this.plain.unordered && this.postpone(client, rowsJson)) {
+    const { now, atCommit, values = list } = this.insertFor(events, options);
+    if (atCommit !== undefined && this.postpone(client, atCommit, values)) {
       return { areQueued: this.takeover === 'nothing' };
     }
-    return this.insertNow(emit, inserted, events.length);
+    return this.insertNow(emit, () => queryRow(client, now, values), events.length);
   }
 
   async cancel(client: TransactionClient, { id, key }: CancelTarget): Promise<boolean> {
@@ -82,11 +95,20 @@ export class PostgresEventStore implements EventStore {
     return isCanceled === true;
   }
 
+  private insertFor(events: readonly StorableEvent[], { dedupe }: StoreOptions): Insert {
+    const { ordered, unordered } = dedupe === undefined ? this.plain : this.deduplicating;
+    if (events.some((event) => event.orderingKey !== undefined)) return { now: ordered };
+    if (dedupe !== undefined) return { now: unordered };
+    const only = events.length === 1 ? events[0] : undefined;
+    if (only === undefined) return { now: unordered, atCommit: this.atCommit };
+    return { ...this.single, values: (transactionId) => valuesOfOne(only, transactionId) };
+  }
+
   /** Takes one round trip, unless the relay has started or stopped taking over events since the last emit. */
-  private async insertNow(emit: PendingEmit, statement: ApplicationStatement, count: number): Promise<StoredEvents> {
+  private async insertNow(emit: PendingEmit, insert: () => Promise<SqlRow>, count: number): Promise<StoredEvents> {
     for (;;) {
       const wasTakenOver = this.takeover === 'events';
-      const row = await (wasTakenOver ? this.relay.store(emit) : emit.execute(statement));
+      const row = await (wasTakenOver ? this.relay.store(emit) : insert());
       this.takeover = takeoverOf(row);
       const stored = outcomeOf(row, count);
       if (stored !== undefined) return stored;
@@ -95,13 +117,26 @@ export class PostgresEventStore implements EventStore {
     }
   }
 
-  private postpone(client: TransactionClient, rowsJson: string): boolean {
+  private postpone(client: TransactionClient, { text, name }: ApplicationStatement, values: Values): boolean {
     if (client.sendWithCommit === undefined || this.takeover === undefined || this.takeover === 'events') return false;
-    const { text, name } = this.atCommit;
-    return client.sendWithCommit({ text, name, values: [rowsJson, null] }, ({ rows }) => {
+    return client.sendWithCommit({ text, name, values: values(null) }, ({ rows }) => {
       this.takeover = takeoverOf(rows[0]);
     });
   }
+}
+
+async function queryRow(
+  client: TransactionClient,
+  { text, name }: ApplicationStatement,
+  values: Values,
+): Promise<SqlRow> {
+  const { rows } = await client.query((transactionId) => ({ text, name, values: values(transactionId) }));
+  return rows[0] ?? {};
+}
+
+function valuesOfOne(event: StorableEvent, transactionId: string | null): unknown[] {
+  const { id, aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes } = event;
+  return [id, transactionId, aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes];
 }
 
 /** The parameters from $3 on. */
