@@ -12,7 +12,16 @@ import { asEachTenant, emitAsEachTenant, requests, serveTenants, startInRequest 
 
 const HOOKS = ['onDelivered', 'onFailed', 'onDeadLettered', 'onCircuitOpened', 'onCircuitClosed'];
 const ENDPOINT_HOOKS = ['onEndpointCircuitOpened', 'onEndpointCircuitClosed'];
-const COMPUTED_OPTIONS = ['headers', 'delayMs', 'deliverAt', 'dedupeKey', 'dedupeWindowMs', 'cancelKey'];
+const COMPUTED_OPTIONS = [
+  'headers',
+  'each',
+  'moduleHeaders',
+  'delayMs',
+  'deliverAt',
+  'dedupeKey',
+  'dedupeWindowMs',
+  'cancelKey',
+];
 
 /** The steps of these cases use the tenant as their aggregate id. */
 const tenantOf = (event: object): unknown => Reflect.get(event, 'orderId');
