@@ -16,7 +16,7 @@ interface Workload extends Pick<SenderOptions, 'hasRequestIds'> {
 
 /** Without `batch`, a part of the backlog shows the rate. */
 const SINGLE_SHARE = 1 / 4;
-const MOST_LONG_ROUNDS = 3;
+const MOST_LONG_ROUNDS = 2;
 
 export const webhookRate: Target = {
   id: 'webhook-rate',
