@@ -34,6 +34,14 @@ it('only the event that hangs gets the timeout', async () => {
     .toEqual({ a1: 'pending 1', b1: 'done 1', c1: 'done 1' });
 });
 
+it('a call that is slow as a whole, as under load, is not repeated for each event', async () => {
+  const { app, ledger } = await startLedger(ISOLATING);
+  ledger.work = (_names, manager) => manager.query('select pg_sleep(2.3)');
+  await post(app, entriesOf('ab', 1));
+  await app.get(OutboxDispatcher).drain();
+  expect(ledger.calls.map(({ length }) => length)).toEqual([2]);
+});
+
 it('an outage does not lead to a call for each event', async () => {
   const { app, ledger } = await startLedger(ISOLATING);
   ledger.work = () => Promise.reject(new DestinationUnavailableError('down'));

@@ -313,8 +313,8 @@ export interface ListenerBatchOptions {
    */
   readonly groupBy?: (event: ReceivedEvent) => string | number | undefined;
   /**
-   * For independent events. Each has its own `aroundHandler` context, which `runForEvent()` enters. If a call fails or takes
-   * two seconds, its events run alone and concurrently. Default false.
+   * For independent events. Each has its own `aroundHandler` context, which `runForEvent()` enters. If a call fails or waits
+   * there for two seconds, its events run alone and concurrently. Default false.
    */
   readonly isolate?: boolean;
 }

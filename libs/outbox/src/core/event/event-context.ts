@@ -1,7 +1,7 @@
 import { type ReceivedEvent, runCausedBy } from './envelope.js';
 
 /** Calls `work` synchronously, in the async context of one event. */
-export type EnterContext = <T>(work: () => T) => T;
+export type EnterContext = <T>(work: () => Promise<T>) => Promise<T>;
 
 /** By the headers of an event, which a shallow copy of its envelope shares. */
 const contexts = new WeakMap<object, EnterContext>();

@@ -45,6 +45,8 @@ export class BatchRun {
   /** Resolves when the last transaction has ended, which can be after `run()` has resolved. */
   finished: Promise<void> = Promise.resolve();
   hasMetOutage = false;
+  /** With `batch.isolate`, counts the unfinished calls of `runForEvent()`. */
+  readonly eventWork = { running: 0 };
   private readonly failedAggregates = new Set<string | undefined>();
   private running: readonly Item[] = [];
   private calls = 0;
@@ -144,7 +146,7 @@ export class BatchRun {
         };
         const around = options.aroundHandler;
         return isSeparate
-          ? runInSeparateContexts(fresh, { around, manager }, work)
+          ? runInSeparateContexts(fresh, { around, manager, eventWork: this.eventWork }, work)
           : runInBatchContext(fresh, around, work);
       };
       await service.processBatch(handler.consumer, events, callWith, this.signal);

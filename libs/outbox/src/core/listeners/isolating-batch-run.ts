@@ -8,9 +8,10 @@ import { BatchRun } from './batch-run.js';
 import type { Listener } from './listener.js';
 import { needsOwnTransaction } from './separate-contexts.js';
 
-const SHARED_CALL_MS = 2000;
+const SHARED_WAIT_MS = 2000;
+const SAMPLE_MS = 100;
 /** A call that starts later than this has not had its time, so a timeout costs it no attempt. */
-const LATE_START_MS = SHARED_CALL_MS + 1000;
+const LATE_START_MS = SHARED_WAIT_MS + 1000;
 
 /** The ordered events of one aggregate, or one unordered event. */
 type Chain = readonly BatchDelivery[];
@@ -18,7 +19,7 @@ type Chain = readonly BatchDelivery[];
 /**
  * Takes the events of one claim through a listener with `batch.isolate`, in two steps:
  *
- * 1. Together: the events that have not failed before share one call. It is rolled back if it fails or is slow.
+ * 1. Together: the events that have not failed before share one call. It is rolled back if it fails or an event is slow.
  * 2. Alone: each remaining event gets its own call. These run concurrently, as far as there are free slots, so one that
  *    hangs delays only the later events of its aggregate.
  *
@@ -61,13 +62,17 @@ export class IsolatingBatchRun {
     return attempt <= 1 && !this.smallerSizes.has(event.id) && this.listener.takes(event);
   }
 
+  /** Only waits inside `runForEvent()` count. The rest is slow under load, which a call for each event would increase. */
   private async callTogether(deliveries: readonly BatchDelivery[]): Promise<void> {
     const limit = new AbortController();
-    const giveUp = (): void =>
-      limit.abort(new DeliveryError(`the batch took over ${SHARED_CALL_MS} ms, so each of its events runs alone.`));
-    const timer = setTimeout(giveUp, SHARED_CALL_MS);
+    let waitedMs = 0;
+    const timer = setInterval(() => {
+      if (this.runs.some(({ eventWork }) => eventWork.running > 0)) waitedMs += SAMPLE_MS;
+      if (waitedMs < SHARED_WAIT_MS) return;
+      limit.abort(new DeliveryError(`the batch has waited ${waitedMs} ms for single events, so each runs alone.`));
+    }, SAMPLE_MS);
     await this.call(deliveries, limit);
-    clearTimeout(timer);
+    clearInterval(timer);
   }
 
   /** One chain at a time runs in the caller's slot, so that there is progress even if no other slot becomes free. */

@@ -6,9 +6,17 @@ import { type EnterContext, keepContext } from '../event/event-context.js';
 import { type AroundHandler, runInEventContext } from '../inbox/handler-context.js';
 import { runIsolated } from '../support/background.js';
 import { ConfigurationError } from '../support/errors.js';
+import { whenSettled } from '../support/timing.js';
 import { inTraceOf } from '../telemetry/inbox-telemetry.js';
 import { ambient, currentContext } from '../transaction/ambient-context.js';
 import { statementActivityOf } from '../transaction/outer-transaction.js';
+
+interface SharedCall {
+  readonly around: AroundHandler | undefined;
+  readonly manager: EntityManager;
+  /** Counts the unfinished calls of `runForEvent()`. */
+  readonly eventWork: { running: number };
+}
 
 /** Hooks that were seen to wait or to use the transaction before `next()`. */
 const hooksWithIo = new WeakSet<AroundHandler>();
@@ -26,7 +34,7 @@ export function needsOwnTransaction(around: AroundHandler | undefined): boolean 
  */
 export async function runInSeparateContexts<T>(
   events: readonly ReceivedEvent[],
-  { around, manager }: { readonly around: AroundHandler | undefined; readonly manager: EntityManager },
+  { around, manager, eventWork }: SharedCall,
   handler: () => Promise<T>,
 ): Promise<T> {
   const hooks: Promise<unknown>[] = [];
@@ -35,7 +43,7 @@ export async function runInSeparateContexts<T>(
     new Promise((resolve, reject) => {
       const next = (): Promise<T> => {
         resolve('entered');
-        return handled.finally(keepContext(event, captureContext()));
+        return handled.finally(keepContext(event, captureContext(eventWork)));
       };
       const hook = runIsolated(() => inTraceOf(event, () => runInEventContext({ event }, around, next)));
       hook.catch(reject);
@@ -67,10 +75,14 @@ export async function runInSeparateContexts<T>(
 }
 
 /** The current async context, except for the transaction: the code that enters it may be in a nested one. */
-function captureContext(): EnterContext {
+function captureContext(eventWork: SharedCall['eventWork']): EnterContext {
   const resource = new AsyncResource('OutboxEventContext');
   return (work) => {
     const transactions = currentContext();
-    return resource.runInAsyncScope(() => ambient.run(transactions, work));
+    eventWork.running += 1;
+    const result = resource.runInAsyncScope(() => ambient.run(transactions, work));
+    return whenSettled(result, () => {
+      eventWork.running -= 1;
+    });
   };
 }
