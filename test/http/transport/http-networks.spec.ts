@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer as createHttpServer } from 'node:http';
 import { createServer, type ServerOptions } from 'node:https';
 import type { LookupFunction } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
+import { type HttpAttempt, HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { publishOne } from '../../core/transport/transport-events.js';
 import { loadExample } from '../../docs/load-example.js';
@@ -135,6 +136,95 @@ describe('a proxy', () => {
     proxy.behavior = 'tunnel';
     await eventually(async () => expect(await publishOne(transport)).toEqual({ kind: 'delivered' }));
   });
+});
+
+describe('onAttempt', () => {
+  async function attempt(options: HttpTransportOptions) {
+    const attempts: HttpAttempt[] = [];
+    const outcome = await publishOne(open({ ...options, onAttempt: (_, one) => attempts.push(one) }));
+    expect(attempts).toHaveLength(1);
+    return { ...attempts[0], isOwnFault: outcome.kind === 'unreachable' && outcome.isOwnFault === true };
+  }
+
+  /** Responds to the first bytes of a connection with `text` and closes it, or stays silent without one. */
+  async function rawHost(text?: string): Promise<string> {
+    const server = createHttpServer().removeAllListeners('connection');
+    server.on('connection', (socket) =>
+      socket.on('error', () => undefined).once('data', () => text && socket.end(text)),
+    );
+    return `hooks.test:${await listenDuringTest(server)}`;
+  }
+
+  async function closedUrl(): Promise<string> {
+    const server = await startRecordingServer();
+    await server.close();
+    return server.url.replace('127.0.0.1', 'hooks.test');
+  }
+
+  const fail = (): never => {
+    throw new Error('broken');
+  };
+  const soon = { timeoutMs: 400 };
+
+  it("reports the status, the headers and the start of the body, and a receiver's 407 is not the sender's fault", async () => {
+    const url = `http://${await rawHost(`HTTP/1.1 407 No\r\n\r\n${'x'.repeat(100_000)}`)}`;
+    expect(await attempt({ url, headers: { 'X-Key': 'k' } })).toEqual({
+      status: 407,
+      durationMs: expect.any(Number),
+      requestHeaders: expect.objectContaining({ 'x-key': 'k' }),
+      responseStart: Buffer.alloc(16_384, 'x'),
+      isOwnFault: false,
+    });
+  });
+
+  it.each<[string, string, () => Promise<Partial<HttpTransportOptions>>]>([
+    ['an invalid URL', 'address', async () => ({ url: () => 'nonsense' })],
+    ['a refused address', 'address', async () => ({ ssrfGuard: true })],
+    ['a failed lookup', 'address', async () => ({ lookup: (_, __, done) => done(new Error('no'), '') })],
+    ['a silent lookup', 'address', async () => ({ ...soon, lookup: () => undefined })],
+    ['a refused address behind a proxy', 'address', async () => ({ ssrfGuard: true, proxy: await closedUrl() })],
+    ['a closed port', 'connection', async () => ({})],
+    ['an untrusted certificate', 'tls', async () => ({ url: `https://hooks.test:${await startReceiver()}`, tls: {} })],
+    ['a server without TLS', 'tls', async () => ({ url: `https://${await rawHost('nonsense')}` })],
+    ['a silent server', 'timeout', async () => ({ ...soon, url: `http://${await rawHost()}` })],
+    ['a server without HTTP', 'incomplete', async () => ({ url: `http://${await rawHost('nonsense')}` })],
+    [
+      'a cut body',
+      'incomplete',
+      async () => ({ url: `http://${await rawHost('HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\nx')}` }),
+    ],
+    ['a failing headers function', 'sender', async () => ({ headers: fail })],
+    ["a proxy's 502", 'connection', async () => ({ proxy: `http://${await rawHost('HTTP/1.1 502 No\r\n\r\n')}` })],
+    ["a proxy's 403", 'connection', async () => ({ proxy: `http://${await rawHost('HTTP/1.1 403 No\r\n\r\n')}` })],
+    ['a proxy that waits for the receiver', 'timeout', async () => ({ ...soon, proxy: `http://${await rawHost()}` })],
+  ])('reports %s as "%s", without isOwnFault', async (_, failure, options) => {
+    expect(await attempt({ url: await closedUrl(), ...(await options()) })).toMatchObject({
+      failure,
+      isOwnFault: false,
+    });
+  });
+
+  it.each<[string, () => Promise<Partial<HttpTransportOptions>>]>([
+    ['is down', async () => ({ proxy: await closedUrl() })],
+    ['responds 407', async () => ({ proxy: `http://${await rawHost('HTTP/1.1 407 No\r\n\r\n')}` })],
+    ['never completes its handshake', async () => ({ ...soon, proxy: `https://${await rawHost()}` })],
+  ])('reports a proxy that %s as the fault of the sender', async (_, options) => {
+    expect(await attempt({ url: await closedUrl(), ...(await options()) })).toMatchObject({
+      failure: 'sender',
+      isOwnFault: true,
+    });
+  });
+
+  it.each([fail, async () => fail()])(
+    'cannot change the outcome, and is not called for a held event (%#)',
+    async (broken) => {
+      const onAttempt = vi.fn(broken);
+      const transport = open({ url: `https://127.0.0.1:${await startReceiver()}`, onAttempt });
+      expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
+      expect(await publishOne(transport, undefined, AbortSignal.abort())).toEqual({ kind: 'held' });
+      expect(onAttempt).toHaveBeenCalledOnce();
+    },
+  );
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import { lookup as systemLookup } from 'node:dns';
+import dns, { lookup as systemLookup } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import { isolated } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
@@ -14,6 +14,7 @@ import { type HttpTlsOptions, requireSecureContext } from './client-tls.js';
 import { type CredentialOptions, type PerEvent, requireStaticHeaders } from './credentials.js';
 import { type HttpAttempt, ignoringErrors, RESPONSE_START_BYTES } from './http-attempt.js';
 import { requireProxyUrl } from './proxy-connector.js';
+import { queuedLookup } from './queued-lookup.js';
 import type { HttpResponseHead } from './response-outcome.js';
 import { WebhookSigner } from './webhook-signer.js';
 
@@ -105,11 +106,14 @@ const MAX_TIMER_MS = 2_147_483_647;
 
 export type ResolvedHttpOptions = Readonly<ReturnType<typeof resolveHttpOptions>>;
 
-export function resolveHttpOptions(options: HttpTransportOptions) {
+export function resolveHttpOptions(options: HttpTransportOptions, closing: AbortSignal = new AbortController().signal) {
   warnAboutUnknownOptions('HttpTransport', options, OPTION_NAMES);
   const addressPolicy = resolvePolicy(options);
   const isFixed = typeof options.url !== 'function';
   const lookup = options.lookup && isolated(options.lookup);
+  const timeoutMs = wholeOption('timeoutMs', options.timeoutMs ?? 10_000, 1);
+  const isOwnHost = isFixed && addressPolicy === undefined;
+  const resolve = lookup ?? (isOwnHost ? undefined : defaultLookup(addressPolicy, timeoutMs, closing));
   return {
     url: typeof options.url === 'function' ? isolated(options.url) : fixedTarget(options.url, addressPolicy),
     endpoint: resolveEndpoint(options),
@@ -120,7 +124,7 @@ export function resolveHttpOptions(options: HttpTransportOptions) {
     secureContext: options.tls && requireSecureContext(options.tls),
     proxy:
       options.proxy === undefined ? undefined : { url: requireProxyUrl(options.proxy), ca: options.tls?.ca, lookup },
-    timeoutMs: wholeOption('timeoutMs', options.timeoutMs ?? 10_000, 1),
+    timeoutMs,
     maxResponseBytes: wholeOption('maxResponseBytes', options.maxResponseBytes ?? 65_536, 0),
     maxRetryAfterMs: wholeOption('maxRetryAfterMs', options.maxRetryAfterMs ?? 3_600_000, 1),
     unreachableDelayMs:
@@ -133,8 +137,19 @@ export function resolveHttpOptions(options: HttpTransportOptions) {
     keptResponseBytes: options.onAttempt ? RESPONSE_START_BYTES : 0,
     /** Undefined if the SSRF guard is off. */
     addressPolicy,
-    lookup: addressPolicy === undefined ? lookup : guardedLookup(lookup ?? systemLookup, addressPolicy),
+    lookup: resolve && addressPolicy ? guardedLookup(resolve, addressPolicy) : resolve,
+    /** Whether `checkUrl()` resolves host names. */
+    checksHostNames: addressPolicy !== undefined || lookup !== undefined,
   };
+}
+
+/** The system's resolver. The hosts in `ssrfGuard.allow` are the operator's own, so they wait for no other name. */
+function defaultLookup(policy: AddressPolicy | undefined, timeoutMs: number, closing: AbortSignal): LookupFunction {
+  // Like a socket, read `dns.lookup` for each call, because the application may replace it.
+  if (policy === undefined) return queuedLookup((...args) => dns.lookup(...args), timeoutMs, closing);
+  const direct: LookupFunction = systemLookup;
+  const queued = queuedLookup(direct, timeoutMs, closing);
+  return (hostname, options, callback) => (policy.allowsHost(hostname) ? direct : queued)(hostname, options, callback);
 }
 
 function resolveEndpoint({ url, endpoint }: HttpTransportOptions): HttpTransportOptions['endpoint'] {

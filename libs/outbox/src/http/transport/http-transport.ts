@@ -38,7 +38,7 @@ export class HttpTransport implements Transport {
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: HttpTransportOptions) {
-    this.#options = resolveHttpOptions(options);
+    this.#options = resolveHttpOptions(options, this.#closing.signal);
     const { url, connections } = this.#options;
     const target = url instanceof URL ? url : new Endpoints(url, this.#options);
     this.#target = target;
@@ -68,10 +68,10 @@ export class HttpTransport implements Transport {
    * @throws TargetRefusedError if the URL is invalid or blocked, or if its host name cannot be resolved within `timeoutMs`.
    */
   async checkUrl(url: string): Promise<void> {
-    const { addressPolicy, lookup, timeoutMs } = this.#options;
+    const { addressPolicy, checksHostNames, lookup, timeoutMs } = this.#options;
     const { hostname } = parseTarget(url, addressPolicy);
     const isAddress = hostname.startsWith('[') || isIP(hostname) !== 0;
-    if (isAddress || lookup === undefined) return;
+    if (isAddress || !checksHostNames || lookup === undefined) return;
     const resolving = new Promise((resolve) => lookup(hostname, {}, resolve));
     const failure = await untilAborted(resolving, AbortSignal.timeout(timeoutMs), () => 'timeout');
     if (failure instanceof TargetRefusedError) throw failure;
