@@ -82,6 +82,31 @@ describe('outbox doctor', () => {
     destinations: { memory: { transport: new MemoryTransport(), ...given } },
   });
 
+  it('reports no orphans for the listeners of WebhooksModule, unless the module was removed', async () => {
+    await database.query(`insert into outbox_destination (destination, is_external)
+      values ('customer-webhooks', true), ('customer-webhooks-fan-out', false), ('removed', false)`);
+    await queued(0, 'customer-webhooks-fan-out');
+    await queued(0, 'customer-webhooks-unsent');
+    expect(await ask('orphans')).toMatchObject({ status: 'ok' });
+    await queued(0, 'removed');
+    expect((await ask('orphans'))?.found).toContain('for removed, which');
+    await database.query('update outbox_destination set unconfigured_at = now()');
+    expect((await ask('orphans'))?.found).toContain('customer-webhooks-fan-out');
+  });
+
+  it('names the dead letters that hold back retention in a warning, also those of external endpoints', async () => {
+    await database.query(`insert into outbox_destination (destination, is_external) values ('hooks', true)`);
+    for (const age of ['20 days', '19 days', '1 day']) await queued(1, 'hooks', age);
+    await database.query(`update outbox_delivery set endpoint = 'acme'`);
+    await queued(1, 'memory', '15 days');
+    await queued(0, 'memory', '15 days');
+    expect(await ask('old dead letters')).toBeUndefined();
+    expect(await ask('old dead letters', { retainForMs: 10 * DAY_MS })).toMatchObject({
+      status: 'warning',
+      found: expect.stringContaining('10 days: 2 at hooks (endpoint acme), 1 at memory'),
+    });
+  });
+
   type Case = readonly [
     check: string,
     wrong: Configuration,

@@ -8,6 +8,8 @@ export interface DestinationMarks {
   readonly unconfigured: readonly string[];
   /** Destinations that a dispatcher with another configuration serves. */
   readonly servedElsewhere: readonly string[];
+  /** Those of `servedElsewhere` that have `externalEndpoints`. */
+  readonly external: readonly string[];
 }
 
 /** Records which destinations a starting dispatcher lacks, for tools that cannot see its configuration or its listeners. */
@@ -24,5 +26,6 @@ export async function listMarks(client: SqlClient, names: OutboxNames): Promise<
   return {
     unconfigured: rows.filter((row) => row.is_unconfigured).map((row) => String(row.destination)),
     servedElsewhere: rows.filter((row) => !row.is_unconfigured).map((row) => String(row.destination)),
+    external: rows.filter((row) => row.is_external && !row.is_unconfigured).map((row) => String(row.destination)),
   };
 }

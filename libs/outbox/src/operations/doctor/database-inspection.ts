@@ -21,6 +21,12 @@ interface IndexState {
   readonly isUsable: boolean;
 }
 
+interface DeadLetterCount {
+  readonly destination: string;
+  readonly endpoint: string | undefined;
+  readonly count: number;
+}
+
 /** `role` can use `relation` because of a grant to `grantee`. Relation and grantee are quoted for SQL. */
 interface Grant {
   readonly relation: string;
@@ -133,6 +139,11 @@ export class DatabaseInspection {
   /** An age is undefined if there is no event or no dead letter. */
   ages(names: OutboxNames): Promise<{ readonly oldestEventMs?: number; readonly oldestDeadMs?: number }> {
     return this.one(sql.readAgesSql(names));
+  }
+
+  /** Counts by destination and endpoint, oldest first. */
+  oldDeadLetters(names: OutboxNames, olderThanMs: number): Promise<readonly DeadLetterCount[]> {
+    return this.all(sql.countOldDeadLettersSql(names), [olderThanMs]);
   }
 
   /** The destinations with pending deliveries or dead letters. */

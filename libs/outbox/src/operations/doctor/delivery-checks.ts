@@ -88,7 +88,7 @@ export const orphansCheck: Check = {
     // Skip a process that only emits: it serves no destination, and may lack the privilege to read the queue.
     if (outbox === undefined || outbox.options?.dispatcher.enabled === false) return undefined;
     const { options } = outbox;
-    const { unconfigured, servedElsewhere } = await database.destinationMarks(outbox.names);
+    const { unconfigured, servedElsewhere, external } = await database.destinationMarks(outbox.names);
     // Without a configuration, rely on the destinations that dispatchers have marked as unconfigured.
     if (options === undefined && unconfigured.length === 0) return undefined;
     const destinations = new Set(options?.destinations.keys());
@@ -97,8 +97,14 @@ export const orphansCheck: Check = {
         if (!unconfigured.includes(destination)) destinations.add(destination);
       }
     }
+    // The CLI cannot see feature modules. WebhooksModule names its listeners after its external destination.
+    const features = external.filter((name) => !options?.destinations.has(name));
+    const isOfFeature = (name: string): boolean =>
+      !unconfigured.includes(name) && features.some((feature) => name.startsWith(`${feature}-`));
     const isUnknown = (name: string): boolean =>
-      options === undefined ? unconfigured.includes(name) : !destinations.has(name) && !servedElsewhere.includes(name);
+      options === undefined
+        ? unconfigured.includes(name)
+        : !destinations.has(name) && !servedElsewhere.includes(name) && !isOfFeature(name);
     const queued = (await database.queuedDestinations(outbox.names)).filter(isUnknown);
     const scheduled = (await database.scheduledDestinations(outbox.names)).filter(isUnknown);
     const unknown = [...new Set([...queued, ...scheduled])];

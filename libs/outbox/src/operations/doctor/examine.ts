@@ -17,7 +17,7 @@ import { leaseCheck, orphansCheck, retryScheduleCheck, servedRoutesCheck } from 
 import type { Examined } from './examined.js';
 import { type Check, type CheckResult, type Finding, ok, problem, warning } from './finding.js';
 import { namesInWords } from './in-words.js';
-import { dedupeWindowCheck, partitionsCheck, retentionCheck } from './retention-checks.js';
+import { dedupeWindowCheck, oldDeadLettersCheck, partitionsCheck, retentionCheck } from './retention-checks.js';
 import { clockCheck, durabilityCheck, poolerCheck, poolShareCheck, vacuumCheck } from './server-checks.js';
 
 /** Not run at startup, where `ensureSchema` makes the same check. */
@@ -195,6 +195,7 @@ const TABLE_CHECKS: readonly Check[] = [
   retryScheduleCheck,
   dedupeWindowCheck,
   retentionCheck,
+  oldDeadLettersCheck,
   partitionsCheck,
   servedRoutesCheck,
   orphansCheck,

@@ -54,6 +54,19 @@ export function readAgesSql(names: OutboxNames): string {
   ${age(`(select min(d.created_at) from ${names.delivery} d where d.status = ${DEAD} and d.destination not in (${external}))`)} as oldest_dead_ms`;
 }
 
+/**
+ * Counts the dead letters that were queued more than $1 ms ago, by destination and endpoint, oldest first. Reads all dead
+ * letters; locks nothing. In older tables without the column `endpoint`, that name refers to the outer null.
+ */
+export function countOldDeadLettersSql(names: OutboxNames): string {
+  return `select dead.destination, dead.endpoint, count(*)::int as count
+from (select null::text as endpoint) fallback
+cross join lateral (select d.destination, endpoint, d.created_at from ${names.delivery} d
+  where d.status = ${DEAD} and d.created_at < now() - $1 * interval '1 millisecond') dead
+group by dead.destination, dead.endpoint
+order by min(dead.created_at), dead.destination, dead.endpoint`;
+}
+
 /** The conditions of the partial indexes that begin with the destination. */
 const QUEUES = {
   unordered: `d.status = ${PENDING} and d.lane is null`,

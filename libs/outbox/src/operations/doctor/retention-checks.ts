@@ -3,7 +3,7 @@ import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { coversDay, startOfDay } from '../partitions/log-layout.js';
 import type { Examined, ExaminedInbox, ExaminedOutbox } from './examined.js';
 import { type Check, type CheckResult, ok, problem, warning } from './finding.js';
-import { durationInWords as words } from './in-words.js';
+import { namesInWords, durationInWords as words } from './in-words.js';
 
 /** An event that is redelivered after its inbox record was pruned is applied twice. */
 export const dedupeWindowCheck: Check = {
@@ -101,6 +101,28 @@ export const retentionCheck: Check = {
       );
     }
     return ok(`delivered events are kept for ${words(retainForMs)}; ${oldest}`);
+  },
+};
+
+/** The period that `retentionCheck` suggests for `outbox retention run`. */
+const SUGGESTED_RETENTION_MS = 30 * DAY_MS;
+
+/** Retention keeps the event of a dead letter. Health does not show the dead letters of external endpoints. */
+export const oldDeadLettersCheck: Check = {
+  name: 'old dead letters',
+  runsAtStartup: false,
+  async inspect({ database, outbox }) {
+    if (outbox === undefined) return undefined;
+    const { names, retainForMs = SUGGESTED_RETENTION_MS } = outbox;
+    const groups = await database.oldDeadLetters(names, retainForMs);
+    if (groups.length === 0) return undefined;
+    const places = groups.map(
+      ({ destination, endpoint, count }) => `${count} at ${destination}${endpoint ? ` (endpoint ${endpoint})` : ''}`,
+    );
+    return warning(
+      `dead letters keep retention from removing events older than ${words(retainForMs)}: ${namesInWords(places)}`,
+      'Redrive or discard them with `outbox dead-letters`, which selects by --destination and --endpoint.',
+    );
   },
 };
 

@@ -54,7 +54,8 @@ where destination in (
  * configuration may lack them. Reads `is_external` through JSON, because older tables lack the column. Locks nothing.
  */
 export function listMarksSql({ destination }: OutboxNames): string {
-  return `select destination, unconfigured_at <= now() as is_unconfigured from ${destination} t
+  return `select destination, unconfigured_at <= now() as is_unconfigured, to_jsonb(t) ->> 'is_external' = 'true' as is_external
+from ${destination} t
 where unconfigured_at is not null or to_jsonb(t) ->> 'is_external' = 'true'`;
 }
 
