@@ -1,14 +1,17 @@
 import { AssertionError } from 'node:assert';
 import type { INestApplicationContext } from '@nestjs/common';
 import type { DispatchSummary } from '../core/dispatch/dispatch-summary.js';
+import { runDetached } from '../core/support/background.js';
 import { ConfigurationError } from '../core/support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../core/support/options.js';
-import { waitFor } from '../core/support/timing.js';
+import { resolvesWithin, waitFor } from '../core/support/timing.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
 import type { UnfinishedDelivery } from './test-store.js';
 
 /** The pause after a round that claimed nothing, as happens while a destination is unreachable. */
 const ROUND_WAIT_MS = 20;
+/** How long the calls that run at the timeout get to finish, so that the result counts them. */
+const LAST_CALLS_MS = 1000;
 const SHOWN_DELIVERIES = 20;
 
 /** The retry handling, timeout and outbox of `drain()`. */
@@ -33,7 +36,8 @@ export interface Drained extends DispatchSummary {
 
 /**
  * Dispatches committed events in this process until none is due. Set `dispatcher: { schedule: false }` so that the loop
- * does not dispatch concurrently.
+ * does not dispatch concurrently. Events that the deliveries emit follow, for up to 20 rounds or until the timeout; the
+ * rest of them is returned in `left`.
  *
  * @throws AssertionError on timeout, with the remaining deliveries; ConfigurationError inside a transaction, if the
  *   dispatcher is disabled, or if the DataSource has no outbox.
@@ -50,12 +54,22 @@ export async function drain(app: INestApplicationContext, options: DrainOptions 
     if (first === undefined) throw await notFinished(outbox, timeoutMs);
     return first.value;
   };
+  const drainOnce = async (): Promise<DispatchSummary> => {
+    // biome-ignore lint/complexity/useLiteralKeys: the method is private, to keep it out of the public API.
+    const run = outbox.dispatcher['createDrain']();
+    const running = runDetached(() => run.run(timeoutMs));
+    await Promise.race([running, tooLate]);
+    run.stopFollowUps();
+    if (!run.isFollowingUp || retries === 'now') return inTime(running);
+    await resolvesWithin(LAST_CALLS_MS, running);
+    return run.summary;
+  };
   try {
-    let total = await inTime(outbox.dispatcher.drain());
+    let total = await drainOnce();
     while (retries === 'now' && (await outbox.store.unfinished()).some(isRetried)) {
       await outbox.store.endOutageWaits();
       await outbox.store.makeRetriesDue();
-      const round = await inTime(outbox.dispatcher.drain());
+      const round = await drainOnce();
       total = add(total, round);
       if (round.claimed === 0) await inTime(waitFor(ROUND_WAIT_MS, over.signal));
     }

@@ -355,6 +355,8 @@ export interface EndpointReport {
 export interface FailureReport extends DeliveryReport {
   /** What the listener, client or transport threw. If nothing was thrown, a DeliveryError that describes the failure. */
   readonly error: unknown;
+  /** In `onDeadLettered`: true if the destination has `externalEndpoints`, as customer webhooks do. Otherwise absent. */
+  readonly isExternal?: boolean;
 }
 
 /** Observers of delivery. They are not awaited, and what they throw is only logged. */

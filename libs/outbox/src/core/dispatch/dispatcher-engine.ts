@@ -61,6 +61,10 @@ export class DispatcherEngine {
     const onDead = (type: string | undefined): OnDead =>
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
     const hooks = detachHooks(options.hooks ?? {}, unfinished, (line) => logger.warn(line));
+    const externalHooks: typeof hooks = {
+      ...hooks,
+      onDeadLettered: (report) => hooks.onDeadLettered?.({ ...report, isExternal: true }),
+    };
     const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
     const memory = new MemoryBudget();
     const limiter = new CallLimiter();
@@ -79,7 +83,7 @@ export class DispatcherEngine {
         crashTurns,
         log,
         telemetry: telemetry.ofDestination(destination.name),
-        hooks,
+        hooks: destination.externalEndpoints ? externalHooks : hooks,
         owner,
         onDead,
         random: systemRandom,
@@ -123,8 +127,13 @@ export class DispatcherEngine {
     );
   }
 
-  async drain(): Promise<DispatchSummary> {
-    return this.sum(this.dispatches.map((dispatch) => dispatch.drain(this.draining.signal, this.cutOff.signal)));
+  /**
+   * @param destinations default: all.
+   * @param ending stops the claims. It must abort when `this.ending` does, or earlier.
+   */
+  async drain(destinations?: ReadonlySet<string>, ending: AbortSignal = this.ending): Promise<DispatchSummary> {
+    const chosen = this.dispatches.filter(({ name }) => destinations?.has(name) ?? true);
+    return this.sum(chosen.map((dispatch) => dispatch.drain(ending, this.cutOff.signal)));
   }
 
   /**

@@ -13,8 +13,9 @@ import type { ShutdownOrder } from '../support/shutdown.js';
 import { monotonicMs } from '../support/timing.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import type { TransportHost } from '../transport/transport.js';
-import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
+import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
+import { Drain } from './drain.js';
 import { DispatchSchedule } from './wake-up/dispatch-schedule.js';
 import { WakeUp } from './wake-up/wake-up.js';
 
@@ -143,24 +144,18 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   }
 
   /**
-   * Dispatches until no event is due. Events that wait for a retry are not due.
+   * Dispatches until no event is due. Events that wait for a retry are not due. It then dispatches the events that
+   * its deliveries have emitted in this process, for up to 20 rounds or 10 seconds, and leaves the rest queued.
    *
    * @throws ConfigurationError if the dispatcher is disabled or not running.
    */
   async drain(): Promise<DispatchSummary> {
-    return runDetached(() => this.drainWithScheduled(this.requireEngine()));
+    return runDetached(() => this.createDrain().run());
   }
 
-  private async drainWithScheduled(engine: DispatcherEngine): Promise<DispatchSummary> {
-    const { ending } = engine;
-    let total = nothingDispatched;
+  private createDrain(engine: DispatcherEngine = this.requireEngine()): Drain {
     this.hasHandedOver = false;
-    await this.scheduled?.promoteAll();
-    while (!ending.aborted) {
-      total = addSummaries(total, await engine.drain());
-      if (!(await this.scheduled?.promoteAll())) break;
-    }
-    return total;
+    return new Drain(engine, this.scheduled, this.parts.emitted);
   }
 
   /**
@@ -187,7 +182,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     }
     this.isTicking = true;
     try {
-      await this.drainWithScheduled(engine);
+      await this.createDrain(engine).run();
     } catch (error) {
       this.logger.error('scheduled dispatch failed', error);
     } finally {
