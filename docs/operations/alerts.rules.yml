@@ -26,6 +26,14 @@ groups:
           summary: Events are queued for {{ $labels.messaging_destination_name }}, and none was delivered for ten minutes.
           description: Run "outbox status". "unreachable" is an outage, "undecided" is an outage or bad events, and "stopped" alone means that no dispatcher is running.
 
+      - alert: OutboxSenderIsAtFault
+        expr: max by (messaging_destination_name) (outbox_sender_fault) > 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: Events for {{ $labels.messaging_destination_name }} wait because of a fault on the sending side.
+          description: The proxy is unreachable or rejects its credentials, or an endpoint's secret cannot be read. "outbox status" shows the error.
+
       - alert: OutboxIsNotSeen
         expr: absent(outbox_backlog_oldest_age)
         for: 5m

@@ -53,6 +53,22 @@ describe('outbox metrics', () => {
     expect(await emitted('order.noted')).toBe(2);
   });
 
+  it("the gauge of the sender's faults is 1 while an event waits because of one", async () => {
+    answer = () => ({ kind: 'unreachable', error: 'no key', isOwnFault: true });
+    await queue.emit(noted(randomUUID()));
+    await queue.dispatcher.dispatchOnce();
+    expect(await telemetry.value('outbox.sender.fault', destination)).toBe(1);
+    const duringProbe: unknown[] = [];
+    answer = async () => {
+      duringProbe.push(await telemetry.value('outbox.sender.fault', destination));
+      return { kind: 'delivered' };
+    };
+    await queue.makeDue();
+    await queue.dispatcher.drain();
+    expect(duringProbe).toEqual([1]);
+    expect(await telemetry.value('outbox.sender.fault', destination)).toBe(0);
+  });
+
   it('an event that was rolled back to a savepoint is not counted', async () => {
     const before = (await emitted('order.noted')) ?? 0;
     await queue.outbox.transaction(async (manager) => {

@@ -27,7 +27,7 @@ export type Store = Omit<
   'finalizeMany' | 'sweep' | 'retryEarly' | 'countWaitingRetries' | 'markIsolated' | 'refundRate'
 > &
   Pick<DeliveryStore, 'finalize'> &
-  Omit<ReceiverStore, 'read' | 'takeProbe'>;
+  Omit<ReceiverStore, 'read' | 'takeProbe' | 'clearOwnFault'>;
 
 interface Watched<T> {
   readonly answer: T;
@@ -94,6 +94,10 @@ export class CheckedStore
 
   read(): Promise<readonly ReceiverState[]> {
     throw new Error('the simulated transport has no endpoints');
+  }
+
+  clearOwnFault(): Promise<void> {
+    return Promise.reject(new Error('the simulation has no faults of the sender'));
   }
 
   takeProbe(): Promise<boolean> {

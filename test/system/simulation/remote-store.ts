@@ -109,6 +109,10 @@ export class RemoteStore implements DispatchStore, ReceiverStore {
     return this.call('read receivers', (store) => store.read(destination, keys));
   }
 
+  clearOwnFault(): Promise<void> {
+    return Promise.reject(new Error('the simulation has no faults of the sender'));
+  }
+
   takeProbe(destination: string, receiver: string, leaseMs: number): Promise<boolean> {
     return this.call('take probe', (store) => store.takeProbe(destination, receiver, leaseMs));
   }

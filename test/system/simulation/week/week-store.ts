@@ -89,6 +89,10 @@ export class WeekStore extends InMemoryDeliveryStore implements DispatchStore, R
     });
   }
 
+  clearOwnFault(): Promise<void> {
+    return Promise.reject(new Error('the simulation has no faults of the sender'));
+  }
+
   async takeProbe(_: string, receiver: string, leaseMs: number) {
     const state = this.stateOf(receiver);
     if (state.failures === 0 || state.resumeAt > this.rows.clock()) return false;

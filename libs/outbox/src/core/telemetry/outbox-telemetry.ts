@@ -61,6 +61,20 @@ export class OutboxTelemetry {
     return () => meter.removeBatchObservableCallback(observe, gauges);
   }
 
+  /** Reads the sender's own faults whenever metrics are collected. Returns a function that stops observing. */
+  observeOwnFaults(read: () => Promise<readonly OwnFaultFigures[]>): () => void {
+    const gauge = libraryMeter().createObservableGauge('outbox.sender.fault', {
+      unit: '{fault}',
+      description: '1 while events wait because of a fault of the sender, such as its proxy, otherwise 0.',
+    });
+    const observe: Parameters<typeof gauge.addCallback>[0] = async (result) => {
+      for (const { destination, hasOwnFault } of await read())
+        result.observe(hasOwnFault ? 1 : 0, { ...this.base, [ATTRIBUTES.destination]: destination });
+    };
+    gauge.addCallback(observe);
+    return () => gauge.removeCallback(observe);
+  }
+
   /**
    * Reads the relay whenever metrics are collected. In poll mode `read` returns undefined, and nothing is reported.
    * Returns a function that stops observing.
@@ -144,6 +158,11 @@ export interface BacklogFigures {
   readonly dead: number;
   /** Undelivered events by their number of attempts. */
   readonly attempts: ReadonlyMap<number, number>;
+}
+
+export interface OwnFaultFigures {
+  readonly destination: string;
+  readonly hasOwnFault: boolean;
 }
 
 export interface RelayFigures {

@@ -29,8 +29,9 @@ export interface HealthThresholds {
 export type HealthStatus = 'up' | 'degraded' | 'down';
 
 /**
- * A cause of a status other than `up`. `unreachable`: a certain outage. `undecided`: refusals such as 503, which spend
- * no attempts. `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
+ * A cause of a status other than `up`. `unreachable`: a certain outage, or a fault of the sender such as its proxy.
+ * `undecided`: refusals such as 503, which spend no attempts.
+ * `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
  * failing endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
  * scheduled for a destination that no running dispatcher has.
  */
@@ -93,7 +94,7 @@ export function assessDestination(
   const counted = backlog.find((entry) => entry.destination === destination);
   const { dead, expiredLeases } = counted ?? signs;
   const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
-  const lastError = signs.error ?? signs.eventError;
+  const lastError = signs.ownFault ?? signs.error ?? signs.eventError;
   const error = lastError ?? 'reason unknown';
   const idleMs = idleMsOf(signs, oldestMs);
   const isStalled = !isPaused && idleMs > stalledAfterMs;
@@ -102,6 +103,8 @@ export function assessDestination(
   if (isPaused) found.set('paused', 'paused by an operator');
   if (isUnreachable(signs)) found.set('unreachable', `cannot be reached: ${error}`);
   else {
+    if (signs.ownFault !== undefined)
+      found.set('unreachable', `events wait because of a fault of the sender: ${error}`);
     if (isFailing(signs)) found.set('failing', `all recent attempts failed: ${error}`);
     else if (isUndecided(signs)) found.set('undecided', undecidedReason(signs, error));
     else if (mostAttempts >= KEEPS_FAILING_AFTER)

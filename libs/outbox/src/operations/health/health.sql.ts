@@ -5,6 +5,7 @@ import {
   IS_FAILING,
   inMs,
   LANES,
+  OWN_FAULT,
   PENDING,
   POLL,
 } from '../../core/database/sql-fragments.js';
@@ -53,6 +54,7 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as i
   coalesce(t.is_external, false) as is_external,
   endpoints.count as endpoint_count, endpoints.names as endpoint_names,
   s.expired_leases, s.is_in_flight, s.most_attempts, s.failed_attempts, s.event_error,
+  ${ownFault(names)} as own_fault,
   ${refusedEvent(names)} as refused_event,
   (extract(epoch from clock_timestamp() - t.failed_at) * 1000)::float8 as failure_ms,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
@@ -136,6 +138,25 @@ function refusedEvent(names: OutboxNames): string {
     where f.failed_at < now() - interval '1 minute' and f.last_error is not null
       and starts_with(f.last_error, f.history -> -1 ->> 'error') is not true
     order by f.id limit 1)`;
+}
+
+/** For each of the destinations $1, whether events wait because of the sender's own fault. Locks nothing. */
+export function readOwnFaultsSql(names: OutboxNames): string {
+  return `select n.destination, ${ownFault(names)} is not null as has_own_fault from unnest($1::text[]) as n(destination)`;
+}
+
+/**
+ * An expression: the error of one receiver of destination `n` whose deliveries wait because of the sender's own fault, or
+ * null. Its cost depends on the number of receivers that have failed, and not on the queue.
+ */
+function ownFault(names: OutboxNames): string {
+  const isMarked = `destination = n.destination and only_failed_id = ${OWN_FAULT} and failing_since is not null`;
+  return `(select concat(r.label, r.last_error) from (
+      select destination, '' as receiver, null as label, last_error from ${names.destination} where ${isMarked}
+      union all
+      select destination, receiver, case when kind = 'endpoint' then 'endpoint ' || name || ': ' end, last_error
+      from ${names.receiver} where ${isMarked}) r
+    where ${hasPendingDelivery(names)} limit 1)`;
 }
 
 const MOST_NAMED = 3;

@@ -1,10 +1,17 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { BacklogFigures, OutboxTelemetry, RelayFigures } from '../../core/telemetry/outbox-telemetry.js';
+import type {
+  BacklogFigures,
+  OutboxTelemetry,
+  OwnFaultFigures,
+  RelayFigures,
+} from '../../core/telemetry/outbox-telemetry.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
+import { queryRows } from '../query-rows.js';
 import { type Backlog, readBacklog } from './backlog.service.js';
+import { readOwnFaultsSql } from './health.sql.js';
 
 /** Exposes the backlog as metrics. The database is queried only when metrics are collected. */
 export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
@@ -24,6 +31,9 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   onApplicationBootstrap(): void {
     this.unsubscribers = [
       this.telemetry.observeBacklog(() => this.readBacklog()),
+      this.telemetry.observeOwnFaults(() =>
+        queryRows<OwnFaultFigures>(this.client, readOwnFaultsSql(this.names), [this.destinations]),
+      ),
       this.telemetry.observeRelay(() => this.readRelay()),
     ];
   }

@@ -24,6 +24,8 @@ export interface VitalSigns {
   readonly mostAttempts: number;
   /** Whether the last failure was certainly an outage, and not the fault of its event. */
   readonly isDown: boolean;
+  /** The error of a failure that was the sender's own fault, while events wait because of it. */
+  readonly ownFault?: string | undefined;
   /** Failing endpoints and hosts with pending deliveries, and the names of the first few. */
   readonly failingEndpoints: { readonly count: number; readonly names: readonly string[] };
   /** The newest error among the sampled deliveries. */

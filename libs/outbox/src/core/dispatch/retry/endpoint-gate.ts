@@ -131,7 +131,7 @@ export class EndpointGate {
     this.slots.take(endpoint);
     const visits: Visit[] = [];
     for (const receiver of receivers) {
-      const { probeInMs = null, isFailing = false } = states.get(receiver.key) ?? {};
+      const { probeInMs = null, isFailing = false, hasOwnFault } = states.get(receiver.key) ?? {};
       const isProbe = probeInMs !== null;
       if (isProbe && !(await this.takeProbe(receiver))) {
         this.slots.release(endpoint);
@@ -139,7 +139,7 @@ export class EndpointGate {
         return { kind: 'postponed', endpoint, receiver, isBusy: false };
       }
       if (!isProbe && !isFailing) this.breakers.forget(receiver.key);
-      visits.push({ receiver, endpoint, isProbe, isFailing });
+      visits.push({ receiver, endpoint, isProbe, isFailing, hasOwnFault });
     }
     const leave = (): void => {
       this.slots.release(endpoint);

@@ -15,11 +15,11 @@ export class PostgresReceiverStore implements ReceiverStore {
   ) {}
 
   async noteFailure(note: FailureNote): Promise<FailureStreak | undefined> {
-    const { destination, error, deliveryId } = note;
+    const { destination, error, deliveryId, isOwnFault = false } = note;
     const { kind, key: receiver, name } = note.receiver;
     const [json] = await withAsciiFallback((encode) => {
       const identity = { destination, receiver, kind, name: encode(name) };
-      const failure = { error: error && encode(error), deliveryId };
+      const failure = { error: error && encode(error), deliveryId, isOwnFault };
       return this.execute(
         ...(receiver === ''
           ? []
@@ -39,6 +39,11 @@ export class PostgresReceiverStore implements ReceiverStore {
     const values = sql.OF_RECEIVER.values({ destination, receiver });
     const [json] = await this.execute(this.step('note-delivery', sql.noteDeliverySql, receiver, values));
     return json === undefined ? undefined : JSON.parse(json);
+  }
+
+  async clearOwnFault(destination: string, receiver: string): Promise<void> {
+    const values = sql.OF_RECEIVER.values({ destination, receiver });
+    await this.execute(this.step('clear-own-fault', sql.clearOwnFaultSql, receiver, values));
   }
 
   async read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]> {

@@ -69,6 +69,7 @@ export class ReceiverMonitor {
       const wasFailing = visit.isProbe || visit.isFailing || (isDestination && this.isDestinationFailing);
       const recovers = hasDelivered && wasFailing;
       const streak = recovers ? await this.noteDelivery(visit, call.claim) : undefined;
+      if (visit.hasOwnFault && call.results.some(isPastOwnFault)) await this.clearOwnFault(visit);
       const failed = failuresAt(visit, call);
       const worst = failed.find(({ failure }) => failure.didNothing) ?? failed[0];
       const noted = worst && (await this.noteFailures(call, visit, failed, worst));
@@ -100,6 +101,14 @@ export class ReceiverMonitor {
     const { failedCount, failingMs } = streak ?? UNKNOWN_STREAK;
     if (failedCount >= FAILURES_IN_A_ROW && failingMs >= SHORTEST_OUTAGE_MS) this.planner.noteRecovery(key, atMs);
     return streak;
+  }
+
+  /** If the write fails, the next call repeats it. */
+  private async clearOwnFault({ receiver }: Visit): Promise<void> {
+    const { destination, receivers, log } = this.parts;
+    await log
+      .withAvailability('breaker', () => receivers.clearOwnFault(destination.name, receiver.key))
+      .catch(() => undefined);
   }
 
   /** Records the failures at one receiver, and decides about each. The worst of them decides about the circuit breaker. */
@@ -182,6 +191,7 @@ export class ReceiverMonitor {
       count: results.some(isDelivered) ? 1 : failed.length,
       queuedAtMs: (claim.atMs ?? 0) - Math.max(...failed.map((one) => waitedMs(one.result.delivery))),
       isDown: failure.isOutage === 'yes',
+      isOwnFault: failed.some((one) => one.failure.isOwnFault),
       isProbe,
       error: failure.isOutage === 'no' && receiver.kind === 'destination' ? undefined : storableText(failure.error),
       deliveryId: result.delivery.id,
@@ -193,6 +203,10 @@ export class ReceiverMonitor {
 
 function isDelivered({ outcome }: Published): boolean {
   return outcome.kind === 'delivered';
+}
+
+function isPastOwnFault({ outcome }: Published): boolean {
+  return outcome.kind !== 'held' && !failureOf(outcome)?.isOwnFault;
 }
 
 /** A probe proves nothing about a receiver that it was not sent to, or about an endpoint whose host is down. */

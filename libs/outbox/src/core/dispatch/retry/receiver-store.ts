@@ -22,6 +22,8 @@ export interface FailureNote {
   readonly queuedAtMs: number;
   /** The failure is an outage, which the event cannot have caused. */
   readonly isDown: boolean;
+  /** The sender is at fault, and not the receiver. */
+  readonly isOwnFault?: boolean | undefined;
   readonly isProbe: boolean;
   /** Undefined if the error concerns only the event, and not the receiver. */
   readonly error: string | undefined;
@@ -44,6 +46,8 @@ export interface ReceiverState {
   readonly probeInMs: number | null;
   /** The receiver has accepted nothing since its last failure. */
   readonly isFailing: boolean;
+  /** Its last failure was the sender's own fault. */
+  readonly hasOwnFault?: boolean;
   readonly hasPostponed: boolean;
 }
 
@@ -53,6 +57,8 @@ export interface ReceiverStore extends BreakerStore {
   noteFailure(note: FailureNote): Promise<FailureStreak | undefined>;
   /** Ends the streak and returns it; undefined if there was none. */
   noteDelivery(destination: string, receiver: string): Promise<FailureStreak | undefined>;
+  /** Records that the sender's own fault is over, although the receiver has accepted nothing yet. */
+  clearOwnFault(destination: string, receiver: string): Promise<void>;
   read(destination: string, keys: readonly string[]): Promise<readonly ReceiverState[]>;
   /** Leases the due probe of an endpoint or host. Returns false if another call has it. */
   takeProbe(destination: string, receiver: string, leaseMs: number): Promise<boolean>;
@@ -102,6 +108,8 @@ export interface Visit {
   readonly isProbe: boolean;
   /** The receiver has accepted nothing since its last failure. Cleared when a delivery has been recorded. */
   isFailing: boolean;
+  /** The last failure at this endpoint or host was the sender's own fault. */
+  readonly hasOwnFault?: boolean | undefined;
 }
 
 export function destinationReceiver(name: string): Receiver {

@@ -1,5 +1,5 @@
 import { namedParameters } from '../../database/sql.js';
-import { FAILURES_IN_A_ROW, inMs, milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
+import { FAILURES_IN_A_ROW, inMs, milliseconds, OWN_FAULT, PENDING, timeOfMs } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { ERASED } from '../../manual-changes/erasure.js';
 import { SHORTEST_OUTAGE_MS } from './receiver-store.js';
@@ -43,7 +43,7 @@ returning least(${pauseMs}, greatest(0, ${inMs('t.resume_at - clock_timestamp()'
 
 /** Zero rows mean that the circuit breaker was already closed. */
 export function closeBreakerSql(names: OutboxNames, table: ReceiverTable = 'destination'): string {
-  const assignments = "failures = 0, resume_at = 'epoch', last_error = null, is_down = false";
+  const assignments = "failures = 0, resume_at = 'epoch', last_error = null, is_down = false, only_failed_id = null";
   return `${updateReceiver(names, table, OF_RECEIVER.placeholders, assignments)} and t.failures > 0`;
 }
 
@@ -67,6 +67,7 @@ export const NOTE_FAILURE = namedParameters({
   count: 'int',
   queuedAtMs: 'float8',
   isDown: 'boolean',
+  isOwnFault: 'boolean',
   isProbe: 'boolean',
   error: 'text',
   deliveryId: 'bigint',
@@ -94,7 +95,7 @@ export function noteFailureSql(names: OutboxNames, table: ReceiverTable = 'desti
   const assignments = `failing_since = case when ${startsAnew} then now() else t.failing_since end,
   failed_at = now(),
   failed_count = ${p.count} + case when ${startsAnew} then 0 else least(t.failed_count, ${MOST_FAILURES_COUNTED}) end,
-  only_failed_id = null,
+  only_failed_id = case when ${p.isOwnFault} then ${OWN_FAULT} end,
   is_down = ${p.isDown} or (t.is_down and t.failures > 0 and not ${p.isProbe}),
   last_error = case when ${p.error} is null then t.last_error else ${unlessErased(names, p)} end`;
   return `${updateReceiver(names, table, p, assignments)}
@@ -112,6 +113,11 @@ export function noteDeliverySql(names: OutboxNames, table: ReceiverTable = 'dest
 returning (select ${streakOf('was')} from ${names[table]} was where ${isSameRow})`;
 }
 
+/** Zero rows mean that another call has cleared the mark. */
+export function clearOwnFaultSql(names: OutboxNames, table: ReceiverTable = 'receiver'): string {
+  return `${updateReceiver(names, table, OF_RECEIVER.placeholders, 'only_failed_id = null')} and t.only_failed_id = ${OWN_FAULT}`;
+}
+
 function streakOf(row: string): string {
   return `json_build_object('failingMs', greatest(0, ${inMs(`now() - ${row}.failing_since`)}),
   'failedCount', ${row}.failed_count, 'isOpen', ${row}.failures > 0)`;
@@ -124,6 +130,7 @@ export function readReceiversSql(names: OutboxNames): string {
   'key', k.key,
   'probeInMs', case when t.failures > 0 then greatest(0, ${inMs('t.resume_at - now()')}) end,
   'isFailing', t.failing_since is not null,
+  'hasOwnFault', t.only_failed_id is not distinct from ${OWN_FAULT},
   'hasPostponed', ${hasDelivery(names, p.destination, 'k.key', 'd.is_postponed')})
 from unnest(${p.keys}) as k(key)
 left join lateral (select * from ${names.receiver} where destination = ${p.destination} and receiver = k.key limit 1) t on true`;

@@ -27,6 +27,8 @@ export interface CallFailure {
   readonly scope: 'endpoint' | 'host';
   readonly error: string;
   readonly cause?: unknown;
+  /** The sender is at fault. This affects health, but not the retry. */
+  readonly isOwnFault?: boolean | undefined;
   /** The receiver asked to get no event for this long. */
   readonly requestedPauseMs?: number;
   /** The receiver asked not to get this event again for this long. */
@@ -123,8 +125,8 @@ export function failureOf(outcome: PublishOutcome): CallFailure | undefined {
   }
   const scope = 'scope' in outcome && outcome.scope === 'host' ? 'host' : 'endpoint';
   if (outcome.kind === 'unreachable') {
-    const { error, cause, mayBeEvent } = outcome;
-    return { didNothing: true, isOutage: mayBeEvent ? 'maybe' : 'yes', scope, error, cause };
+    const { error, cause, mayBeEvent, isOwnFault } = outcome;
+    return { didNothing: true, isOutage: mayBeEvent ? 'maybe' : 'yes', scope, error, cause, isOwnFault };
   }
   if (outcome.kind === 'defer' && outcome.scope !== undefined) {
     const { reason, delayMs } = outcome;

@@ -13,7 +13,7 @@ const EVIDENCE_COLUMNS = {
   only_failed_id: 'bigint',
   /** The last failure cannot have been caused by its event. */
   is_down: 'boolean not null default false',
-  /** Unused, like `only_failed_id`. */
+  /** Unused. */
   accepted_at: 'timestamptz',
   /** When its last outage ended. */
   recovered_at: 'timestamptz',
