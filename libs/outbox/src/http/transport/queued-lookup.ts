@@ -1,5 +1,6 @@
 import { promises as dns, type LookupOptions } from 'node:dns';
 import type { LookupFunction } from 'node:net';
+import { ConnectionError } from '../../core/support/errors.js';
 import { monotonicMs, resolvesWithin, untilAborted, waitFor } from '../../core/support/timing.js';
 
 /** Most lookups end sooner, so those that wait behind them cause no additional query. */
@@ -125,5 +126,5 @@ export function queuedLookup(systemLookup: LookupFunction, timeoutMs: number, cl
 }
 
 function timedOut(): LookupResult {
-  return [Object.assign(new Error('the host name was not resolved in time'), { code: 'EAI_AGAIN' }), ''];
+  return [new ConnectionError('the host name was not resolved in time'), ''];
 }
