@@ -20,13 +20,20 @@ import { monotonicMs, waitFor } from '../support/timing.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';
 import { interruptStatement } from '../transaction/connection/connection-watchdog.js';
+import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
 import type { TransactionContext } from '../transaction/transaction-context.js';
 import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
 import { type InboxMessage, type InboxResult, isSameContent, toProcessedEntry } from './inbox-message.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
 import { StaleEvents } from './stale-events.js';
-import { aggregateDigest, type InboxStore, type ProcessedEntry, type ProcessedEvent } from './store/inbox-store.js';
+import {
+  aggregateDigest,
+  type InboxStore,
+  type ProcessedEntry,
+  type ProcessedEvent,
+  type RecordOutcome,
+} from './store/inbox-store.js';
 
 const MAX_RESULT_BYTES = 1_048_576;
 
@@ -36,7 +43,7 @@ interface Limits extends Pick<ResolvedInboxOptions, 'isolation' | 'aroundHandler
 }
 
 /** Records the event and runs its handler. `waitMs` is the remaining time to wait for a concurrent delivery. */
-type Apply<T> = (manager: EntityManager, waitMs: number) => Promise<InboxResult<T>>;
+type Apply<T> = (manager: EntityManager, waitMs: number, first?: FirstStatement) => Promise<InboxResult<T>>;
 
 /** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
 export class InboxService {
@@ -77,7 +84,8 @@ export class InboxService {
   ): Promise<InboxResult<T>> {
     const work = (): Promise<InboxResult<T>> => {
       const entry = toProcessedEntry(message);
-      const apply: Apply<T> = (manager, waitMs) => this.apply(manager, entry, waitMs, message, handler);
+      const apply: Apply<T> = (manager, waitMs, first) =>
+        this.apply(manager, entry, this.store.record(manager, entry, waitMs, first), message, handler);
       const outer = this.outerManager(options.manager);
       return outer === undefined
         ? this.inOwnTransaction(message, entry, apply, options.signal)
@@ -160,7 +168,9 @@ export class InboxService {
     const leave = this.inFlight.tryEnter(key) ?? (await this.inFlight.enter(key, deadlineMs));
     if (leave === undefined) throw this.unavailable(message);
     try {
-      return await this.inNewTransaction(message, (manager) => apply(manager, deadlineMs - monotonicMs()), signal);
+      const waitMs = (): number => deadlineMs - monotonicMs();
+      const first = this.store.recordAtBegin?.(entry, waitMs);
+      return await this.inNewTransaction(message, (manager) => apply(manager, waitMs(), first), signal, first);
     } finally {
       leave();
     }
@@ -170,6 +180,7 @@ export class InboxService {
     message: InboxMessage,
     work: (manager: EntityManager) => Promise<T>,
     signal: AbortSignal | undefined,
+    firstStatement?: FirstStatement,
   ): Promise<T> {
     let opened: EntityManager | undefined;
     try {
@@ -178,7 +189,7 @@ export class InboxService {
           opened = manager;
           return untilAbandoned(manager, () => work(manager), signal);
         },
-        { isolationIfOpened: this.limits.isolation },
+        { isolationIfOpened: this.limits.isolation, firstStatement },
       );
     } catch (error) {
       // If the connection or BEGIN failed, the event was never tried and is not at fault.
@@ -206,11 +217,11 @@ export class InboxService {
   private async apply<T>(
     manager: EntityManager,
     entry: ProcessedEntry,
-    waitMs: number,
+    record: Promise<RecordOutcome>,
     message: InboxMessage,
     handler: (manager: EntityManager) => Promise<T>,
   ): Promise<InboxResult<T>> {
-    const recorded = await this.recording(message, this.store.record(manager, entry, waitMs));
+    const recorded = await this.recording(message, record);
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
     if (message.onStale !== undefined && (await this.staleEvents.skips(manager, message))) {
       return { outcome: 'duplicate', result: undefined, isStale: true };

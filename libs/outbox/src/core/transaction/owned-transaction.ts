@@ -7,6 +7,7 @@ import { NO_LIMIT, startWatchdog, withWatchdog } from './connection/connection-w
 import { withDefaultTypes } from './connection/default-types.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
 import { holdsConnection } from './connection/second-connections.js';
+import { type FirstStatement, sendBegin } from './connection/send-with-begin.js';
 import { ambientScope, runInScope } from './scope/scope.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
 import { unfinishedWorkError } from './transaction-errors.js';
@@ -24,22 +25,25 @@ export function runOwnTransaction<T>(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
+  first?: FirstStatement,
 ): Promise<T> {
-  return runExclusively(dataSource, () => runOnOwnRunner(dataSource, isolation, work));
+  return runExclusively(dataSource, () => runOnOwnRunner(dataSource, isolation, work, first));
 }
 
 async function runOnOwnRunner<T>(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
+  first: FirstStatement | undefined,
 ): Promise<T> {
   const runner = await checkOut(
     dataSource,
-    (fresh) => begin(fresh, isolation),
+    (fresh) => begin(fresh, isolation, first),
     () => holdsConnection(dataSource),
   );
   const root = trackTransaction(dataSource, runner, { isOwned: true });
   const { transaction } = root;
+  if (first?.result !== undefined) transaction.stack.root.noteWrite();
   const watchdog = startWatchdog(runner, NO_LIMIT);
   try {
     const result = await runInScope(root, () => work(runner.manager));
@@ -62,9 +66,14 @@ function commit(runner: QueryRunner): Promise<void> {
   return runner.commitTransaction().catch((error: unknown) => Promise.reject(libraryErrorBehind(error)));
 }
 
-async function begin(runner: QueryRunner, isolation: IsolationLevel | undefined): Promise<void> {
+async function begin(
+  runner: QueryRunner,
+  isolation: IsolationLevel | undefined,
+  first: FirstStatement | undefined,
+): Promise<void> {
+  const start = (): Promise<void> => runner.startTransaction(isolation);
   try {
-    await runner.startTransaction(isolation);
+    await (first === undefined ? start() : sendBegin(runner, start, first));
   } catch (error) {
     await rollBack(runner);
     throw error;

@@ -4,6 +4,7 @@ import { hasSingleConnection } from './connection/check-out.js';
 import { hasLostConnection } from './connection/connection-state.js';
 import { setDatabaseTimeout } from './connection/database-timeout.js';
 import { dataSourceOf } from './connection/pg-client.js';
+import type { FirstStatement } from './connection/send-with-begin.js';
 import { type TransactionClient, transactionClientFor } from './connection/transaction-client.js';
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 import { runJoinedCall } from './scope/joined-call.js';
@@ -33,6 +34,8 @@ export interface RunOptions {
   readonly isolation?: IsolationLevel;
   /** Applies only if a new transaction is opened. */
   readonly isolationIfOpened?: IsolationLevel;
+  /** Sent with the BEGIN of a new transaction, if that is possible. */
+  readonly firstStatement?: FirstStatement | undefined;
   /** The first of these that has an active transaction is joined, in preference to the ambient transaction. */
   readonly managers?: readonly EntityManager[];
   /** Also joins an enclosing `dataSource.transaction()`. */
@@ -119,7 +122,12 @@ export class TransactionContext {
     // With `currentManager`, ignore plain transactions: only the other library knows if it has suspended them.
     const scope = this.scopeOf(given ?? this.current() ?? (this.foreignManager ? undefined : plain?.manager));
     if (scope === undefined) {
-      return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work);
+      return runOwnTransaction(
+        this.dataSource,
+        options.isolation ?? options.isolationIfOpened,
+        work,
+        options.firstStatement,
+      );
     }
     return scope.admit('call', {
       open: async (open) => {

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import type { EntityManager } from 'typeorm';
+import type { FirstStatement } from '../../transaction/connection/send-with-begin.js';
 import type { AppliedPosition, PositionKey } from './applied-position.js';
 
 /** The row that is inserted when a consumer receives an event for the first time. */
@@ -33,9 +34,13 @@ export interface InboxStore {
   /**
    * Records the event for the consumer. Waits up to `waitMs` (from 1) for a transaction that is recording the same
    * event, and records it if that transaction rolls back. After `waitMs`, the call rejects with a transient error.
+   * @param first from `recordAtBegin`, if the transaction was opened with it.
    * @returns `isRecorded: false` for a duplicate; the transaction is usable afterwards.
    */
-  record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome>;
+  record(manager: EntityManager, entry: ProcessedEntry, waitMs: number, first?: FirstStatement): Promise<RecordOutcome>;
+
+  /** The statement of `record`, for a transaction that is not open yet. `waitMs` is called when it is sent. */
+  recordAtBegin?(entry: ProcessedEntry, waitMs: () => number): FirstStatement;
 
   /** Like `record`, for several events of one consumer. @returns the ids that were new. */
   recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], waitMs: number): Promise<string[]>;

@@ -3,6 +3,8 @@ import { byteaText } from '../../database/pg-native.js';
 import { isTransientError } from '../../database/sql-state.js';
 import { type ApplicationStatement, statementOf } from '../../database/statement.js';
 import type { InboxNames } from '../../database/table-names.js';
+import type { PgQueryConfig } from '../../transaction/connection/pg-client.js';
+import type { FirstStatement } from '../../transaction/connection/send-with-begin.js';
 import { transactionClientOf } from '../../transaction/connection/transaction-client.js';
 import {
   type AppliedPosition,
@@ -42,13 +44,27 @@ export class PostgresInboxStore implements InboxStore {
     this.recordAllStatement = statementOf('outbox_inbox', sql.recordProcessedEventsSql(names), { preparesStatements });
   }
 
-  async record(manager: EntityManager, entry: ProcessedEntry, waitMs: number): Promise<RecordOutcome> {
-    const digest = byteaText(entry.contentDigest);
-    const values = sql.RECORD_PARAMETERS.values({ ...entry, digest, waitMs: lockTimeout(waitMs) });
-    const { rows } = await transactionClientOf(manager, waitMs).query(() => ({ ...this.recordStatement, values }));
+  async record(
+    manager: EntityManager,
+    entry: ProcessedEntry,
+    waitMs: number,
+    first?: FirstStatement,
+  ): Promise<RecordOutcome> {
+    const result = first?.result ?? transactionClientOf(manager, waitMs).query(() => this.recordQuery(entry, waitMs));
+    const { rows } = await result;
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
     return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
+  }
+
+  recordAtBegin(entry: ProcessedEntry, waitMs: () => number): FirstStatement {
+    return {
+      name: this.recordStatement.name,
+      build: () => {
+        const lockLimitMs = waitMs();
+        return { statement: this.recordQuery(entry, lockLimitMs), lockLimitMs };
+      },
+    };
   }
 
   async recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], waitMs: number): Promise<string[]> {
@@ -103,6 +119,12 @@ export class PostgresInboxStore implements InboxStore {
 
   isTransient(error: unknown): boolean {
     return isTransientError(error, TRANSIENT);
+  }
+
+  private recordQuery(entry: ProcessedEntry, waitMs: number): PgQueryConfig {
+    const digest = byteaText(entry.contentDigest);
+    const values = sql.RECORD_PARAMETERS.values({ ...entry, digest, waitMs: lockTimeout(waitMs) });
+    return { ...this.recordStatement, values };
   }
 }
 

@@ -12,6 +12,8 @@ export interface PgClient {
   on(event: 'error', listener: () => void): unknown;
   readonly connection?: EventEmitter & {
     readonly stream?: Socket;
+    /** The texts of the prepared statements, by name. */
+    readonly parsedStatements?: Readonly<Record<string, string>>;
     startup?(): void;
     cancel?(processID: unknown, secretKey: unknown): void;
   };
@@ -73,6 +75,17 @@ export function withMethods(query: PgQuery, replacements: object): PgQuery {
     Reflect.set(query, name, Reflect.get(query, name));
   }
   return Object.assign(query, { emit, listeners }, replacements);
+}
+
+/** Replaces `query` of one client. @returns a function that restores it. */
+export function replaceQuery(client: PgClient, replacement: PgClient['query']): () => void {
+  const original = Object.getOwnPropertyDescriptor(client, 'query');
+  client.query = replacement;
+  return () => {
+    // `query` is a method of the prototype, unless instrumentation has put its own on this client.
+    if (original === undefined) delete (client as Partial<PgClient>).query;
+    else Object.defineProperty(client, 'query', original);
+  };
 }
 
 /** Closes the connection instead of returning it to the pool: its transaction is in an unknown state. */

@@ -11,10 +11,11 @@ import {
   type PgQueryClass,
   type PgQueryConfig,
   type PgResult,
+  replaceQuery,
   withMethods,
 } from './pg-client.js';
 
-interface Session {
+export interface Session {
   readonly runner: QueryRunner;
   readonly client: PgClient;
   readonly Query: PgQueryClass;
@@ -28,7 +29,7 @@ export interface LastStatement {
 }
 
 /** Messages of the extended query protocol, as a node-postgres connection sends them. */
-type Protocol = Record<'parse' | 'bind' | 'execute' | 'flush' | 'sync', (message?: object) => void>;
+export type Protocol = Record<'parse' | 'bind' | 'execute' | 'flush' | 'sync', (message?: object) => void>;
 
 /**
  * Lets TypeORM send COMMIT, with `last` in front of it. After a failed statement PostgreSQL responds to COMMIT with
@@ -39,34 +40,41 @@ type Protocol = Record<'parse' | 'bind' | 'execute' | 'flush' | 'sync', (message
 export async function sendCommit<T>(runner: QueryRunner, send: () => Promise<T>, last?: LastStatement): Promise<T> {
   const client = runner.isReleased ? undefined : clientOf(runner);
   if (client === undefined) return send();
-  const original = Object.getOwnPropertyDescriptor(client, 'query');
   const query = client.query.bind(client);
   let response: unknown;
-  client.query = (...args) => {
+  const restore = replaceQuery(client, (...args) => {
     const [sql] = args;
     if (typeof sql !== 'string' || !commandsIn(sql).some(({ kind }) => kind === 'commit')) return query(...args);
     response = last === undefined ? query(...args) : commitAfter(last, args, query);
     return response;
-  };
+  });
   try {
     const result = await send();
     if (wasRolledBack(await response)) throw swallowedError();
     return result;
   } finally {
-    // `query` is a method of the prototype, unless instrumentation has put its own on this client.
-    if (original === undefined) delete (client as Partial<PgClient>).query;
-    else Object.defineProperty(client, 'query', original);
+    restore();
   }
 }
 
-export function canSendWithCommit({ runner, client, Query }: Session): boolean {
-  const { subscribers }: DataSource = runner.manager.dataSource ?? runner.manager.connection;
+/** Whether two commands can be sent as one query now. @param status the transaction status that the first needs. */
+export function canShareRoundTrip({ client, Query }: Session, status: 'I' | 'T'): boolean {
   return (
     '_getRows' in Query.prototype &&
+    'prepare' in Query.prototype &&
+    !client.pipeline &&
     client.readyForQuery === true &&
-    client.getTransactionStatus?.() === 'T' &&
-    // This timeout abandons a statement without canceling it, and the COMMIT behind it would still run.
-    !client.connectionParameters?.query_timeout &&
+    client.getTransactionStatus?.() === status &&
+    // This timeout abandons a statement without canceling it, and the command behind it would still run.
+    !client.connectionParameters?.query_timeout
+  );
+}
+
+export function canSendWithCommit(session: Session): boolean {
+  const { manager } = session.runner;
+  const { subscribers }: DataSource = manager.dataSource ?? manager.connection;
+  return (
+    canShareRoundTrip(session, 'T') &&
     // `beforeTransactionCommit` would run before the insert, even if PostgreSQL then rejects the events.
     subscribers.every((subscriber) => subscriber.beforeTransactionCommit === undefined)
   );
