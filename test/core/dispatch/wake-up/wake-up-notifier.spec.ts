@@ -165,17 +165,27 @@ describe('the pacing of wake-ups', () => {
     { tookMs: 4, gapMs: 12 },
     { tookMs: 30_000, gapMs: 25 },
   ])(
-    'after a claim of $tookMs ms, the first wake-up polls at once and the next after $gapMs ms',
+    'after a claim of $tookMs ms, five wake-ups that shared a poll delay the next by $gapMs ms',
     ({ tookMs, gapMs }) => {
       claimMs = tookMs;
       pacer.wake('a');
-      pacer.wake('a');
-      vi.advanceTimersByTime(gapMs - 1);
-      expect(looks).toHaveLength(1);
-      vi.advanceTimersByTime(1);
+      for (let count = 0; count < 5; count += 1) pacer.wake('a');
+      vi.advanceTimersByTime(5 + gapMs - 1);
       expect(looks).toHaveLength(2);
+      vi.advanceTimersByTime(1);
+      expect(looks).toHaveLength(3);
     },
   );
+
+  it('slow claims delay no wake-up at 100 per second', () => {
+    claimMs = 8;
+    for (let count = 0; count < 100; count += 1) {
+      looks.length = 0;
+      pacer.wake('a');
+      expect(looks).toEqual(['a']);
+      vi.advanceTimersByTime(10);
+    }
+  });
 
   it('a wake-up is not delayed by those of another destination', () => {
     pacer.wake('a');

@@ -225,7 +225,11 @@ const LONGEST_GAP_MS = 25;
 /** Claims are slow on an overloaded machine. They then become rarer and larger, instead of adding to the load. */
 const GAP_PER_CLAIM_TIME = 3;
 
-/** The delay until the next claim or notification: at least one millisecond per wake-up coalesced into the previous one. */
+/**
+ * The delay until the next claim or notification: at least one millisecond per wake-up coalesced into the previous one.
+ * Slow claims lengthen it only while wake-ups are frequent. Otherwise the wait would add latency and combine little.
+ */
 export function gapMs(wakeUps: number, claimMs = 0): number {
-  return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps, Math.floor(claimMs * GAP_PER_CLAIM_TIME)), LONGEST_GAP_MS);
+  const forSlowClaimsMs = Math.min(Math.floor(claimMs * GAP_PER_CLAIM_TIME), wakeUps * SHORTEST_GAP_MS);
+  return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps, forSlowClaimsMs), LONGEST_GAP_MS);
 }
