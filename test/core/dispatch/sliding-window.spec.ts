@@ -1,5 +1,6 @@
 import type { OutgoingEvent, Transport } from 'nestjs-transactional-outbox';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatch-run.js';
 import { BareDispatcher } from '../../support/bare-dispatcher.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
@@ -78,6 +79,17 @@ describe('the sliding window of a dispatcher', () => {
     const spies = [vi.spyOn(store, 'claim'), vi.spyOn(store, 'finalizeMany')];
     expect(await drain(() => false, { store })).toMatchObject({ delivered: 1000 });
     expect(spies.reduce((sum, spy) => sum + spy.mock.calls.length, 0)).toBeLessThan(250);
+  });
+
+  it('shares a backlog with a second dispatcher when claims are slow', async () => {
+    const claimMs = vi.spyOn(DispatchRun.prototype, 'claimMs', 'get').mockReturnValue(1000);
+    onTestFinished(() => claimMs.mockRestore());
+    await queue.emitUnordered(400);
+    void drain(() => started.length > 50);
+    await eventually(() => expect(started).toHaveLength(50 + 32));
+    // The first holds at most two batches.
+    await drain(() => false);
+    expect(started.length).toBeGreaterThanOrEqual(400 - 200 + 32);
   });
 
   it('causes no MaxListenersExceededWarning with 16 batches in flight', async () => {

@@ -59,6 +59,8 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   readonly isChosen: Readonly<Record<'publishTimeoutMs' | 'maxAttempts' | 'maxOutageMs', boolean>>;
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
+  /** Whether the destination's listeners commit an inbox record with their work, so that a repeated delivery skips them. */
+  readonly recordsInInbox?: boolean;
   /** Set if the destination's listener takes batches. */
   readonly listenerBatch?: {
     readonly waitMs: number;

@@ -10,7 +10,7 @@ import type {
   RouteOptions,
 } from './module-options.js';
 import { optionalFunction } from './option-checks.js';
-import { type ResolvedDestination, resolveDestination } from './resolve-destination.js';
+import { isListener, type ResolvedDestination, resolveDestination } from './resolve-destination.js';
 
 /** One `@OnOutboxEvent` method. */
 export interface DeclaredListener {
@@ -131,6 +131,7 @@ function withListenerForm(
   const origins = new Map(given.map(({ key, where }) => [key, where]));
   return {
     ...resolveDestination(name, merged, undefined, origins),
+    recordsInInbox: isListener(base) && declared.every(({ form }) => form.transaction),
     ...(batch && { listenerBatch: { waitMs: batch.waitMs, overlaps: settings.batchesInFlight !== undefined } }),
   };
 }

@@ -141,7 +141,7 @@ export class DispatchRun {
     const { memory, destination } = this.parts;
     const hasMemory = this.writer.isEmpty || memory.roomFor(destination) > 0;
     const hasRoom = hasMemory && this.writer.acceptsClaims && this.slotWaits === 0 && !this.waitsWithSpareClaim;
-    const capacity = this.state.wantsClaim && hasRoom ? this.window.reserve() : undefined;
+    const capacity = this.state.wantsClaim && hasRoom ? this.window.reserve(this.claimMs) : undefined;
     if (capacity === undefined) return undefined;
     this.state.startClaim();
     if (this.tasks > 0 && this.spareClaimAt !== undefined) this.spareClaimAt = monotonicMs() + SPARE_CLAIM_EVERY_MS;

@@ -18,6 +18,8 @@ import { deliveryReport, failureReport, type Published, settleOutcomes } from '.
 
 /** How long an outcome waits for others, to be written with them. */
 const LINGER_MS = 10;
+/** The same for an outcome that nothing depends on. See `mayWaitLong`. */
+const LONG_LINGER_MS = 100;
 const RETRY_BASE_MS = 50;
 const RETRY_CAP_MS = 2000;
 
@@ -70,7 +72,9 @@ export class OutcomeWriter {
   }
 
   add(claim: HeldClaim, results: readonly Published[]): void {
-    if (this.unwritten === 0) this.flushAt = monotonicMs() + LINGER_MS;
+    const lingerMs = results.every((result) => this.mayWaitLong(claim, result)) ? LONG_LINGER_MS : LINGER_MS;
+    const dueAt = monotonicMs() + lingerMs;
+    if (this.unwritten === 0 || dueAt < this.flushAt) this.flushAt = dueAt;
     claim.finished.push(...results);
     this.unwritten += results.length;
   }
@@ -111,6 +115,17 @@ export class OutcomeWriter {
     } finally {
       this.writes -= 1;
     }
+  }
+
+  /**
+   * True if no other delivery or hook waits for the outcome, and losing it in a crash is harmless: the event has an
+   * attempt left, which the inbox recognizes as a duplicate.
+   */
+  private mayWaitLong({ visit }: HeldClaim, { delivery, outcome }: Published): boolean {
+    const { destination, hooks } = this.parts;
+    if (!destination.recordsInInbox || outcome.kind !== 'delivered' || hooks?.onDelivered !== undefined) return false;
+    const holdsUpOthers = delivery.orderingKey !== undefined || visit.isProbe || Boolean(delivery.expiries);
+    return !holdsUpOthers && delivery.attempts < destination.maxAttempts;
   }
 
   /** Repeats a write while the lease lasts. That is harmless: a delivery that has its outcome is no longer leased. */

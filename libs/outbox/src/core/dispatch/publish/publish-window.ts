@@ -3,8 +3,13 @@ import { monotonicMs } from '../../support/timing.js';
 import type { ClaimCapacity } from '../claim/claim-planner.js';
 import type { Chain, HeldClaim } from '../claim/held-claim.js';
 
-/** The window claims ahead what it expects to start within this time, so that a backlog is taken in large claims. */
-const LOOK_AHEAD_MS = 100;
+/**
+ * The window claims ahead what it expects to start soon, so that a backlog is taken in large claims. That time grows with
+ * the duration of a claim: with a fixed one, a slow machine would make smaller claims, which would slow it further.
+ */
+const LOOK_AHEAD_PER_CLAIM_TIME = 50;
+const SHORTEST_LOOK_AHEAD_MS = 100;
+const LONGEST_LOOK_AHEAD_MS = 500;
 /** Deliveries that cannot start within this time return to the queue for other dispatchers. */
 const LONGEST_WAIT_MS = 1000;
 /** The weight of the latest call in the moving geometric mean of call durations. */
@@ -43,6 +48,7 @@ export class PublishWindow {
   private waiting: Job[] = [];
   private readonly reserved = new Set<ClaimCapacity>();
   private followers = 0;
+  private hasSeenOrdered = false;
   private typicalMs: number | undefined;
 
   constructor(
@@ -63,8 +69,12 @@ export class PublishWindow {
     return (this.waiting[0]?.since ?? Number.POSITIVE_INFINITY) + LONGEST_WAIT_MS;
   }
 
-  /** Reserves room for a claim until `unreserve`. Returns undefined if a claim is not worthwhile yet. */
-  reserve(): ClaimCapacity | undefined {
+  /**
+   * Reserves room for a claim until `unreserve`. Returns undefined if a claim is not worthwhile yet.
+   *
+   * @param claimMs how long the last claim took.
+   */
+  reserve(claimMs: number): ClaimCapacity | undefined {
     const { batchSize, rateLimit } = this.destination;
     const { batchesInFlight, reserved } = this;
     if (reserved.size >= batchesInFlight) return undefined;
@@ -77,7 +87,7 @@ export class PublishWindow {
       const claimsAhead = rateLimit === undefined && this.typicalMs !== undefined && this.typicalMs < LONGEST_WAIT_MS;
       if (fresh + reserved.size >= (claimsAhead ? batchesInFlight : this.slots)) return undefined;
     } else {
-      const ahead = this.lookAhead();
+      const ahead = this.lookAhead(claimMs);
       const free = this.slots + ahead - this.jobs - reservedOf('maxChains');
       if (free < Math.max(1, ahead / 2)) return undefined;
       maxChains = Math.min(free, Math.ceil((this.slots + ahead) / batchesInFlight));
@@ -97,6 +107,7 @@ export class PublishWindow {
   }
 
   add(claim: HeldClaim, chains: readonly Chain[]): void {
+    this.hasSeenOrdered ||= chains.some(([head]) => head?.orderingKey !== undefined);
     const isAlone = (chain: Chain): boolean => !this.takesBatches || chain[0]?.isIsolated === true;
     const groups = [chains.filter((chain) => !isAlone(chain)), ...chains.filter(isAlone).map((chain) => [chain])];
     const since = monotonicMs();
@@ -139,10 +150,13 @@ export class PublishWindow {
     return evicted;
   }
 
-  private lookAhead(): number {
+  private lookAhead(claimMs: number): number {
     const { batchSize, rateLimit } = this.destination;
     if (this.typicalMs === undefined || rateLimit !== undefined) return 0;
-    const expected = Math.floor((this.slots * LOOK_AHEAD_MS) / this.typicalMs);
+    // An aggregate queues again after each of its events, so a longer queue would slow it.
+    const longestMs = this.hasSeenOrdered ? SHORTEST_LOOK_AHEAD_MS : LONGEST_LOOK_AHEAD_MS;
+    const aheadMs = Math.min(Math.max(SHORTEST_LOOK_AHEAD_MS, claimMs * LOOK_AHEAD_PER_CLAIM_TIME), longestMs);
+    const expected = Math.floor((this.slots * aheadMs) / this.typicalMs);
     return Math.max(0, Math.min(expected, batchSize * this.batchesInFlight - this.slots));
   }
 
