@@ -85,7 +85,7 @@ export const METHOD = `The sides alternate for five rounds after one warm-up, in
 state is restored before each round, and payloads are about 300 bytes. Benchmarks differ in table size, warm-up and concurrency, so compare
 figures only within one table. The samples are in \`bench/results.json\`.`;
 
-export const NOT_MEASURED = `- Separate machines and network latency.
+export const NOT_MEASURED = `- Separate machines. A delay on loopback stands in for a network.
 - Other disks, and other versions of Node or PostgreSQL.
 - PgBouncer, replication, and a database with other load.
 - \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.`;
@@ -93,9 +93,10 @@ export const NOT_MEASURED = `- Separate machines and network latency.
 export const UNPUBLISHED = `\`npm run bench -- --help\` lists further benchmarks of single steps, such as the WAL relays, large backlogs, memory and retention. They are
 tools for contributors, and their figures are not published.`;
 
-export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs four round trips for each event, like
+export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs three round trips for each event, one fewer than
   a task with an inbox, but creates nearly twice the promises and runs five calls at once instead of ten. Socket writes and the library's
   own code each take over a quarter of the time. Every listener also builds and validates each event, which the job queues do not.
+  The slowest events at a low rate spend most of their time in the business transaction, or wait behind the events that a stall has held up.
 - **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
 - **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row. Sending the
   event with COMMIT saves a round trip, which matters only over a network.

@@ -30,10 +30,11 @@ import { slowReceiverBacklog, slowReceiverLatency } from './slow-receiver.js';
 import type { Target } from './target.js';
 import { webhookLog } from './webhook-log.js';
 import { webhookBacklog, webhookRate } from './webhook-rate.js';
-import { wholeJob } from './whole-job.js';
+import { defaultListener, wholeJob } from './whole-job.js';
 
 export const targets: readonly Target[] = [
   wholeJob,
+  defaultListener,
   endToEnd,
   rawLoop,
   peers,

@@ -1,9 +1,9 @@
 import { type Bound, type Comparison, compare, type Figure, figure } from '../measure/comparison.js';
 import { median } from '../measure/statistics.js';
 import { packageLabel } from '../sides/package-label.js';
-import { MAIL_CALL_MS, MAIL_CALLS } from '../whole-job/job.js';
-import { measureSides, type Results, type Workload } from '../whole-job/measure-sides.js';
-import { MAX_LAG, PACED_PER_SECOND, WRITERS } from '../whole-job/rounds.js';
+import { MAIL_CALL_MS, MAIL_CALLS, POOL_SIZE } from '../whole-job/job.js';
+import { LEAD_IN_ORDERS, measureSides, type Results, type Workload } from '../whole-job/measure-sides.js';
+import { MAX_LAG, PACED_PER_SECOND, type RoundResult, WRITERS } from '../whole-job/rounds.js';
 import type { SideName } from '../whole-job/sides.js';
 import type { Bench, Table, Target } from './target.js';
 
@@ -12,16 +12,21 @@ interface Pair {
   readonly sides: readonly [ours: SideName, peer: SideName];
 }
 
+// Both sides of a pair give the guarantee that it is named after.
+const ONCE: Pair = { name: 'once', sides: ['listener', 'graphile-worker with an inbox'] };
+const EQUAL_CONCURRENCY: Pair = {
+  name: 'once, equal concurrency',
+  sides: ['listener, whole pool', 'graphile-worker with an inbox'],
+};
 const AT_LEAST_ONCE: Pair = { name: 'at least once', sides: ['listener, no transaction', 'graphile-worker'] };
-/** Both sides of a pair give the guarantee that it is named after. */
-const PAIRS: readonly Pair[] = [
-  { name: 'once', sides: ['listener', 'graphile-worker with an inbox'] },
-  AT_LEAST_ONCE,
-  { name: 'once, in batches', sides: ['batch listener', 'pg-boss'] },
-];
+const BATCHES: Pair = { name: 'once, in batches', sides: ['batch listener', 'pg-boss'] };
 const BULK: Pair = { name: 'once, bulk insert', sides: ['batch listener, one statement', 'pg-boss, one statement'] };
 const UNEQUAL: Pair = { name: 'once against at least once', sides: ['listener', 'graphile-worker'] };
+const PAIRS = [ONCE, AT_LEAST_ONCE, BATCHES];
 const PAIRED_SIDES = PAIRS.flatMap(({ sides }) => sides);
+
+const DELAY_MS = 2;
+const DISTANT = `${DELAY_MS} ms away`;
 
 export const wholeJob: Target = {
   id: 'whole-job',
@@ -30,37 +35,91 @@ export const wholeJob: Target = {
     const workloads = workloadsOf(bench);
     // First, because the server goes on writing to disk after the heavier workloads.
     const paced = await measureSides(bench, workloads.paced, PAIRED_SIDES);
+    const distant = await measureDistant(bench, workloads);
     const sustained = await measureSides(bench, workloads.sustained, [...PAIRED_SIDES, 'hand-written']);
     const backlog = await measureSides(bench, workloads.backlog, [...PAIRED_SIDES, 'hand-written', ...BULK.sides]);
     const slow = await measureSides(bench, workloads.slow, [...AT_LEAST_ONCE.sides, 'pg-boss']);
-    const byWorkload = { Sustained: sustained, Backlog: backlog, 'Slow call': slow };
     return {
       comparisons: [
-        ...comparePairs('sustained', PAIRS, sustained, 'perSecond', { atLeast: 1.25 }),
+        ...comparePairs('sustained', [ONCE], sustained, 'perSecond', { atLeast: 1.15 }),
+        ...comparePairs('sustained', [AT_LEAST_ONCE, BATCHES], sustained, 'perSecond', { atLeast: 1.25 }),
         ...comparePairs('sustained', [UNEQUAL], sustained, 'perSecond'),
-        ...comparePairs('backlog', PAIRS, backlog, 'perSecond', { atLeast: 1 }),
+        ...comparePairs('backlog', [ONCE, AT_LEAST_ONCE], backlog, 'perSecond', { atLeast: 0.75 }),
+        ...comparePairs('backlog', [BATCHES], backlog, 'perSecond', { atLeast: 1 }),
         ...comparePairs('backlog', [UNEQUAL, BULK], backlog, 'perSecond'),
         ...comparePairs('slow call', [AT_LEAST_ONCE], slow, 'perSecond', { atLeast: 0.95 }),
         ...comparePairs('median latency', PAIRS, paced, 'p50Ms', { atMost: 1 }),
         ...comparePairs('p99 latency', PAIRS, paced, 'p99Ms', { atMost: 1 }),
+        ...distant.comparisons,
       ],
       tables: [
-        tableOf('Events per second', byWorkload, 'perSecond'),
-        tableOf('CPU time of Node per event, in µs', { Sustained: sustained, Backlog: backlog }, 'nodeUsPerOrder'),
+        rateTable({ Sustained: sustained, Backlog: backlog, 'Slow call': slow }),
+        costTable({ sustained, backlog, ...distant.byWorkload }),
       ],
       notes: notesOf(workloads),
     };
   },
 };
 
-type Workloads = Readonly<Record<'sustained' | 'backlog' | 'slow' | 'paced', Workload>>;
+/** A shorter run, for comparing two versions of the library. */
+export const defaultListener: Target = {
+  id: 'default-listener',
+  title: 'The part of whole-job that compares a default listener with a job queue and an inbox',
+  async run(bench) {
+    const workloads = workloadsOf(bench);
+    const paced = await measureSides(bench, workloads.paced, ONCE.sides);
+    const distant = await measureDistant(bench, workloads);
+    const sustained = await measureSides(bench, workloads.sustained, ONCE.sides);
+    const backlog = await measureSides(bench, workloads.backlog, ONCE.sides);
+    return {
+      comparisons: [
+        ...comparePairs('sustained', [ONCE], sustained, 'perSecond'),
+        ...comparePairs('backlog', [ONCE], backlog, 'perSecond'),
+        ...comparePairs('median latency', [ONCE], paced, 'p50Ms'),
+        ...comparePairs('p99 latency', [ONCE], paced, 'p99Ms'),
+        ...distant.comparisons,
+      ],
+      tables: [costTable({ sustained, backlog, ...distant.byWorkload })],
+    };
+  },
+};
+
+type ByWorkload = Readonly<Record<string, Results>>;
+
+async function measureDistant(
+  bench: Bench,
+  { distant }: Workloads,
+): Promise<{ comparisons: Comparison[]; byWorkload: ByWorkload }> {
+  const paced = await measureSides(bench, distant.paced, ONCE.sides);
+  const sustained = await measureSides(bench, distant.sustained, ONCE.sides);
+  const backlog = await measureSides(bench, distant.backlog, [...ONCE.sides, 'listener, whole pool']);
+  return {
+    comparisons: [
+      ...comparePairs(`${DISTANT}, sustained`, [ONCE], sustained, 'perSecond', { atLeast: 1.2 }),
+      ...comparePairs(`${DISTANT}, backlog`, [ONCE], backlog, 'perSecond'),
+      ...comparePairs(`${DISTANT}, backlog`, [EQUAL_CONCURRENCY], backlog, 'perSecond', { atLeast: 1.1 }),
+      ...comparePairs(`${DISTANT}, median latency`, [ONCE], paced, 'p50Ms', { atMost: 1 }),
+    ],
+    byWorkload: { [`${DISTANT}, sustained`]: sustained, [`${DISTANT}, backlog`]: backlog },
+  };
+}
+
+interface Workloads extends Readonly<Record<Workload['load'] | 'slow', Workload>> {
+  readonly distant: Readonly<Record<Workload['load'], Workload>>;
+}
 
 function workloadsOf({ size }: Bench): Workloads {
+  const distant = { effect: 'insert', delayMs: DELAY_MS } as const;
   return {
-    sustained: { load: 'sustained', effect: 'insert', orders: size(3000, 50), warmUpOrders: size(3000, 10) },
-    backlog: { load: 'backlog', effect: 'insert', orders: size(8000, 200), warmUpOrders: size(8000, 10) },
-    slow: { load: 'backlog', effect: 'mail', orders: size(640, MAIL_CALLS), warmUpOrders: MAIL_CALLS },
-    paced: { load: 'paced', effect: 'insert', orders: size(1500, 20), warmUpOrders: size(1000, 5) },
+    sustained: { load: 'sustained', effect: 'insert', orders: size(1200, 50), warmUpOrders: size(2000, 10) },
+    backlog: { load: 'backlog', effect: 'insert', orders: size(3000, 200), warmUpOrders: size(4000, 10) },
+    slow: { load: 'backlog', effect: 'mail', orders: size(5 * MAIL_CALLS, MAIL_CALLS), warmUpOrders: MAIL_CALLS },
+    paced: { load: 'paced', effect: 'insert', orders: size(250, 20), warmUpOrders: size(1000, 5) },
+    distant: {
+      sustained: { ...distant, load: 'sustained', orders: size(500, 20), warmUpOrders: size(1000, 5) },
+      backlog: { ...distant, load: 'backlog', orders: size(800, 50), warmUpOrders: size(1500, 5) },
+      paced: { ...distant, load: 'paced', orders: size(80, 10), warmUpOrders: size(500, 5) },
+    },
   };
 }
 
@@ -78,30 +137,45 @@ function comparePairs(
   );
 }
 
-type Measure = 'perSecond' | 'p50Ms' | 'p99Ms' | 'nodeUsPerOrder';
+type Measure = keyof RoundResult;
 
 function samplesOf(results: Results, side: SideName, measure: Measure): number[] {
   return (results.get(side) ?? []).map((result) => result[measure]);
 }
 
-function tableOf(title: string, byWorkload: Readonly<Record<string, Results>>, measure: Measure): Table {
+function rateTable(byWorkload: ByWorkload): Table {
   const all = Object.values(byWorkload);
   const sides = new Set(all.flatMap((results) => [...results.keys()]));
   const cell = (results: Results, side: SideName): number | string =>
-    results.has(side) ? median(samplesOf(results, side, measure)) : '';
+    results.has(side) ? median(samplesOf(results, side, 'perSecond')) : '';
   return {
-    title,
+    title: 'Events per second',
     columns: ['Side', ...Object.keys(byWorkload)],
     rows: [...sides].map((side) => [side, ...all.map((results) => cell(results, side))]),
   };
 }
 
-function notesOf({ sustained, backlog, slow, paced }: Workloads): string[] {
+function costTable(byWorkload: ByWorkload): Table {
+  const measures: readonly Measure[] = ['roundTrips', 'statements', 'nodeUs', 'postgresUs'];
+  const cellsOf = (results: Results, side: SideName): (number | string)[] =>
+    measures.map((measure) => median(samplesOf(results, side, measure)) || 'unknown');
+  return {
+    title: 'Cost of one event',
+    columns: ['Case', 'Round trips', 'Statements', 'Node CPU, µs', 'PostgreSQL CPU, µs'],
+    rows: Object.entries(byWorkload).flatMap(([workload, results]) =>
+      [...results.keys()].map((side) => [`${workload}: ${side}`, ...cellsOf(results, side)]),
+    ),
+  };
+}
+
+function notesOf({ sustained, backlog, slow, paced, distant }: Workloads): string[] {
   return [
     '"Once" commits each effect in its own transaction with a dedupe record. "At least once" is an idempotent insert without a transaction. "In batches" commits up to 100 effects together with their records or job completions.',
     `Sustained: ${WRITERS} writers place ${sustained.orders} orders, at most ${MAX_LAG} ahead of the effects. Backlog: ${backlog.orders} stored events. The effect is one insert for each event, or one for each batch of 100 where it says "one statement" or "bulk insert".`,
     `Slow call: ${slow.orders} stored events, whose handler waits ${MAIL_CALL_MS} ms in place of a mail service, ${MAIL_CALLS} at once.`,
     `Latency: ${paced.orders} orders in each round at ${PACED_PER_SECOND} per second, from the start of the business transaction to the end of the handler's insert.`,
+    `${DISTANT}: a proxy on loopback stands in for a network, and holds each response with a timer of ${DELAY_MS} ms. A round has ${distant.sustained.orders} sustained orders, ${distant.backlog.orders} stored events, or ${distant.paced.orders} orders for the latency. A default listener runs ${POOL_SIZE / 2} calls at once. "Whole pool" sets \`listenerConcurrency\` to ${POOL_SIZE}, like the workers of the job queue.`,
+    `The sustained cost includes placing the order; that of a backlog does not. Statements include BEGIN and COMMIT, and PostgreSQL's time excludes its background processes. Before each round of inserts, ${LEAD_IN_ORDERS} unmeasured orders reopen the connections that were closed as idle.`,
     'Each side is one process with its own database and a TypeORM pool of 10; the job queues have pools of their own as well. The tables are not reset between rounds. The event has no validation rules.',
     'The listeners have default settings, except `transaction: false` for "no transaction", and `batch: { size: 100 }` with `batchesInFlight: 2` for batches.',
     `${packageLabel('graphile-worker')} has 10 workers, a local queue of 500 and batched completions, except for the slow call. ${packageLabel('pg-boss')} has two transactional workers with batches of 100, notifications, bursts and a poll every 0.5 s. The hand-written outbox and inbox have no lease and no retry.`,

@@ -7,6 +7,7 @@ import {
   INSERT_SHIPMENT_IF_NEW,
   MAIL_CALLS,
   NOTE,
+  POOL_SIZE,
   type StartShop,
   shipOnce,
 } from './job.js';
@@ -29,7 +30,7 @@ function shopWith(ship: typeof shipOnce): StartShop {
     const isMail = effect === 'mail';
     await run({
       ...common,
-      concurrency: isMail ? MAIL_CALLS : 10,
+      concurrency: isMail ? MAIL_CALLS : POOL_SIZE,
       maxPoolSize: 4,
       noHandleSignals: true,
       parsedCronItems: [],

@@ -10,6 +10,9 @@ export const MAIL_CALL_MS = 200;
 /** Calls of the mail service at once: the library's default. */
 export const MAIL_CALLS = 32;
 
+/** TypeORM's default. */
+export const POOL_SIZE = 10;
+
 /** What the handler does for an order. */
 export type Effect = 'insert' | 'mail';
 

@@ -22,6 +22,7 @@ import {
   INSERT_SHIPMENT_IF_NEW,
   INSERT_SHIPMENTS,
   NOTE,
+  POOL_SIZE,
   type Shop,
   type StartShop,
 } from './job.js';
@@ -102,17 +103,18 @@ class BulkShipping extends Listener {
 }
 
 export const startListener: StartShop = (url, _, apply) => start(url, Shipping, apply);
+export const startListenerWithWholePool: StartShop = (url, _, apply) => start(url, Shipping, apply, POOL_SIZE);
 export const startListenerWithoutTransaction: StartShop = (url, effect, apply) =>
   start(url, effect === 'mail' ? Mail : IdempotentShipping, apply);
 export const startBatchListener: StartShop = (url, _, apply) => start(url, BatchShipping, apply);
 export const startBulkListener: StartShop = (url, _, apply) => start(url, BulkShipping, apply);
 
-async function start(url: string, listener: Type, apply: Apply): Promise<Shop> {
+async function start(url: string, listener: Type, apply: Apply, listenerConcurrency?: number): Promise<Shop> {
   const migrations = [...outboxMigrations(), ...inboxMigrations()];
   @Module({
     imports: [
       TypeOrmModule.forRoot({ type: 'postgres', url, migrations, migrationsRun: true }),
-      InboxModule.forRoot({ globalEnhancers: false }),
+      InboxModule.forRoot({ globalEnhancers: false, listenerConcurrency }),
       OutboxModule.forRoot({ destinations: {}, routes: [], listeners: { transport: new InProcessTransport() } }),
     ],
     providers: [Orders, listener, { provide: APPLY, useValue: apply }],

@@ -9,7 +9,12 @@ import type { SideName } from './sides.js';
 export interface Workload extends Round {
   readonly effect: Effect;
   readonly warmUpOrders: number;
+  /** How long a proxy holds each response of the database. */
+  readonly delayMs?: number;
 }
+
+/** A pool closes its connections while the other sides run. These orders reopen them before each round. */
+export const LEAD_IN_ORDERS = 40;
 
 interface Running {
   readonly name: SideName;
@@ -30,14 +35,28 @@ export async function measureSides(
   return bench.server.withDatabase(async (database) => {
     await database.query('create table orders (id int primary key)');
     await database.query('create table shipments (id int primary key)');
-    const child = startProcess('whole-job', [name, workload.effect, database.url]);
-    try {
-      await child.next();
-      return await measureSides(bench, workload, others, [...running, { name, child, database }]);
-    } finally {
-      await child.stop();
-    }
+    return withDelay(database.url, workload.delayMs, async (url) => {
+      const child = startProcess('whole-job', [name, workload.effect, url]);
+      try {
+        await child.next();
+        return await measureSides(bench, workload, others, [...running, { name, child, database }]);
+      } finally {
+        await child.stop();
+      }
+    });
   });
+}
+
+async function withDelay<T>(url: string, delayMs: number | undefined, work: (url: string) => Promise<T>): Promise<T> {
+  if (delayMs === undefined) return work(url);
+  const distant = new URL(url);
+  const proxy = startProcess('delaying-proxy', [`tcp://${distant.host}`, String(delayMs)]);
+  try {
+    distant.host = `127.0.0.1:${await proxy.next()}`;
+    return await work(distant.href);
+  } finally {
+    await proxy.stop();
+  }
 }
 
 async function runRounds(
@@ -46,9 +65,13 @@ async function runRounds(
   sides: readonly Running[],
 ): Promise<Results> {
   const results = new Map<SideName, RoundResult[]>(sides.map(({ name }) => [name, []]));
+  const warmUp: Workload = { ...workload, load: workload.load === 'paced' ? 'sustained' : workload.load };
   for (let round = 0; round <= repeats; round += 1) {
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
-      const result = await runRound(side, workload, round === 0 ? workload.warmUpOrders : workload.orders);
+      if (round > 0 && workload.effect === 'insert') await runRound(side, warmUp, LEAD_IN_ORDERS);
+      const result = await (round === 0
+        ? runRound(side, warmUp, workload.warmUpOrders)
+        : runRound(side, workload, workload.orders));
       if (workload.load === 'paced') progress.sample(side.name, round, repeats, result.p50Ms, 'ms');
       else progress.sample(side.name, round, repeats, result.perSecond, 'events/s');
       if (round > 0) results.get(side.name)?.push(result);

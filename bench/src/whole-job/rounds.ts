@@ -2,6 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { percentile } from '../measure/statistics.js';
 import { until } from '../measure/until.js';
+import { type Cost, CostMeter } from './cost-meter.js';
 import type { Apply, Shop } from './job.js';
 
 export const WRITERS = 8;
@@ -14,12 +15,12 @@ export interface Round {
   readonly orders: number;
 }
 
-export interface RoundResult {
+/** The cost is that of one order. For a backlog, neither the rate nor the cost includes storing the events. */
+export interface RoundResult extends Cost {
   readonly perSecond: number;
   /** From the start of an order's transaction to the end of its effect. Not for a backlog. */
   readonly p50Ms: number;
   readonly p99Ms: number;
-  readonly nodeUsPerOrder: number;
   /** Effects since the start of the process. */
   readonly applied: number;
 }
@@ -29,12 +30,13 @@ export class Rounds {
   private readonly progress = new EventEmitter().setMaxListeners(WRITERS);
   private readonly placedAt: number[] = [];
   private readonly appliedAt: number[] = [];
+  private readonly cost = new CostMeter();
   private applied = 0;
-  private firstEffectAt: number | undefined;
+  private startedAt: number | undefined;
   private lastEffectAt = 0;
 
   readonly apply: Apply = async (orders, effect) => {
-    this.firstEffectAt ??= performance.now();
+    this.startedAt ??= this.startMeasuring();
     await effect();
     this.lastEffectAt = performance.now();
     for (const order of orders) this.appliedAt[order] = this.lastEffectAt;
@@ -45,22 +47,25 @@ export class Rounds {
   async run(shop: Shop, { load, orders: count }: Round): Promise<RoundResult> {
     const orders = Array.from({ length: count }, (_, index) => this.applied + index);
     const total = this.applied + count;
-    const [startedAt, cpuBefore] = [performance.now(), process.cpuUsage()];
-    this.firstEffectAt = undefined;
+    this.startedAt = load === 'backlog' ? undefined : this.startMeasuring();
     if (load === 'backlog') await shop.fill(orders);
     else await (load === 'paced' ? this.placePaced(shop, orders) : this.placeSustained(shop, orders));
     await until(() => this.applied >= total, { failure: 'not every effect was applied', withinMs: 150_000 });
 
-    const { user, system } = process.cpuUsage(cpuBefore);
-    const fromMs = load === 'backlog' ? (this.firstEffectAt ?? startedAt) : startedAt;
+    const cost = this.cost.perEvent(count);
     const waits = orders.map((order) => (this.appliedAt[order] ?? 0) - (this.placedAt[order] ?? 0));
     return {
-      perSecond: (count / (this.lastEffectAt - fromMs)) * 1000,
+      perSecond: (count / (this.lastEffectAt - (this.startedAt ?? Number.NaN))) * 1000,
       p50Ms: percentile(waits, 0.5),
       p99Ms: percentile(waits, 0.99),
-      nodeUsPerOrder: (user + system) / count,
+      ...cost,
       applied: this.applied,
     };
+  }
+
+  private startMeasuring(): number {
+    this.cost.reset();
+    return performance.now();
   }
 
   private async placeSustained(shop: Shop, orders: readonly number[]): Promise<void> {

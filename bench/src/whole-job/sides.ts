@@ -3,6 +3,7 @@ import type { StartShop } from './job.js';
 /** Loaded on demand, so that a side's process has only its own packages. */
 export const SIDES = {
   listener: async () => (await import('./listener-shop.js')).startListener,
+  'listener, whole pool': async () => (await import('./listener-shop.js')).startListenerWithWholePool,
   'listener, no transaction': async () => (await import('./listener-shop.js')).startListenerWithoutTransaction,
   'batch listener': async () => (await import('./listener-shop.js')).startBatchListener,
   'batch listener, one statement': async () => (await import('./listener-shop.js')).startBulkListener,

@@ -62,8 +62,8 @@ describe('the benchmark command', () => {
       ours,
       against,
     ]);
-    // Four pairs, with four measurements of each side.
-    expect(figures.filter((value) => value > 0)).toHaveLength(32);
+    // Twenty comparisons of two sides.
+    expect(figures.filter((value) => value > 0)).toHaveLength(40);
     expect(await leftBehind()).toEqual([]);
   }, 300_000);
 
