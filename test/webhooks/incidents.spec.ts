@@ -1,3 +1,4 @@
+import { createServer } from 'node:http';
 import { DestinationService, OutboxHealthService } from 'nestjs-transactional-outbox';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpointFailing, WebhookEndpointRecovered } from 'nestjs-transactional-outbox/webhooks';
@@ -55,18 +56,14 @@ it.each([410, 500])('a test that gets %i does not disable the endpoint, or short
   expect(incidents).toEqual([]);
 });
 
-it.each(['proxy', 'headers function'])(
-  'a failure of our %s degrades health, and disables no endpoint',
+it.each([407, 'closed'] as const)(
+  'a failure of our proxy (%s) degrades health, and disables no endpoint',
   async (kind) => {
-    const proxy = Object.assign(await startConnectProxy(0), { behavior: 407 });
-    const broken =
-      kind === 'proxy'
-        ? { proxy: `http://127.0.0.1:${proxy.port}` }
-        : { headers: () => Promise.reject(new Error('down')) };
-    const { app, acme, id, pay, retry } = await endpointResponding(204, {
-      disableAfterMs: 1,
-      http: { ssrfGuard, ...broken },
-    });
+    const server = createServer();
+    const proxy = Object.assign(await startConnectProxy(0, server), { behavior: 407 });
+    if (kind === 'closed') server.close();
+    const http = { ssrfGuard, proxy: `http://127.0.0.1:${proxy.port}` };
+    const { app, acme, id, pay, retry } = await endpointResponding(204, { disableAfterMs: 1, http });
     await pay();
     await retry();
     expect(await acme.get(id)).not.toHaveProperty('failingSince');

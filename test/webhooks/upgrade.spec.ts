@@ -38,7 +38,6 @@ async function start(url: string, migrate: 'auto' | 'verify') {
       outbox.emit(createEvent(InvoicePaid, { invoiceId: '1', customerId: 'acme', email: '' })),
     );
     await drain(app);
-    await drain(app);
   };
   return { app, pay, warnings, acme: app.get(WebhookEndpoints).of('acme') };
 }

@@ -174,7 +174,8 @@ export class WebhookSender {
     const [published = { kind: 'held' }] = await this.http.publish([event], signal);
     const request = this.requests.get(envelope);
     this.requests.delete(envelope);
-    const outcome = forWebhook(published, request);
+    // A URL that is refused now is retried like any other failure, because the customer can correct it.
+    const outcome: PublishOutcome = published.kind === 'dead' ? { kind: 'retry', error: published.error } : published;
     if (request === undefined) return outcome;
     this.attempts.add(envelope.id, {
       atMs,
@@ -193,14 +194,6 @@ function classify({ status, headers }: HttpResponseHead): PublishOutcome | undef
   const isRefusal = (status === 429 || status === 503) && headers['inbox-retry-after-ms'] === undefined;
   if (isRefusal || (status >= 200 && status < 300)) return undefined;
   return status === 410 ? GONE : { kind: 'retry', error: `the server responded ${status}.`, mayBeOutage: true };
-}
-
-function forWebhook(outcome: PublishOutcome, request: HttpAttempt | undefined): PublishOutcome {
-  // A URL that is refused now is retried like any other failure, because the customer can correct it.
-  if (outcome.kind === 'dead') return { kind: 'retry', error: outcome.error };
-  // This includes the application's `headers` function, for example if its token service is down.
-  const isOurs = outcome.kind === 'unreachable' && request?.failure === 'sender';
-  return isOurs ? Object.assign(outcome, { isOwnFault: true }) : outcome;
 }
 
 /** Undefined if the outcome says nothing new about the endpoint. */
