@@ -1,3 +1,4 @@
+import { drain } from 'nestjs-transactional-outbox/testing';
 import { expect, it } from 'vitest';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { eventually } from '../support/eventually.js';
@@ -59,4 +60,13 @@ it('failures do not fill the pool while a transaction has locked their endpoint'
     commit?.();
     await Promise.all([changing, dispatching]);
   }
+});
+
+it.each([false, true])('one drain() sends the webhooks of every emitted event, with batch: %s', async (batch) => {
+  const { app, acme, emit } = await start({ batch });
+  const { url, requests } = await startReceiver();
+  await acme.create({ url });
+  for (let count = 0; count < 10; count += 1) await emit();
+  await drain(app);
+  expect(requests).toHaveLength(10);
 });

@@ -24,6 +24,11 @@ With several writers, a duration is the elapsed time divided by the number of tr
     ids: ['emit-cost'],
   },
   {
+    title: 'How fast are customer webhooks?',
+    text: 'The [module](guides/sending-webhooks.md) also stores a message for each endpoint, reads the endpoint before each request, and logs the attempt.',
+    ids: ['webhook-rate'],
+  },
+  {
     title: 'What does an event cost the database?',
     text: '[Sizing](operations/scaling.md#sizing) applies these figures.',
     ids: ['sizing'],
@@ -46,6 +51,11 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     title: 'Does a broken receiver delay the others?',
     text: 'One destination [sends webhooks](../guides/sending-webhooks.md) to many endpoints.',
     ids: ['endpoints'],
+  },
+  {
+    title: 'Do customer webhooks stay fast at scale?',
+    text: 'These add a large backlog and a long log to the [usual rates](../performance.md#webhook-rate).',
+    ids: ['webhook-backlog', 'webhook-log'],
   },
   {
     title: 'What does a long outage leave behind?',
