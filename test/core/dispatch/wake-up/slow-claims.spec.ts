@@ -1,11 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { WakeUpPacer } from '../../../../libs/outbox/src/core/dispatch/wake-up/wake-up.js';
 import { createMigratedDatabase } from '../../../support/database.js';
 import { noted, OrderNoted, startOutboxApp } from '../../../support/outbox-app.js';
 
-it('a dispatcher whose claims are slow combines frequent wake-ups for 25 ms', async () => {
+it('a dispatcher whose claims are slow makes its follow-up poll after 25 ms', async () => {
   const database = await createMigratedDatabase();
   onTestFinished(() => database.drop());
   await database.query(`
@@ -21,15 +20,14 @@ it('a dispatcher whose claims are slow combines frequent wake-ups for 25 ms', as
     },
   });
   onTestFinished(() => app.close());
-  const wake = vi.spyOn(WakeUpPacer.prototype, 'wake');
-  onTestFinished(() => wake.mockRestore());
-  await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
+  const emit = () => app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
+  await emit();
   await transport.waitForCount(1, 10_000);
 
   const timers = vi.spyOn(globalThis, 'setTimeout');
   onTestFinished(() => timers.mockRestore());
-  const pacer = await vi.waitUntil(() => wake.mock.contexts[0]);
-  for (let count = 0; count < 6; count += 1) wake.call(pacer, 'memory');
+  await emit();
+  await transport.waitForCount(2, 10_000);
 
   await vi.waitFor(() => expect(timers).toHaveBeenCalledWith(expect.any(Function), 25));
 });

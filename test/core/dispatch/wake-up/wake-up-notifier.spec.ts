@@ -177,14 +177,15 @@ describe('the pacing of wake-ups', () => {
     },
   );
 
-  it('slow claims delay no wake-up at 100 per second', () => {
+  it('slow claims delay no wake-up at 100 per second, and only the last has a follow-up poll', () => {
     claimMs = 8;
     for (let count = 0; count < 100; count += 1) {
-      looks.length = 0;
       pacer.wake('a');
-      expect(looks).toEqual(['a']);
+      expect(looks).toHaveLength(count + 1);
       vi.advanceTimersByTime(10);
     }
+    vi.runAllTimers();
+    expect(looks).toHaveLength(101);
   });
 
   it('a wake-up is not delayed by those of another destination', () => {

@@ -118,6 +118,7 @@ interface Waiting {
  */
 export class WakeUpPacer {
   private readonly waiting = new Map<string, Waiting>();
+  private readonly followUps = new Map<string, NodeJS.Timeout>();
   private isStopped = false;
 
   constructor(
@@ -135,6 +136,7 @@ export class WakeUpPacer {
   stop(): void {
     this.isStopped = true;
     for (const { timer } of this.waiting.values()) clearTimeout(timer);
+    for (const timer of this.followUps.values()) clearTimeout(timer);
   }
 
   private wakeOne(destination: string): void {
@@ -145,8 +147,14 @@ export class WakeUpPacer {
   }
 
   private wakeAndWait(destination: string, wakeUps: number): void {
-    const timer = setTimeout(() => this.endWait(destination), gapMs(wakeUps, this.claimMs(destination)));
+    clearTimeout(this.followUps.get(destination));
+    const followUpMs = gapMs(wakeUps, this.claimMs(destination));
+    // While wake-ups are rare, a long wait would add latency and combine little.
+    const waitMs = Math.min(followUpMs, wakeUps * SHORTEST_GAP_MS);
+    const timer = setTimeout(() => this.endWait(destination), waitMs);
+    const followUp = setTimeout(() => this.wakeLoop(destination), followUpMs);
     this.waiting.set(destination, { timer, wakeUps: 0 });
+    this.followUps.set(destination, followUp);
     this.wakeLoop(destination);
   }
 
@@ -154,7 +162,6 @@ export class WakeUpPacer {
     const wakeUps = this.waiting.get(destination)?.wakeUps ?? 0;
     this.waiting.delete(destination);
     if (wakeUps > 0) this.wakeAndWait(destination, wakeUps);
-    else this.wakeLoop(destination);
   }
 }
 
@@ -225,11 +232,7 @@ const LONGEST_GAP_MS = 25;
 /** Claims are slow on an overloaded machine. They then become rarer and larger, instead of adding to the load. */
 const GAP_PER_CLAIM_TIME = 3;
 
-/**
- * The delay until the next claim or notification: at least one millisecond per wake-up coalesced into the previous one.
- * Slow claims lengthen it only while wake-ups are frequent. Otherwise the wait would add latency and combine little.
- */
+/** The delay until the next claim or notification: at least one millisecond per wake-up coalesced into the previous one. */
 export function gapMs(wakeUps: number, claimMs = 0): number {
-  const forSlowClaimsMs = Math.min(Math.floor(claimMs * GAP_PER_CLAIM_TIME), wakeUps * SHORTEST_GAP_MS);
-  return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps, forSlowClaimsMs), LONGEST_GAP_MS);
+  return Math.min(Math.max(SHORTEST_GAP_MS, wakeUps, Math.floor(claimMs * GAP_PER_CLAIM_TIME)), LONGEST_GAP_MS);
 }
