@@ -18,10 +18,13 @@ const NO_SUCH_NAME = 0x8183;
  */
 async function startNetwork() {
   const queries: string[] = [];
+  const timers: NodeJS.Timeout[] = [];
   const server = createSocket('udp4', (query, { port, address }) => {
     queries.push(query.toString('latin1'));
     query.writeUInt16BE(NO_SUCH_NAME, 2);
-    if (!query.includes('dead')) server.send(query, port, address);
+    const respond = () => server.send(query, port, address);
+    if (query.includes('slow')) timers.push(setTimeout(respond, 1200));
+    else if (!/dead|localhost/.test(query.toString('latin1'))) respond();
   });
   await once(server.bind(0, '127.0.0.1'), 'listening');
   const hanging: { hostname: string; fail(): void }[] = [];
@@ -50,6 +53,7 @@ async function startNetwork() {
     Object.assign(dns, { lookup });
     Object.assign(dns.promises, { Resolver });
     syncBuiltinESMExports();
+    timers.forEach(clearTimeout);
     server.close();
   });
   const to = (host: string, options: Partial<HttpTransportOptions> = {}): HttpTransport => {
@@ -104,3 +108,13 @@ it('a name that passed the test query and then stalled does not get a second thr
   await publishOne(to('healthy.test'));
   expect(hanging).toHaveLength(1);
 });
+
+it.each(['slow.test', 'localhost'])(
+  '%s resolves beside a dead name, although it gets no prompt response',
+  async (host) => {
+    const { to, hanging } = await startNetwork();
+    void publishOne(to('a.dead.test'));
+    await eventually(() => expect(hanging).toHaveLength(1));
+    expect(await publishOne(to(host))).toEqual({ kind: 'delivered' });
+  },
+);

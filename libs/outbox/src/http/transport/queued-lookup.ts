@@ -1,13 +1,16 @@
 import { promises as dns, type LookupOptions } from 'node:dns';
+import { readFile } from 'node:fs/promises';
 import type { LookupFunction } from 'node:net';
 import { ConnectionError } from '../../core/support/errors.js';
-import { monotonicMs, resolvesWithin, untilAborted, waitFor } from '../../core/support/timing.js';
+import { monotonicMs, untilAborted, waitFor } from '../../core/support/timing.js';
 
 /** Most lookups end sooner, so those that wait behind them cause no additional query. */
 const PROBE_AFTER_MS = 50;
-/** A name server that takes longer counts as unresponsive. */
+/** A name server that takes longer to fail counts as unresponsive. */
 const SLOW_MS = 1000;
 const DISTRUST_PROBE_MS = 300_000;
+/** The errors that are answers: the name, or an address of that family, does not exist. */
+const ANSWERS: readonly string[] = ['ENOTFOUND', 'ENODATA'];
 const MOST_REMEMBERED = 10_000;
 
 type LookupResult = Parameters<Parameters<LookupFunction>[2]>;
@@ -24,8 +27,8 @@ interface Waiter {
  *
  * Turn:    one lookup at a time runs without any check.
  * Waiting: the others wait for the turn, those that have stalled before last. Meanwhile each probes its name servers.
- * Probed:  they have responded promptly, even if with an error, so the lookup runs at once. If it stalls nevertheless,
- *          that name has to wait for its turn for the next five minutes.
+ * Probed:  they have answered or failed promptly, or the hosts file has the name, so the lookup runs at once. If it
+ *          stalls nevertheless, that name has to wait for its turn for the next five minutes.
  */
 class LookupQueue {
   private isTurnTaken = false;
@@ -57,14 +60,14 @@ class LookupQueue {
     });
   }
 
-  /** Probes repeatedly, because a packet can be lost, and a slow first response is cached afterwards. */
+  /** Probes repeatedly, because a packet can be lost. */
   private async probeWhileWaiting(waiter: Waiter, signal: AbortSignal): Promise<void> {
     if (monotonicMs() < (this.stalled.get(waiter.hostname) ?? 0)) return;
     await waitFor(PROBE_AFTER_MS, signal);
     while (this.waiting.has(waiter)) {
       // Where `dns.Resolver` is unusable, nothing is known against the name.
-      const isPrompt = await respondsPromptly(waiter.hostname, signal).catch(() => true);
-      if (isPrompt && this.waiting.delete(waiter)) waiter.start('probe');
+      const mayStart = await willNotStall(waiter.hostname, signal).catch(() => true);
+      if (mayStart && this.waiting.delete(waiter)) waiter.start('probe');
     }
   }
 
@@ -79,14 +82,26 @@ class LookupQueue {
 }
 
 /** A new resolver asks the system's name servers, as `dns.lookup` does, regardless of `dns.setServers()`. */
-async function respondsPromptly(hostname: string, signal: AbortSignal): Promise<boolean> {
-  const resolver = new dns.Resolver({ timeout: 2 * SLOW_MS, tries: 2 });
-  const responses = Promise.allSettled([resolver.resolve4(hostname), resolver.resolve6(hostname)]);
+async function willNotStall(hostname: string, signal: AbortSignal): Promise<boolean> {
+  if (await isInHostsFile(hostname)) return true;
+  const resolver = new dns.Resolver({ timeout: 3 * SLOW_MS, tries: 2 });
+  const startedMs = monotonicMs();
+  const isAnswered = (query: Promise<unknown>): Promise<boolean> =>
+    query.then(
+      () => true,
+      ({ code }) => ANSWERS.includes(code) || monotonicMs() - startedMs < SLOW_MS,
+    );
+  const answers = Promise.all([resolver.resolve4(hostname), resolver.resolve6(hostname)].map(isAnswered));
   try {
-    return await untilAborted(resolvesWithin(SLOW_MS, responses), signal, () => false);
+    return (await untilAborted(answers, signal, () => [false])).every(Boolean);
   } finally {
     resolver.cancel();
   }
+}
+
+async function isInHostsFile(hostname: string): Promise<boolean> {
+  const text = await readFile('/etc/hosts', 'utf8').catch(() => ''); // not every system has one
+  return text.replaceAll(/#.*/g, '').toLowerCase().split(/\s+/).includes(hostname);
 }
 
 /** All transports share it, because they share the thread pool. */
