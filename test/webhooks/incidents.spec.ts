@@ -142,5 +142,39 @@ it('enable() gives retrying and failed messages one pace', async () => {
     await query(`select extract(epoch from available_at - lag(available_at) over (order by available_at))::float8 as gap
     from outbox_delivery where status = 0 and available_at < now() + interval '1 minute' offset 1`);
   expect(rows.map(({ gap }) => gap > 0.9)).toEqual([true, true, true]);
+  expect((await acme.deliveries(id)).deliveries.map(({ reason }) => reason)).not.toContain('disabled');
   await expect(acme.enable(id, { perSecond: 0 })).rejects.toThrow('perSecond');
+});
+
+it('enable() also paces the messages that wait behind a circuit breaker, and they show no failure', async () => {
+  const destination = { pauseBaseMs: 60_000, pauseCapMs: 60_000 };
+  const { app, acme, id, receiver, pay, dispatch, query } = await endpointResponding(204, { destination });
+  await receiver.close();
+  await pay();
+  await pay('large');
+  expect((await acme.deliveries(id)).deliveries.map(({ reason }) => reason)).toEqual([
+    undefined,
+    undefined,
+    'connection',
+  ]);
+  await app.get(DestinationService).pause('customer-webhooks', { by: 'test', reason: 'to read the due times' });
+  await acme.enable(id, { perSecond: 1 }).then(dispatch);
+  const sql =
+    'select (max(available_at) - min(available_at))::text as span from outbox_delivery where not is_postponed';
+  expect(await query(sql)).toEqual([{ span: '00:00:02' }]);
+});
+
+it('the time of our own outage does not count against an endpoint that was already failing', async () => {
+  const { acme, id, pay, retry, query, requests } = await endpointResponding(500, {
+    ...SLOW_RETRIES,
+    disableAfterMs: 3_600_000,
+  });
+  await pay();
+  await query("update outbox_webhook_endpoint set secrets = '[]'");
+  await query(letPass("interval '2 hours'"));
+  await retry();
+  await acme.rotateSecret(id);
+  await retry();
+  expect(requests).toHaveLength(2);
+  expect(await acme.get(id)).not.toHaveProperty('disabledAt');
 });

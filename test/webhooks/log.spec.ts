@@ -4,7 +4,7 @@ import { InvalidWebhookRequestError } from 'nestjs-transactional-outbox/webhooks
 import { DataSource } from 'typeorm';
 import { expect, it } from 'vitest';
 import { SEARCH_EVENTS, searchEventsSql } from '../../libs/outbox/src/operations/search/search-events.sql.js';
-import { responseText } from '../../libs/outbox/src/webhooks/webhook-attempt.js';
+import { responseText } from '../../libs/outbox/src/webhooks/response-text.js';
 import { eventually } from '../support/eventually.js';
 import { gate } from '../support/gate.js';
 import { tableNames } from '../support/outbox-queue.js';
@@ -94,6 +94,10 @@ it.each([
   const { deliveries } = await acme.deliveries(id);
   expect(deliveries).toMatchObject([{ reason, failures: [{ reason, durationMs: expect.any(Number) }] }]);
   expect(JSON.stringify(deliveries)).not.toMatch(/127\.0|ssrfGuard|ssl|ENOTFOUND|\.test/i);
+
+  // As before the migration, or after an attempt by an earlier release.
+  await query('delete from outbox_webhook_attempt');
+  expect((await acme.deliveries(id)).deliveries).toMatchObject([{ reason }]);
 });
 
 it('the log is filtered by state, type and time', async () => {
@@ -190,6 +194,8 @@ it('a write to the log that fails or hangs repeats no request', async () => {
 it.each([
   ['the token alone', 'bad token s3cr/et+key=1', 'bad token [masked]'],
   ['an encoded token', 's3cr%2Fet%2Bkey%3D1 s3cr\\/et+key=1', '[masked] [masked]'],
+  ['a token with Unicode escapes', '"s3cr/et\\u002Bkey\\u003d1"', '"[masked]"'],
+  ['a token in HTML', '<p>s3cr&#x2F;et&#43;key=1</p>', '<p>[masked]</p>'],
   ['a decoded password', 'ann:pa55 or pa55', '[masked] or [masked]'],
   ['a token at the limit', `${'.'.repeat(36)}s3cr/et+key=1`, `${'.'.repeat(36)}[mas`],
   ['a token that breaks off', 'got s3cr/et+k', 'got [masked]'],

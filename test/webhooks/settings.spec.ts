@@ -92,6 +92,8 @@ it('a text that is probably not one URL is refused with the cause', async () => 
     [`${HOOK}\u200b`, 'invisible'],
     [`${HOOK} (production)`, 'other text'],
     [`${HOOK}",`, 'ends with ,'],
+    [`${HOOK}?a=1,`, 'ends with ,'],
+    [`${HOOK}?a=1 (production)`, 'other text'],
     [`<${HOOK}>`, 'must be valid'],
   ] as const) {
     await expect(acme.create({ url }), url).rejects.toThrow(cause);

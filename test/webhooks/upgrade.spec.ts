@@ -1,8 +1,15 @@
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { ConfigurationError, createEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import {
+  ConfigurationError,
+  createEvent,
+  EventLogService,
+  OutboxModule,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
+import { DataSource } from 'typeorm';
 import { beforeEach, expect, it } from 'vitest';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { releasedFile } from '../release/released-files.js';
@@ -18,13 +25,13 @@ beforeEach(async () => {
   return () => database.drop();
 });
 
-async function start(url: string, migrate: 'auto' | 'verify') {
+async function start(url: string, migrate: 'auto' | 'verify', poolSize = 10) {
   const warnings: string[] = [];
   const warn = (text: string): void => void warnings.push(text);
   const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
   const app = await Test.createTestingModule({
     imports: [
-      TypeOrmModule.forRoot({ type: 'postgres', url, retryAttempts: 0 }),
+      TypeOrmModule.forRoot({ type: 'postgres', url, poolSize, retryAttempts: 0 }),
       OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
       WebhooksModule.forRoot({ keys: [KEY], events, migrate, destination: { maxAttempts: 1 }, ...local }),
     ],
@@ -99,4 +106,34 @@ it('default privileges do not open the attempts to a role that cannot read the e
     const sql = "select has_table_privilege($1, 'outbox_webhook_attempt', 'select') as may_read";
     expect(await database.query(sql, [new URL(url).username])).toEqual([{ may_read: false }]);
   });
+});
+
+it('a role that erases events may delete the attempts in another schema', async () => {
+  await withRestrictedRole(
+    database,
+    () => 'create schema hooks',
+    async (url) => {
+      await database.query(webhookSchemaSql({ schema: 'hooks' }));
+      const sql = "select has_table_privilege($1, 'hooks.outbox_webhook_attempt', 'delete') as may_delete";
+      expect(await database.query(sql, [new URL(url).username])).toEqual([{ may_delete: true }]);
+
+      const { app, warnings } = await start(url, 'verify');
+      await app
+        .get(OutboxService)
+        .erase({ aggregateType: 'invoice', aggregateId: '1' })
+        .finally(() => app.close());
+      expect(warnings.join()).toContain('could not erase from hooks.outbox_webhook_attempt');
+    },
+  );
+});
+
+it('an index build that waits for a transaction takes no connection of the pool', async () => {
+  const { app } = await start(database.url, 'verify', 2);
+  const reader = app.get(DataSource).createQueryRunner();
+  await reader.query('begin isolation level repeatable read; select from outbox_event');
+  const building = app.get(EventLogService).createIndex({ destination: 'customer-webhooks' });
+  const builds = 'select from pg_stat_progress_create_index where datname = current_database()';
+  await eventually(async () => expect(await app.get(DataSource).query(builds)).toHaveLength(1));
+  await reader.query('commit').finally(() => reader.release());
+  expect(await building.finally(() => app.close())).toBe(true);
 });

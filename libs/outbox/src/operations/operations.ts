@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { DataSourceClient } from '../core/database/application-clients.js';
+import { DataSourceClient, SeparateConnectionClient } from '../core/database/application-clients.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { Turns } from '../core/database/turns.js';
 import type { Signal } from '../core/support/background.js';
@@ -75,7 +75,7 @@ export function createOutboxOperations(
     events: new EventLogService(
       dataSource,
       names,
-      new SearchIndex(indexClient, names, partitionTurns(dataSource, names)),
+      new SearchIndex(indexClient, names, partitionTurns(dataSource, names), new SeparateConnectionClient(dataSource)),
       emitted,
     ),
     health: new OutboxHealthService(client, names, destinations, relay, async () =>

@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import type { SqlClient } from '../core/database/sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 
@@ -7,14 +8,22 @@ import type { OutboxNames } from '../core/database/table-names.js';
 const PAGE_SIZE = 5000;
 const LOWEST_ID = '00000000-0000-0000-0000-000000000000';
 
-/** The tables of attempts that the role may delete from. Reads the catalog. No rows: there is none. */
-const FIND_TABLES_SQL = `select format('%s.%I', relnamespace::regnamespace, relname) as name from pg_class c
-where relname = 'outbox_webhook_attempt' and exists (select from pg_attribute where attrelid = c.oid and attname = 'event_table')
-  and has_schema_privilege(relnamespace, 'usage') and has_table_privilege(oid, 'select') and has_table_privilege(oid, 'delete')`;
+/** The tables of attempts, and whether the role may delete from them. Reads the catalog. No rows: there is none. */
+const FIND_TABLES_SQL = `select format('%s.%I', relnamespace::regnamespace, relname) as name,
+  (has_schema_privilege(relnamespace, 'usage') and has_table_privilege(oid, 'select') and has_table_privilege(oid, 'delete'))::text as is_granted
+from pg_class c
+where relname = 'outbox_webhook_attempt' and exists (select from pg_attribute where attrelid = c.oid and attname = 'event_table')`;
 
+/** A table without a grant does not fail the erasure, because it may belong to another application. */
 export async function eraseWebhookAttempts(client: SqlClient, eventIds: readonly string[]): Promise<void> {
-  for (const { name } of (await client.query(FIND_TABLES_SQL, [])).rows) {
-    await client.query(`delete from ${name} where message_id = any ($1::uuid[])`, [eventIds]);
+  for (const { name, is_granted } of (await client.query(FIND_TABLES_SQL, [])).rows) {
+    if (is_granted === 'true') {
+      await client.query(`delete from ${name} where message_id = any ($1::uuid[])`, [eventIds]);
+    } else {
+      new Logger('Outbox').warn(
+        `could not erase from ${name}. If it has this application's webhook responses, grant select and delete on it and usage on its schema, and delete the rows whose message_id is no longer in the event log.`,
+      );
+    }
   }
 }
 
@@ -25,7 +34,8 @@ export async function pruneWebhookAttempts(
   olderThanMs: number,
   signal?: AbortSignal,
 ): Promise<void> {
-  for (const { name } of (await client.query(FIND_TABLES_SQL, [])).rows) {
+  for (const { name, is_granted } of (await client.query(FIND_TABLES_SQL, [])).rows) {
+    if (is_granted !== 'true') continue;
     let after: unknown = LOWEST_ID;
     while (after !== undefined && !signal?.aborted) {
       const { rows } = await client.query(prunePageSql(String(name), names), [after, names.event, olderThanMs]);

@@ -135,7 +135,9 @@ function checkQuery(query: WebhookDeliveryQuery): void {
 function summaryOf(event: FoundEvent, attempts: readonly WebhookAttempt[]): Omit<WebhookDelivery, 'failures'> {
   const [delivery] = event.deliveries;
   const state = [...EVENT_STATES].find(([, own]) => own === delivery?.state)?.[0] ?? 'pending';
-  const failure = delivery?.error === undefined ? undefined : lastFailure(delivery.error, attempts);
+  const last = delivery?.error === undefined ? undefined : lastFailure(delivery.error, attempts);
+  // A message that is queued again keeps its error, but the endpoint's settings no longer hold it.
+  const failure = last !== undefined && (state === 'failed' || hadRequest(last)) ? last : undefined;
   const success = attempts.findLast(({ reason }) => reason === undefined);
   return {
     id: event.id,
@@ -149,10 +151,11 @@ function summaryOf(event: FoundEvent, attempts: readonly WebhookAttempt[]): Omit
   };
 }
 
-function lastFailure(error: string, attempts: readonly WebhookAttempt[]): Failure {
-  const failure = readStoredError(error);
+/** A message that only waits for its turn also has a stored error. */
+function lastFailure(error: string, attempts: readonly WebhookAttempt[]): Failure | undefined {
   const { reason, status } = attempts.at(-1) ?? {};
-  return failure.reason === 'unknown' && reason !== undefined ? { reason, status } : failure;
+  if (reason !== undefined) return { reason, status };
+  return error.endsWith('postponed') ? undefined : readStoredError(error);
 }
 
 function attemptsOf({ deliveries }: FoundEvent, stored: readonly StoredAttempt[] = []): WebhookAttempt[] {
@@ -173,10 +176,13 @@ function unloggedFailures(history: readonly AttemptRecord[], stored: readonly St
   for (const { at, attempt, error } of history.toReversed()) {
     if (error === undefined) continue;
     const failure = readStoredError(error);
-    const hadRequest = failure.reason !== 'disabled' && failure.reason !== 'unsubscribed';
-    const index = hadRequest ? unmatched.lastIndexOf(attempt) : -1;
+    const index = hadRequest(failure) ? unmatched.lastIndexOf(attempt) : -1;
     if (index >= 0) unmatched.splice(index, 1);
     else failures.unshift({ atMs: at.getTime(), ...failure });
   }
   return failures;
+}
+
+function hadRequest({ reason }: Failure): boolean {
+  return reason !== 'disabled' && reason !== 'unsubscribed';
 }

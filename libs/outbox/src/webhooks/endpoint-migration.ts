@@ -103,19 +103,20 @@ ${indexEmptyLog(options)}
 function copyGrants(options: WebhookTableOptions): string {
   const endpoints = endpointTable(options);
   const attempts = attemptTable(options);
-  const holders = (privilege: string, table: string): string =>
+  const holders = (privilege: string, ...candidates: string[]): string =>
     `select case a.grantee when 0 then 'public' else a.grantee::regrole::text end
   from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
-  where c.oid = to_regclass(${literal(table)}) and a.privilege_type = '${privilege}'`;
+  where c.oid = coalesce(${candidates.map((table) => `to_regclass(${literal(table)})`).join(', ')}) and a.privilege_type = '${privilege}'`;
   const forEach = (roles: string, command: string): string => `for holder in ${roles}
 loop
   execute ${literal(`${command} `)} || holder;
 end loop;`;
   const others = `${holders('SELECT', attempts)} and a.grantee <> c.relowner\n  except ${holders('SELECT', endpoints)}`;
+  const erasers = holders('DELETE', qualified('outbox_event', options), 'public.outbox_event');
   return [
     forEach(others, `revoke all on ${attempts} from`),
     forEach(holders('UPDATE', endpoints), `grant select, insert, update, delete on ${attempts} to`),
-    forEach(holders('DELETE', qualified('outbox_event', options)), `grant select, delete on ${attempts} to`),
+    forEach(erasers, `grant select, delete on ${attempts} to`),
   ].join('\n');
 }
 

@@ -8,7 +8,7 @@ export const DISABLE_AFTER_MS = 48 * 3_600_000;
 const REPORT_AFTER_MS = 3_600_000;
 
 /** What a request has shown about its endpoint. */
-export type Verdict = 'works' | 'fails' | 'gone' | 'fails-test';
+export type Verdict = 'works' | 'fails' | 'gone' | 'fails-test' | 'own-fault';
 
 /**
  * Changes the state of an endpoint after a request, and emits the notice in the same transaction:
@@ -19,6 +19,7 @@ export type Verdict = 'works' | 'fails' | 'gone' | 'fails-test';
  * disabled: also follows a 410 in any state (WebhookEndpointDisabled). It gets no requests until `enable()`.
  *
  * `enable()` and a new URL start the times again. A failed test message shows in `failingSince`, but starts neither time.
+ * Both stand still during a fault of our own.
  */
 export class EndpointMonitor {
   private readonly writes = new Map<string, Promise<void>>();
@@ -51,6 +52,8 @@ export class EndpointMonitor {
         return this.disable(stored.endpoint, 'gone', headers);
       case 'fails-test':
         return this.store.recordFailedTest(stored.endpoint);
+      case 'own-fault':
+        return this.store.recordOwnFault(stored.endpoint, { isReported: stored.reportedAt !== undefined });
     }
   }
 

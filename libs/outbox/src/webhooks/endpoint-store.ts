@@ -175,6 +175,13 @@ export class EndpointStore implements OnModuleInit {
     return this.update(change, [id, url]);
   }
 
+  /** Takes the time since the last failure out of the count. An incident that is reported stays so. */
+  async recordOwnFault({ id }: WebhookEndpoint, { isReported }: { readonly isReported: boolean }): Promise<void> {
+    const times = isReported ? ['failing_since', 'reported_at'] : ['failing_since'];
+    const moved = times.map((time) => `${time} = ${time} + (now() - failed_at)`).join(', ');
+    await this.update(`${moved}, failed_at = now() where id = $1 and failed_at >= failing_since`, [id]);
+  }
+
   /** Without `failed_at`, the next `recordFailure()` starts the count again. */
   async recordFailedTest({ id, url }: WebhookEndpoint): Promise<void> {
     const change = 'failing_since = now(), failed_at = null where id = $1 and url = $2 and failing_since is null';

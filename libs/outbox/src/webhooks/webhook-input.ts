@@ -78,7 +78,11 @@ export function parseUrl(given: unknown, schemes: readonly string[]): string {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   const problem = findPasteProblem(text);
   if (problem !== undefined) reject(`The URL ${problem}`);
-  if (url === undefined || !schemes.includes(`${url.protocol}//`) || url.href.length > MAX_URL_LENGTH)
+  if (
+    url === undefined ||
+    !schemes.includes(`${url.protocol}//`) ||
+    Math.max(text.length, url.href.length) > MAX_URL_LENGTH
+  )
     reject(`The URL must be valid, start with ${schemes.join(' or ')} and have at most ${MAX_URL_LENGTH} characters.`);
   if (url.username !== '' || url.password !== '') reject('The URL must not contain a user name or a password.');
   return url.href;
@@ -86,15 +90,15 @@ export function parseUrl(given: unknown, schemes: readonly string[]): string {
 
 /** The URL parser drops or encodes all of these, which gives a valid URL that nobody meant. */
 function findPasteProblem(text: string): string | undefined {
-  if (!/^https?:/i.test(text)) return undefined;
+  if (!/^https?:/i.test(text) || text.length > MAX_URL_LENGTH) return undefined;
   if (/[\r\n\p{Zl}\p{Zp}]/u.test(text)) return 'contains a line break. Enter one URL on one line.';
   if (hasSecondUrl(text)) return 'is followed by a second URL. Add an endpoint for each one.';
   if (/[\p{Cc}\p{Cs}\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff]/u.test(text))
     return 'contains a tab or an invisible character.';
   // A space in a query or in an inner segment, as in /job/My Job/build, belongs to the URL.
-  const end = text.includes('?') ? '' : text.slice(text.lastIndexOf('/'));
-  if (/\s/.test(end)) return 'is followed by other text. Remove it, or write a space as %20.';
-  if (/[,;>"`”’…]$/.test(end)) return `ends with ${end.at(-1)}. Remove it, or percent-encode it.`;
+  if (/^[^?]*\s[^/?]*$|\s\([^()]*\)$/.test(text))
+    return 'is followed by other text. Remove it, or write a space as %20.';
+  if (/[,;>`”’…]$|^[^"]*"$/.test(text)) return `ends with ${text.at(-1)}. Remove it, or percent-encode it.`;
   return undefined;
 }
 

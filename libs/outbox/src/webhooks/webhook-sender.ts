@@ -5,7 +5,8 @@ import type { AttemptStore } from './attempt-store.js';
 import type { EndpointMonitor, Verdict } from './endpoint-monitor.js';
 import { type EndpointStore, receives, type StoredEndpoint } from './endpoint-store.js';
 import type { KeyRing } from './key-ring.js';
-import { describeFailure, responseText } from './webhook-attempt.js';
+import { responseText } from './response-text.js';
+import { describeFailure } from './webhook-attempt.js';
 import { InvalidWebhookRequestError } from './webhook-errors.js';
 import { isTestMessage } from './webhook-events.js';
 import { parseUrl } from './webhook-input.js';
@@ -27,8 +28,10 @@ const NOT_LOADED: PublishOutcome = {
 
 interface Receiver {
   readonly stored: StoredEndpoint;
-  readonly secrets: readonly string[];
-  readonly headers: Readonly<Record<string, string>>;
+  readonly secrets?: readonly string[];
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Set instead of those if no key opens them. */
+  readonly problem?: string;
 }
 
 /** Where a message goes, or the outcome that it gets without a request. */
@@ -101,10 +104,7 @@ export class WebhookSender {
   async send(event: OutgoingEvent, signal: AbortSignal): Promise<PublishOutcome> {
     if (!this.targets.has(event.envelope)) await this.locate(event);
     const target = this.targets.get(event.envelope) ?? NOT_LOADED;
-    if ('kind' in target) {
-      if (isOwnFault(target)) this.attempts.add(event.envelope.id, { atMs: Date.now(), reason: 'sender' });
-      return target;
-    }
+    if ('kind' in target) return target;
 
     const outcome = await this.post(event, target, signal);
     const verdict = verdictOf(outcome, event, target.stored);
@@ -122,7 +122,7 @@ export class WebhookSender {
 
   private receiverOf({ envelope }: OutgoingEvent): Receiver | undefined {
     const target = this.targets.get(envelope);
-    return target === undefined || 'kind' in target ? undefined : target;
+    return target === undefined || 'kind' in target || target.problem !== undefined ? undefined : target;
   }
 
   private async loadTarget(event: OutgoingEvent): Promise<Target> {
@@ -151,21 +151,30 @@ export class WebhookSender {
     if (disabledAt !== undefined) return DISABLED;
     const secrets = stored.secrets.flatMap(({ sealed }) => this.keys.open(sealed, id) ?? []);
     if (secrets.length === 0 || secrets.length < stored.secrets.length)
-      return this.unreadable(id, 'secret. Add the key that sealed it, or rotate the secret.');
+      return this.unreadable(stored, 'secret. Add the key that sealed it, or rotate the secret.');
     const headers = stored.sealedHeaders === undefined ? {} : this.keys.openHeaders(stored.sealedHeaders, id);
-    if (headers === undefined) return this.unreadable(id, 'headers. Add the key that sealed them, or set them again.');
+    if (headers === undefined)
+      return this.unreadable(stored, 'headers. Add the key that sealed them, or set them again.');
     return { stored, secrets, headers };
   }
 
-  private unreadable(id: string, subjectAndAdvice: string): PublishOutcome {
+  private unreadable(stored: StoredEndpoint, subjectAndAdvice: string): Receiver {
     const problem = `none of the "keys" of WebhooksModule opens its ${subjectAndAdvice}`;
-    this.logger.error(`could not load the endpoint ${id}: ${problem}`);
-    return { kind: 'unreachable', error: `the endpoint could not be loaded: ${problem}`, isOwnFault: true };
+    this.logger.error(`could not load the endpoint ${stored.endpoint.id}: ${problem}`);
+    return { stored, problem };
   }
 
-  private async post(event: OutgoingEvent, { stored }: Receiver, signal: AbortSignal): Promise<PublishOutcome> {
+  private async post(
+    event: OutgoingEvent,
+    { stored, problem }: Receiver,
+    signal: AbortSignal,
+  ): Promise<PublishOutcome> {
     const { envelope, attempt } = event;
     const atMs = Date.now();
+    if (problem !== undefined) {
+      this.attempts.add(envelope.id, { atMs, reason: 'sender' });
+      return { kind: 'unreachable', error: `the endpoint could not be loaded: ${problem}`, isOwnFault: true };
+    }
     if (!this.schemes.some((scheme) => stored.endpoint.url.startsWith(scheme))) {
       this.attempts.add(envelope.id, { atMs, number: attempt, reason: 'address' });
       return { kind: 'retry', error: 'the URL does not use HTTPS.' };
@@ -198,17 +207,14 @@ function classify({ status, headers }: HttpResponseHead): PublishOutcome | undef
 
 /** Undefined if the outcome says nothing new about the endpoint. */
 function verdictOf(outcome: PublishOutcome, event: OutgoingEvent, stored: StoredEndpoint): Verdict | undefined {
-  if (outcome.kind === 'held' || isOwnFault(outcome)) return undefined;
+  if (outcome.kind === 'held') return undefined;
+  if (outcome.kind === 'unreachable' && outcome.isOwnFault) return stored.endpoint.failingSince && 'own-fault';
   if (outcome.kind === 'delivered') {
     const wasHealthy = (stored.endpoint.failingSince ?? stored.reportedAt) === undefined && event.attempt <= 1;
     return wasHealthy ? undefined : 'works';
   }
   if (isTestMessage(event.envelope)) return 'fails-test';
   return outcome === GONE ? 'gone' : 'fails';
-}
-
-function isOwnFault(outcome: PublishOutcome): boolean {
-  return outcome.kind === 'unreachable' && outcome.isOwnFault === true;
 }
 
 function messageOf({ envelope }: OutgoingEvent): WebhookMessage {

@@ -1,5 +1,7 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
+import { clientBeside, clientOf, poolOf } from '../transaction/connection/pg-client.js';
 import { withConnection } from '../transaction/owned-transaction.js';
+import { destroyedError, onDestroy } from './on-destroy.js';
 import { rowsOf, type SqlClient, type SqlRow } from './sql.js';
 
 /** Statements on the application's own pool, never inside a transaction of the caller. For rare work, not for dispatch. */
@@ -17,6 +19,31 @@ export class DataSourceClient implements SqlClient {
       this.lockLimitMs,
     );
     return { rows: rowsOf(raw) };
+  }
+}
+
+const CONNECT_TIMEOUT_MS = 30_000;
+
+/** Opens a connection beside the pool for each statement, without the pool's timeouts. For statements that can take hours. */
+export class SeparateConnectionClient implements SqlClient {
+  constructor(private readonly dataSource: DataSource) {}
+
+  async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
+    const pooled = await withConnection(this.dataSource, async (runner) =>
+      runner.connect().then(() => clientOf(runner)),
+    );
+    const pool = poolOf(this.dataSource);
+    if (pool === undefined || pooled === undefined) throw destroyedError();
+    const unlimited = { query_timeout: undefined, statement_timeout: undefined, lock_timeout: undefined };
+    const client = clientBeside(pool, pooled, CONNECT_TIMEOUT_MS, unlimited);
+    const forget = onDestroy(this.dataSource, () => client.end());
+    try {
+      await client.connect();
+      return (await client.query(text, [...values])) as { rows: SqlRow[] }; // the result of node-postgres
+    } finally {
+      forget();
+      await client.end();
+    }
   }
 }
 

@@ -42,23 +42,28 @@ export function countRetryingSql(names: OutboxNames): string {
 }
 
 /**
- * Makes retrying deliveries due, `spacingMs` apart. A single event moves to the front of its queue, ahead of a backlog and of other probes.
+ * Makes retrying deliveries due. A single event moves to the front of its queue, ahead of a backlog and of other probes.
+ * With `spacingMs`, each gets its own time, and so does each postponed one, which a closing circuit breaker would release at once.
  * Locks the deliveries, and skips those that a dispatcher is claiming.
  * One row for each destination; none if nothing is retrying.
  */
 export function retryNowSql(names: OutboxNames): string {
   const firstDue = (kind: string): string => `(select d.available_at from ${names.delivery} d
     where d.destination = s.destination and ${kind} order by d.available_at, d.id limit 1)`;
+  const isPaced = `${RETRY_NOW.placeholders.spacingMs} > 0`;
+  const isPostponed = `d.status = ${PENDING} and d.is_postponed and ${IS_FREE}`;
   const front = `case when ${RETRY_NOW.placeholders.eventId} is not null
     then least(${firstDue(IS_UNORDERED)}, ${firstDue(IS_READY)}) - interval '1 microsecond' end`;
   return `with ${operationId(names)}, selected as materialized (
-  select d.id, d.destination, d.available_at ${retrying(names)} for update of d skip locked
+  select d.id, d.destination, d.available_at ${retrying(names, `${isPaced} and ${isPostponed}`)} for update of d skip locked
 ), spaced as (
   select id, destination,
     now() + (row_number() over (order by available_at, id) - 1) * ${RETRY_NOW.placeholders.spacingMs} * interval '1 millisecond' as due_at
   from selected
 ), changed as (
-  update ${names.delivery} d set available_at = least(d.available_at, s.due_at, ${front}) from spaced s where d.id = s.id
+  update ${names.delivery} d set is_postponed = false,
+    available_at = case when ${isPaced} then s.due_at else least(d.available_at, now(), ${front}) end
+  from spaced s where d.id = s.id
   returning d.destination
 ), ${recordOperation(names, 'retry', RETRY_NOW.placeholders)}
 select destination, count(*)::int as count from changed group by destination`;
@@ -74,9 +79,9 @@ export function cancelScheduledSql(names: OutboxNames): string {
 select id from changed`;
 }
 
-function retrying(names: OutboxNames): string {
+function retrying(names: OutboxNames, orElse = 'false'): string {
   const selected = COUNT_RETRYING.matches({ eventId: `d.event_id = ${COUNT_RETRYING.placeholders.eventId}` });
-  return `from ${names.delivery} d where ${isRetrying(names)} and ${selected}`;
+  return `from ${names.delivery} d where (${isRetrying(names)} or ${orElse}) and ${selected}`;
 }
 
 function isRetrying(names: OutboxNames): string {

@@ -167,7 +167,7 @@ export class EventLogService {
    * Ends the backoff of retrying deliveries. An open circuit breaker that holds a selected delivery gets its probe at once,
    * even during a `Retry-After`. Attempt counts, order and an operator's pause still apply.
    *
-   * @param options.perSecond how many become due each second; 1 to 10,000, default unlimited. None is delayed by it.
+   * @param options.perSecond how many become due each second, postponed ones included; 1 to 10,000, default unlimited.
    * @returns how many were selected.
    * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
    */

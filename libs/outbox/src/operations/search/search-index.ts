@@ -45,6 +45,8 @@ export class SearchIndex {
     private readonly names: OutboxNames,
     /** Shared with partition maintenance. */
     private readonly turns: Turns,
+    /** Builds the index of a destination. That happens unattended, so it must not take a connection of the pool. */
+    private readonly separate: SqlClient,
   ) {}
 
   async exists(destination?: string): Promise<boolean> {
@@ -54,11 +56,12 @@ export class SearchIndex {
   }
 
   async create(destination?: string): Promise<void> {
-    for (const part of partsFor(destination)) await this.createPart(part);
+    const builder = destination === undefined ? this.client : this.separate;
+    for (const part of partsFor(destination)) await this.createPart(part, builder);
   }
 
   /** Reads the catalog before each step, because partitions come and go during a long build. */
-  private async createPart(part: IndexPart): Promise<void> {
+  private async createPart(part: IndexPart, builder: SqlClient): Promise<void> {
     for (let attempts = 0; attempts < LOCK_ATTEMPTS; ) {
       const [table] = (await this.client.query(LACKING_INDEX_SQL, [this.names.event, part.pattern])).rows;
       if (table === undefined) return;
@@ -70,16 +73,16 @@ export class SearchIndex {
       if (table.is_parent) {
         attempts += 1;
         if (!(await this.attach(part))) await waitFor(LOCK_PAUSE_MS, new AbortController().signal);
-      } else if (table.invalid) await this.client.query(`drop index concurrently ${table.invalid}`, []);
-      else await this.build(String(table.name), part);
+      } else if (table.invalid) await builder.query(`drop index concurrently ${table.invalid}`, []);
+      else await this.build(String(table.name), part, builder);
     }
     throw new ConfigurationError(
       `Could not lock ${this.names.event} after ${LOCK_ATTEMPTS} attempts, because of a long transaction or a vacuum. Try again; finished partitions keep their index.`,
     );
   }
 
-  private async build(table: string, { definition, pattern }: IndexPart): Promise<void> {
-    await this.client.query(`create index concurrently on ${table} ${definition}`, []);
+  private async build(table: string, { definition, pattern }: IndexPart, builder: SqlClient): Promise<void> {
+    await builder.query(`create index concurrently on ${table} ${definition}`, []);
     const { rows } = await this.client.query(HAS_INDEXES_SQL, [table, [pattern]]);
     if (rows[0]?.is_present === true) return;
     // Continuing would build the same index forever.
