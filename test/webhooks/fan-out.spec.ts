@@ -1,4 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { CallHandler, Provider } from '@nestjs/common';
+import { APP_INTERCEPTOR } from '@nestjs/core';
 import {
   type AroundHandler,
   createEvent,
@@ -11,6 +14,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { type Webhook, WebhookEndpoints, WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
+import { Observable } from 'rxjs';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LOOP, startReceiver } from '../core/dispatch/retry/receiver-app.js';
@@ -28,6 +32,7 @@ interface Setup {
   readonly batch?: boolean;
   readonly map?: Webhook<InvoicePaid>['map'];
   readonly aroundHandler?: AroundHandler;
+  readonly providers?: Provider[];
   readonly outbox?: Partial<OutboxModuleOptions>;
 }
 
@@ -45,13 +50,14 @@ const insertsOf = (messages: Message[]) => new Set(messages.map(({ statement }) 
 /** The first letter of an invoice is its tenant. */
 const paid = (invoiceId: string) => createEvent(InvoicePaid, { invoiceId, customerId: invoiceId.charAt(0), email: '' });
 
-async function startApp({ batch = true, map = content, aroundHandler, outbox: options }: Setup = {}) {
+async function startApp({ batch = true, map = content, aroundHandler, providers, outbox: options }: Setup = {}) {
   const { url } = await startReceiver();
   const events = [webhook('invoice.paid', InvoicePaid, map)];
   const http = { ssrfGuard: { allow: ['127.0.0.1'] } };
   const app = await start({
     outbox: { listeners: { transport: new InProcessTransport(), backoff: () => 60_000 }, ...options },
     inbox: { aroundHandler },
+    providers,
     imports: [WebhooksModule.forRoot({ keys: [KEY], events, batch, http, allowHttp: true, migrate: 'auto' })],
   });
   const outbox = app.get(OutboxService);
@@ -194,6 +200,52 @@ describe('a batch', () => {
       expect((await messages()).map(({ data }) => data)).toEqual(['north', 'south']);
     },
   );
+
+  it('does not share the context that an interceptor creates', async () => {
+    const stores = new AsyncLocalStorage<{ tenant?: string }>();
+    const intercept = (_context: unknown, next: CallHandler) =>
+      new Observable((subscriber) => stores.run({}, () => next.handle().subscribe(subscriber)));
+    const { subscribe, pay, dispatch, messages } = await startApp({
+      providers: [{ provide: APP_INTERCEPTOR, useValue: { intercept } }],
+      aroundHandler({ headers }, next) {
+        Object.assign(stores.getStore() ?? {}, { tenant: headers.tenant });
+        return next();
+      },
+      map: () => ({ tenant: 'a', data: stores.getStore()?.tenant }),
+    });
+    await subscribe();
+    await pay(['a1', 'a2'], { each: ['north', 'south'].map((tenant) => ({ headers: { tenant } })) });
+    await dispatch();
+    expect((await messages()).map(({ data }) => data)).toEqual(['north', 'south']);
+  });
+
+  it("does not apply a function's local setting to other events", async () => {
+    const { subscribe, pay, dispatch, messages, query } = await startApp({
+      async map({ invoiceId }) {
+        if (invoiceId === 'a1') await query("set local app.tenant = 'north'");
+        const [{ name }]: [{ name: string }] = await query("select current_setting('app.tenant', true) as name");
+        return { tenant: 'a', data: name || 'none' };
+      },
+    });
+    await subscribe();
+    await pay(['a1', 'a2']);
+    await dispatch();
+    expect((await messages()).map(({ data }) => data)).toEqual(['north', 'none']);
+  });
+
+  it('is not tried again right after its functions were too slow for one', async () => {
+    const calls: string[] = [];
+    const { subscribe, pay, dispatch } = await startApp({
+      async map(event) {
+        calls.push(event.invoiceId);
+        return wait(1500, content(event));
+      },
+    });
+    await subscribe();
+    await pay(['a1', 'a2', 'a3']).then(dispatch);
+    await pay(['b1', 'b2', 'b3']).then(dispatch);
+    expect(calls.filter((invoice) => invoice.startsWith('b'))).toHaveLength(3);
+  });
 
   let turn: Promise<unknown> = Promise.resolve();
   const refuseA2 = (event: { payload: unknown }) => expect(event.payload).not.toMatchObject({ invoiceId: 'a2' });

@@ -77,7 +77,7 @@ function batchFanOut(webhooks: readonly Webhook[], classes: EventClasses): Type 
       @InboxAttempt() { signal }: HandlerAttempt,
     ): Promise<void> {
       const mapped: SerializedWebhook[] = [];
-      // In turn, because the functions share a connection, on which their statements must not interleave.
+      // In turn, so that a function that uses the transaction ends the batch before the next one starts.
       for (const [index, cause] of envelopes.entries()) {
         signal.throwIfAborted();
         const event = events[index] as object; // both lists have the same length

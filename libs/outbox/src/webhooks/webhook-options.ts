@@ -31,8 +31,8 @@ export interface WebhooksModuleExtras {
   /** The events that customers can receive, each declared with `webhook()`. */
   readonly events: readonly Webhook[];
   /**
-   * Turns many events into messages in one transaction, which is several times faster under load. The `webhook()`
-   * functions of a batch then share that transaction and its time limit. Default false.
+   * Turns many events into messages in one transaction, which is faster under load. An event type whose `webhook()`
+   * function uses the transaction is not batched. Default false.
    */
   readonly batch?: boolean;
   /** Retries and limits of the destination `customer-webhooks`. `publishTimeoutMs` defaults to 20,000. */

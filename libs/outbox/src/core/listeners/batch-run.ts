@@ -45,8 +45,8 @@ export class BatchRun {
   /** Resolves when the last transaction has ended, which can be after `run()` has resolved. */
   finished: Promise<void> = Promise.resolve();
   hasMetOutage = false;
-  /** With `batch.isolate`, counts the unfinished calls of `runForEvent()`. */
-  readonly eventWork = { running: 0 };
+  /** With `batch.isolate`, the event of each unfinished call of `runForEvent()`. */
+  readonly eventWork: ReceivedEvent[] = [];
   private readonly failedAggregates = new Set<string | undefined>();
   private running: readonly Item[] = [];
   private calls = 0;
@@ -146,7 +146,11 @@ export class BatchRun {
         };
         const around = options.aroundHandler;
         return isSeparate
-          ? runInSeparateContexts(fresh, { around, manager, eventWork: this.eventWork }, work)
+          ? runInSeparateContexts(
+              fresh,
+              { around, manager, sharing: this.listener.sharing, eventWork: this.eventWork },
+              work,
+            )
           : runInBatchContext(fresh, around, work);
       };
       await service.processBatch(handler.consumer, events, callWith, this.signal);

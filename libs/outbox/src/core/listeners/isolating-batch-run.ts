@@ -6,12 +6,11 @@ import { DeliveryError } from '../support/errors.js';
 import { monotonicMs } from '../support/timing.js';
 import { BatchRun } from './batch-run.js';
 import type { Listener } from './listener.js';
-import { needsOwnTransaction } from './separate-contexts.js';
 
 const SHARED_WAIT_MS = 2000;
 const SAMPLE_MS = 100;
 /** A call that starts later than this has not had its time, so a timeout costs it no attempt. */
-const LATE_START_MS = SHARED_WAIT_MS + 1000;
+const LATE_START_MS = 1000;
 
 /** The ordered events of one aggregate, or one unordered event. */
 type Chain = readonly BatchDelivery[];
@@ -19,7 +18,8 @@ type Chain = readonly BatchDelivery[];
 /**
  * Takes the events of one claim through a listener with `batch.isolate`, in two steps:
  *
- * 1. Together: the events that have not failed before share one call. It is rolled back if it fails or an event is slow.
+ * 1. Together: the events that have not failed before share one call, if CallSharing allows it. It is rolled back if it
+ *    fails or an event is slow.
  * 2. Alone: each remaining event gets its own call. These run concurrently, as far as there are free slots, so one that
  *    hangs delays only the later events of its aggregate.
  *
@@ -58,7 +58,7 @@ export class IsolatingBatchRun {
   }
 
   private mayShare({ event, attempt }: BatchDelivery): boolean {
-    if (needsOwnTransaction(this.listener.handler.inbox.options.aroundHandler)) return false;
+    if (!this.listener.sharing.allows(event)) return false;
     return attempt <= 1 && !this.smallerSizes.has(event.id) && this.listener.takes(event);
   }
 
@@ -67,8 +67,10 @@ export class IsolatingBatchRun {
     const limit = new AbortController();
     let waitedMs = 0;
     const timer = setInterval(() => {
-      if (this.runs.some(({ eventWork }) => eventWork.running > 0)) waitedMs += SAMPLE_MS;
+      const awaited = this.runs.flatMap(({ eventWork }) => eventWork);
+      if (awaited.length > 0) waitedMs += SAMPLE_MS;
       if (waitedMs < SHARED_WAIT_MS) return;
+      for (const event of awaited) this.listener.sharing.noteSlow(event);
       limit.abort(new DeliveryError(`the batch has waited ${waitedMs} ms for single events, so each runs alone.`));
     }, SAMPLE_MS);
     await this.call(deliveries, limit);

@@ -12,11 +12,13 @@ import { hasStatedLimit } from '../support/abandonment.js';
 import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
+import { CallSharing } from './call-sharing.js';
 import { IdleTransactionWatch } from './idle-transaction-watch.js';
 import { ListenerFailureLog } from './listener-failure-log.js';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
 export class Listener {
+  readonly sharing: CallSharing;
   private readonly failures = new ListenerFailureLog();
   private readonly idleWatch = new IdleTransactionWatch();
 
@@ -26,7 +28,9 @@ export class Listener {
     readonly form: ListenerForm,
     private readonly callHandler: HandlerCall | undefined,
     private readonly enhancers: GlobalEnhancerWatch,
-  ) {}
+  ) {
+    this.sharing = new CallSharing(handler.where, callHandler?.hasEnhancers === true);
+  }
 
   takes({ type }: ReceivedEvent): boolean {
     return this.handler.types?.has(type) ?? true;

@@ -6,23 +6,17 @@ import { type EnterContext, keepContext } from '../event/event-context.js';
 import { type AroundHandler, runInEventContext } from '../inbox/handler-context.js';
 import { runIsolated } from '../support/background.js';
 import { ConfigurationError } from '../support/errors.js';
-import { whenSettled } from '../support/timing.js';
 import { inTraceOf } from '../telemetry/inbox-telemetry.js';
 import { ambient, currentContext } from '../transaction/ambient-context.js';
 import { statementActivityOf } from '../transaction/outer-transaction.js';
+import type { CallSharing } from './call-sharing.js';
 
 interface SharedCall {
   readonly around: AroundHandler | undefined;
   readonly manager: EntityManager;
-  /** Counts the unfinished calls of `runForEvent()`. */
-  readonly eventWork: { running: number };
-}
-
-/** Hooks that were seen to wait or to use the transaction before `next()`. */
-const hooksWithIo = new WeakSet<AroundHandler>();
-
-export function needsOwnTransaction(around: AroundHandler | undefined): boolean {
-  return around !== undefined && hooksWithIo.has(around);
+  readonly sharing: CallSharing;
+  /** The event of each unfinished call of `runForEvent()`. */
+  readonly eventWork: ReceivedEvent[];
 }
 
 /**
@@ -31,19 +25,38 @@ export function needsOwnTransaction(around: AroundHandler | undefined): boolean 
  *
  * That is safe only for a hook that sets async context. A statement such as `set local` would apply to every event, and a
  * hook that waits may need a lock that its call for an earlier event holds. Either fails the call before the handler starts.
+ * A statement inside `runForEvent()` fails it too, even if the handler catches the error.
  */
 export async function runInSeparateContexts<T>(
   events: readonly ReceivedEvent[],
-  { around, manager, eventWork }: SharedCall,
+  { around, manager, sharing, eventWork }: SharedCall,
   handler: () => Promise<T>,
 ): Promise<T> {
   const hooks: Promise<unknown>[] = [];
+  const activity = statementActivityOf(manager);
+  let violation: ConfigurationError | undefined;
+
+  const watch = async <Result>(event: ReceivedEvent, work: () => Promise<Result>): Promise<Result> => {
+    const sent = activity?.sent;
+    eventWork.push(event);
+    const result = await work().finally(() => {
+      eventWork.splice(eventWork.indexOf(event), 1);
+      if (activity?.sent === sent) return;
+      sharing.ruleOutType(event);
+      violation ??= notSharedError(
+        `the work for an event of the type "${event.type}" uses the transaction, so each of them`,
+      );
+    });
+    if (violation !== undefined) throw violation;
+    return result;
+  };
 
   const enter = (event: ReceivedEvent): Promise<'entered'> =>
     new Promise((resolve, reject) => {
       const next = (): Promise<T> => {
         resolve('entered');
-        return handled.finally(keepContext(event, captureContext(eventWork)));
+        const inContext = captureContext();
+        return handled.finally(keepContext(event, (work) => watch(event, () => inContext(work))));
       };
       const hook = runIsolated(() => inTraceOf(event, () => runInEventContext({ event }, around, next)));
       hook.catch(reject);
@@ -51,7 +64,6 @@ export async function runInSeparateContexts<T>(
     });
 
   const entersWithoutIo = async (): Promise<boolean> => {
-    const activity = statementActivityOf(manager);
     const sent = activity?.sent;
     const nextTurn = yieldToEventLoop('waited');
     for (const event of events) if ((await Promise.race([enter(event), nextTurn])) === 'waited') return false;
@@ -61,11 +73,13 @@ export async function runInSeparateContexts<T>(
 
   // Starts in a later microtask, because `next` refers to it.
   const handled: Promise<T> = Promise.resolve().then(async () => {
-    if ((await entersWithoutIo()) || around === undefined) return runCausedByBatch(handler);
-    hooksWithIo.add(around);
-    throw new ConfigurationError(
-      '"aroundHandler" waits or uses the transaction before next(), so each event gets its own transaction from now on. No attempt was spent.',
-    );
+    if (!(await entersWithoutIo()) && around !== undefined) {
+      sharing.ruleOut();
+      throw notSharedError('"aroundHandler" waits or uses the transaction before next(), so each event');
+    }
+    const result = await runCausedByBatch(handler);
+    if (violation !== undefined) throw violation;
+    return result;
   });
 
   // Every hook must end before the transaction does.
@@ -75,14 +89,14 @@ export async function runInSeparateContexts<T>(
 }
 
 /** The current async context, except for the transaction: the code that enters it may be in a nested one. */
-function captureContext(eventWork: SharedCall['eventWork']): EnterContext {
+function captureContext(): EnterContext {
   const resource = new AsyncResource('OutboxEventContext');
   return (work) => {
     const transactions = currentContext();
-    eventWork.running += 1;
-    const result = resource.runInAsyncScope(() => ambient.run(transactions, work));
-    return whenSettled(result, () => {
-      eventWork.running -= 1;
-    });
+    return resource.runInAsyncScope(() => ambient.run(transactions, work));
   };
+}
+
+function notSharedError(causeAndSubject: string): ConfigurationError {
+  return new ConfigurationError(`${causeAndSubject} gets its own transaction from now on. No attempt was spent.`);
 }

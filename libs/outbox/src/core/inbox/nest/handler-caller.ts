@@ -34,7 +34,11 @@ const PARAMETERS = {
 };
 
 /** Takes a message through its handler. `data` and `context` are the values of `@Payload()` and `@Ctx()`. */
-export type HandlerCall = (message: InboundMessage, data: unknown, context: object) => Promise<unknown>;
+export interface HandlerCall {
+  (message: InboundMessage, data: unknown, context: object): Promise<unknown>;
+  /** Whether guards or interceptors of the application run for each call. */
+  readonly hasEnhancers?: boolean;
+}
 
 /** One of the objects in which Nest collects the guards, interceptors or pipes of a handler. */
 interface EnhancerCreator<Enhancer> {
@@ -79,7 +83,7 @@ export class HandlerCaller {
   prepare(instance: object, handler: HandlerMethod, { skipsEnhancers = false } = {}): HandlerCall {
     let method: unknown = Reflect.get(instance, handler.name);
     let call = this.build(instance, handler, skipsEnhancers);
-    return (message, data, context) => {
+    const callCurrent: HandlerCall = (message, data, context) => {
       // A test or an instrumentation can replace the method after startup.
       if (Reflect.get(instance, handler.name) !== method) {
         method = Reflect.get(instance, handler.name);
@@ -87,6 +91,7 @@ export class HandlerCaller {
       }
       return call(message, data, context);
     };
+    return Object.assign(callCurrent, { hasEnhancers: call.hasEnhancers });
   }
 
   private build(instance: object, handler: HandlerMethod, skipsEnhancers: boolean): HandlerCall {
@@ -109,11 +114,12 @@ export class HandlerCaller {
       { guards: hasEnhancers, interceptors: hasEnhancers, filters: false },
       'rpc',
     );
-    return (message, data, context) => {
+    const callInContext: HandlerCall = (message, data, context) => {
       attachMessages(context, [message]);
       // Without other enhancers, bypass InboxGuard and InboxInterceptor: `process()` does all their work.
       return hasEnhancers ? call(data, context) : message.process(() => call(data, context));
     };
+    return Object.assign(callInContext, { hasEnhancers });
   }
 
   private hasGlobalEnhancers(): boolean {
