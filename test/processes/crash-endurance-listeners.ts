@@ -15,14 +15,21 @@ import {
 } from 'nestjs-transactional-outbox';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import {
+  InvalidWebhookRequestError,
+  WebhookEndpoints,
+  WebhooksModule,
+  webhook,
+} from 'nestjs-transactional-outbox/webhooks';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { QUICK_HANDLER_RECOVERY } from './quick-recovery.js';
 
 // Runs a listener of each form on DATABASE, and sends the events of the destination `http` to PORT on loopback.
 // The listener without a transaction records each call in SERVICE_DATABASE, which stands for another service.
+// Customer webhooks go to CUSTOMER_URL.
 
-const { DATABASE, SERVICE_DATABASE, PORT, SECRET = '' } = process.env;
+const { DATABASE, SERVICE_DATABASE, PORT, SECRET = '', CUSTOMER_URL = '' } = process.env;
 const service = new pg.Pool({ connectionString: SERVICE_DATABASE }).on('error', () => undefined);
 service.on('connect', (client) => client.on('error', () => undefined));
 
@@ -82,10 +89,29 @@ const http = new HttpTransport({ url: `http://127.0.0.1:${PORT}/events`, source:
       listeners: { transport: new InProcessTransport(), ...QUICK_HANDLER_RECOVERY },
       dispatcher: { pollIntervalMs: 200 },
     }),
+    WebhooksModule.forRoot({
+      keys: [SECRET],
+      events: [webhook('order.step', OrderStep, (event) => ({ tenant: 'customer', data: event }))],
+      batch: true,
+      destination: QUICK_HANDLER_RECOVERY,
+      maxEndpointsPerTenant: 1,
+      migrate: 'auto',
+      allowHttp: true,
+      http: {
+        ssrfGuard: { allow: ['127.0.0.1'] },
+        headers: ({ envelope }) => ({ 'event-id': envelope.headers['causation-id'] ?? '' }),
+      },
+    }),
   ],
   providers: [Listeners],
 })
 class AppModule {}
 
-await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] });
+const app = await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] });
+try {
+  await app.get(WebhookEndpoints).of('customer').create({ url: CUSTOMER_URL });
+} catch (error) {
+  // The limit rejects the endpoints of all processes but the first.
+  if (!(error instanceof InvalidWebhookRequestError)) throw error;
+}
 process.stdout.write('ready\n');

@@ -50,7 +50,13 @@ export function violations({
   unexpected,
   wrongKeys,
 }: Tally): Record<string, number> {
-  const forbidden = { lost, reordered, unexpected, wrongKeys, ...(path.guarantee === 'once' && { duplicated }) };
+  const forbidden = {
+    lost,
+    unexpected,
+    wrongKeys,
+    ...(!path.isUnordered && { reordered }),
+    ...(path.guarantee === 'once' && { duplicated }),
+  };
   return Object.fromEntries(Object.entries(forbidden).filter(([, count]) => count !== 0));
 }
 

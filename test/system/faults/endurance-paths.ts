@@ -13,6 +13,7 @@ export interface Path {
   readonly database: keyof Databases;
   readonly table: string;
   readonly guarantee: 'once' | 'at least once';
+  readonly isUnordered?: boolean;
 }
 
 export const WITHOUT_TRANSACTION: Path = {
@@ -23,12 +24,23 @@ export const WITHOUT_TRANSACTION: Path = {
   guarantee: 'at least once',
 };
 
+/** Its idempotency key is the `webhook-id`, so a second message for an event counts as a wrong key. */
+export const WEBHOOKS: Path = {
+  name: 'Customer webhooks',
+  destination: 'customer-webhooks-fan-out',
+  database: 'shipping',
+  table: 'webhook_requests',
+  guarantee: 'at least once',
+  isUnordered: true,
+};
+
 export const PATHS: readonly Path[] = [
   { name: 'Redis Streams', destination: 'memory', database: 'shipping', table: 'effects', guarantee: 'once' },
   { name: 'Listener', destination: 'listener', database: 'orders', table: 'listener_effects', guarantee: 'once' },
   WITHOUT_TRANSACTION,
   { name: 'Batch listener', destination: 'batch', database: 'orders', table: 'batch_effects', guarantee: 'once' },
   { name: 'Background route', destination: 'http', database: 'billing', table: 'route_effects', guarantee: 'once' },
+  WEBHOOKS,
 ];
 
 /** The tables have no unique key, which would hide a duplicate. An order's id starts with the number of its wave. */

@@ -6,7 +6,7 @@ import { type Databases, PATIENT } from './endurance-paths.js';
 type Role = 'dispatcher' | 'consumer' | 'listeners' | 'route';
 
 /** Two child processes for each role. Each `listeners` process also sends to one of the `route` processes. */
-export async function startProcesses({ orders, billing, shipping }: Databases, redisUrl: string) {
+export async function startProcesses({ orders, billing, shipping }: Databases, redisUrl: string, customerUrl: string) {
   const ports = new Set<number>();
   while (ports.size < 2) ports.add(await findFreePort());
   const redis = { PAGE: 'redis-ordered', REDIS_URL: redisUrl, RELAY: 'poll' };
@@ -16,7 +16,7 @@ export async function startProcesses({ orders, billing, shipping }: Databases, r
     consumer: { program: 'broker-consumer', env: { DATABASE: shipping.url, ...redis } },
     listeners: {
       program: 'crash-endurance-listeners',
-      env: { DATABASE: orders.url, SERVICE_DATABASE: shipping.url, SECRET },
+      env: { DATABASE: orders.url, SERVICE_DATABASE: shipping.url, SECRET, CUSTOMER_URL: customerUrl },
     },
     route: { program: 'crash-endurance-route', env: { DATABASE: billing.url, SECRET } },
   };

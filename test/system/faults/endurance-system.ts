@@ -1,11 +1,13 @@
 import { Redis } from 'ioredis';
+import pg from 'pg';
 import { expect } from 'vitest';
 import { createMigratedDatabase } from '../../support/database.js';
 import { startLogicalServer } from '../../support/logical-server.js';
+import { startRecordingServer } from '../../support/recording-server.js';
 import { startRedisServer } from '../../support/redis-server.js';
 import { startEmitter } from './endurance-emitter.js';
 import { installGate } from './endurance-gate.js';
-import { createEffectTables, latestWave, PATHS, PATIENT } from './endurance-paths.js';
+import { createEffectTables, latestWave, PATHS, PATIENT, WEBHOOKS } from './endurance-paths.js';
 import { startProcesses } from './endurance-processes.js';
 
 const STREAM = 'outbox.event.order';
@@ -24,7 +26,8 @@ export async function startEnduranceSystem() {
   await createEffectTables(databases);
   await installGate(databases);
   const emitter = await startEmitter(orders);
-  const processes = await startProcesses(databases, broker.url);
+  const customer = await startCustomer(shipping.url);
+  const processes = await startProcesses(databases, broker.url, customer.url);
 
   const withRedis = <Result>(work: (redis: Redis) => Promise<Result>) => {
     const redis = new Redis(broker.url);
@@ -68,7 +71,23 @@ export async function startEnduranceSystem() {
     async close() {
       await processes.close();
       await emitter.close();
+      await customer.close();
       await Promise.all([server.stop(), broker.stop(), shipping.drop()]);
     },
   };
+}
+
+/** A receiver of webhooks that inserts a row for each request. */
+async function startCustomer(databaseUrl: string) {
+  const pool = new pg.Pool({ connectionString: databaseUrl }).on('error', () => undefined);
+  pool.on('connect', (client) => client.on('error', () => undefined));
+  const sql = `insert into ${WEBHOOKS.table} (event_id, order_id, step, idempotency_key) values ($1, $2, $3, $4)`;
+  const server = await startRecordingServer(({ headers, body }) => {
+    const { orderId, step } = JSON.parse(String(body)).data;
+    return pool.query(sql, [headers['event-id'], orderId, step, headers['webhook-id']]).then(
+      () => ({ status: 204 }),
+      () => ({ status: 500 }),
+    );
+  });
+  return { url: server.url, close: () => server.close().then(() => pool.end()) };
 }

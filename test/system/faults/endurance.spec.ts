@@ -10,8 +10,8 @@ import { startReport } from './endurance-report.js';
 import { type EnduranceSystem, startEnduranceSystem } from './endurance-system.js';
 
 /** Enough for the waves that one round of faults emits. */
-const MIN_EVENTS = 5000;
-const EVENTS = Number(process.env.OUTBOX_TEST_EVENTS ?? (IS_LONG_RUN ? 1_000_000 : MIN_EVENTS));
+const MIN_EVENTS = 6000;
+const EVENTS = Number(process.env.OUTBOX_TEST_EVENTS ?? (IS_LONG_RUN ? 1_200_000 : MIN_EVENTS));
 const WAVES = EVENTS / EVENTS_PER_WAVE;
 if (!Number.isInteger(WAVES) || EVENTS < MIN_EVENTS) {
   throw new Error(`Set OUTBOX_TEST_EVENTS to a multiple of ${EVENTS_PER_WAVE} that is at least ${MIN_EVENTS}.`);
@@ -71,7 +71,7 @@ describe.skipIf(mayLackRedisServer)(`endurance: ${EVENTS} ordered events`, { tim
       expect(await query('select last_error from outbox_delivery where status = 1'), `dead letters in ${name}`).toEqual(
         [],
       );
-      expect(await query('select from processed_events_failed'), `failed messages in ${name}`).toEqual([]);
+      expect(await query('select message_id, last_error from processed_events_failed'), `failed messages in ${name}`).toEqual([]);
     }
     expect(processes.exited(), 'processes that ended by themselves').toEqual([]);
   });
