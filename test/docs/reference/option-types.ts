@@ -70,6 +70,8 @@ export const OPTION_TYPES: readonly OptionType[] = [
     where: 'retention of OutboxModule',
     resolve: (written) => outbox({ retention: { deliveredForMs: 2_592_000_000, ...written } }).retention ?? {},
   },
+  { name: 'OutboxHooks', where: 'hooks of OutboxModule' },
+  { name: 'WalOptions', where: 'wal of OutboxModule' },
   { name: 'OutboxTableOptions', where: 'tables of OutboxModule', resolve: (tables) => outbox({ tables }).tables },
   { name: 'OutboxModuleExtras', where: 'OutboxModule.forRoot() and forRootAsync()', resolve: () => ({}) },
   { name: 'WebhooksModuleOptions', where: 'WebhooksModule.forRoot(options)' },
