@@ -111,7 +111,7 @@ describe('the dedupe key of scheduled events', () => {
   });
 
   it('is restored by the SQL in the scheduled-events guide after an earlier library version deleted it', async () => {
-    const guide = await readFile(new URL('../../../docs/guides/scheduled-events.md', import.meta.url), 'utf8');
+    const guide = await readFile(new URL('../../../docs/guides/upgrading.md', import.meta.url), 'utf8');
     const [statement = ''] = /insert into outbox_event_dedupe[^;]+/.exec(guide) ?? [];
     const first = await remind(app.outbox);
     await app.database.query('delete from outbox_event_dedupe');
