@@ -13,9 +13,11 @@ import {
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { CrashGuard, SharedLock } from '../../../libs/outbox/src/brokers/shared/crash-guard.js';
+import { FailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
 import { inboxImports } from '../../core/inbox/inbox-app.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { createMigratedDatabase } from '../../support/database.js';
+import { letInAgain, shutOut } from '../../support/database-access.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { closedAfterTest, PATIENT } from './server-harness.js';
 
@@ -95,6 +97,18 @@ function closedGate() {
 }
 
 describe.skipIf(rabbitmq.mayLack)('the crash marker of a redelivered message', () => {
+  it('a mark that an outage has left behind is removed when the message is accepted', async () => {
+    const { database, sendRedelivered, marks, start } = await openSystem();
+    const removals = vi.spyOn(FailedMessageStore.prototype, 'forget');
+    onTestFinished(() => removals.mockRestore());
+    await sendRedelivered('a');
+    await start(vi.fn().mockImplementationOnce(() => shutOut(database)));
+    await vi.waitUntil(() => removals.mock.settledResults.some(({ type }) => type === 'rejected'), PATIENT);
+    await letInAgain(database);
+    await expect.poll(() => database.query('select from processed_events'), PATIENT).toHaveLength(1);
+    await expect.poll(marks, PATIENT).toEqual([]);
+  });
+
   it('is removed by a graceful shutdown, although its handler has not finished', async () => {
     const { sendRedelivered, start, marks } = await openSystem();
     await sendRedelivered('slow');

@@ -33,6 +33,8 @@ export class CrashWatch {
   private crashes: number | undefined;
   /** Set from the attempt to write this round's mark until its removal begins. */
   private marking: Promise<unknown> | undefined;
+  /** An outage has prevented the removal of a mark. */
+  private isMarkLeft = false;
   private leave: (() => void) | undefined;
 
   constructor(
@@ -76,9 +78,9 @@ export class CrashWatch {
     await this.begin();
   }
 
-  /** Deletes the marks of earlier crashes. Must be called before the message is accepted. */
+  /** Deletes the marks of earlier crashes and outages. Must be called before the message is accepted. */
   async forgetCrashes(): Promise<void> {
-    if (this.key !== undefined && this.crashes) await ignoringOutage(this.store.forget(this.key));
+    if (this.key !== undefined && (this.crashes || this.isMarkLeft)) await ignoringOutage(this.store.forget(this.key));
   }
 
   /** Reserves the mark's key. Undefined for a first delivery, or if a duplicate in this process holds the key. */
@@ -109,6 +111,7 @@ export class CrashWatch {
     this.marking = undefined;
     await marking;
     const removed = await ignoringOutage(this.store.forget(key));
+    this.isMarkLeft = removed === undefined;
     if (removed && this.crashes) await this.addMark(key);
   }
 
