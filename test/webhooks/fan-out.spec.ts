@@ -247,6 +247,21 @@ describe('a batch', () => {
     expect(calls.filter((invoice) => invoice.startsWith('b'))).toHaveLength(3);
   });
 
+  it('does not share a transaction with an aroundHandler that uses it after next()', async () => {
+    const { subscribe, pay, dispatch, query } = await startApp({
+      async aroundHandler({ headers }, next): Promise<void> {
+        await next();
+        await query("select set_config('app.tenant', $1, true)", [headers.tenant]);
+        await query("insert into audit values ($1, current_setting('app.tenant'))", [headers.tenant]);
+      },
+    });
+    await query('create table audit (own text, seen text)');
+    await subscribe();
+    await pay(['a1', 'a2'], { each: ['north', 'south'].map((tenant) => ({ headers: { tenant } })) });
+    await dispatch();
+    expect(await query('select seen from audit order by own')).toEqual([{ seen: 'north' }, { seen: 'south' }]);
+  });
+
   let turn: Promise<unknown> = Promise.resolve();
   const refuseA2 = (event: { payload: unknown }) => expect(event.payload).not.toMatchObject({ invoiceId: 'a2' });
 

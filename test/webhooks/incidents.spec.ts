@@ -131,13 +131,15 @@ it('the second pass of enable() does not send what a later call has skipped', as
   expect(await states()).toEqual(['failed']);
 });
 
-it('enable() gives retrying and failed messages one pace', async () => {
-  const { app, acme, id, pay, dispatch, query } = await endpointResponding(500, SLOW_RETRIES);
+it('enable() gives retrying and failed messages one pace, also after a new URL', async () => {
+  const { app, acme, id, receiver, pay, dispatch, query } = await endpointResponding(500, SLOW_RETRIES);
   await pay('large');
   await acme.disable(id);
   await pay('large');
   await app.get(DestinationService).pause('customer-webhooks', { by: 'test', reason: 'to read the due times' });
+  await acme.update(id, { url: `${receiver.url}/new` });
   await acme.enable(id, { perSecond: 1 }).then(dispatch);
+  expect(await query("select from outbox_event_scheduled where payload ->> 'change' = 'moved'")).toEqual([]);
   const rows: { gap: number }[] =
     await query(`select extract(epoch from available_at - lag(available_at) over (order by available_at))::float8 as gap
     from outbox_delivery where status = 0 and available_at < now() + interval '1 minute' offset 1`);

@@ -196,6 +196,7 @@ it.each([
   ['an encoded token', 's3cr%2Fet%2Bkey%3D1 s3cr\\/et+key=1', '[masked] [masked]'],
   ['a token with Unicode escapes', '"s3cr/et\\u002Bkey\\u003d1"', '"[masked]"'],
   ['a token in HTML', '<p>s3cr&#x2F;et&#43;key=1</p>', '<p>[masked]</p>'],
+  ['an escaped key that has an escape of its own', 'k\\/%2B&', '[masked]'],
   ['a decoded password', 'ann:pa55 or pa55', '[masked] or [masked]'],
   ['a token at the limit', `${'.'.repeat(36)}s3cr/et+key=1`, `${'.'.repeat(36)}[mas`],
   ['a token that breaks off', 'got s3cr/et+k', 'got [masked]'],
@@ -205,6 +206,7 @@ it.each([
   const requestHeaders = {
     authorization: `Basic ${btoa('ann:pa55')}`,
     'x-key': 'Bearer s3cr/et+key=1',
+    'x-other': 'k/%2B&',
     'content-type': 'application/json',
   };
   expect(responseText({ durationMs: 1, requestHeaders, responseStart: Buffer.from(body) }, 40)).toBe(expected);

@@ -92,8 +92,6 @@ it('a text that is probably not one URL is refused with the cause', async () => 
     [`${HOOK}\u200b`, 'invisible'],
     [`${HOOK} (production)`, 'other text'],
     [`${HOOK}",`, 'ends with ,'],
-    [`${HOOK}?a=1,`, 'ends with ,'],
-    [`${HOOK}?a=1 (production)`, 'other text'],
     [`<${HOOK}>`, 'must be valid'],
   ] as const) {
     await expect(acme.create({ url }), url).rejects.toThrow(cause);
@@ -107,9 +105,18 @@ it('a URL that carries another URL or a space is accepted', async () => {
     `?next=${HOOK}`,
     `?to=${HOOK},${HOOK}`,
     '?team=My Team',
+    '?ids=1,2,',
+    '?text=Paid (prod)',
     '/My Job/build',
     '/a,b;c',
   ]) {
     expect((await acme.create({ url: HOOK + rest })).url).toBe(HOOK + rest.replace(' ', '%20'));
   }
+});
+
+it('update() accepts the stored URL, even if create() would refuse it today', async () => {
+  const { acme, query } = await start();
+  const { id } = await acme.create({ url: HOOK });
+  await query("update outbox_webhook_endpoint set url = url || ';'");
+  expect(await acme.update(id, { url: `${HOOK};`, description: 'Billing' })).toHaveProperty('description');
 });

@@ -69,7 +69,7 @@ function* occurrencesOf(secret: string, text: string): Iterable<number> {
 function secretsIn(headers: HttpAttempt['requestHeaders']): Set<string> {
   const values = Object.entries(headers).flatMap(([name, value]) => (PUBLIC_HEADERS.includes(name) ? [] : value));
   const secrets = values.flatMap(withParts).filter(({ length }) => length >= SHORTEST_SECRET);
-  return new Set(secrets);
+  return new Set(secrets.flatMap(withEncodings));
 }
 
 /** A server often quotes only the token, one cookie, or the decoded password. */
@@ -78,4 +78,9 @@ function withParts(value: string): string[] {
   const login = scheme.toLowerCase() === 'basic' ? Buffer.from(token, 'base64').toString() : '';
   const parts = `${value} ${login}`.split(/[\s,;=:"]+/).filter(({ length }) => length >= SHORTEST_PART);
   return [value, token, login, login.slice(login.indexOf(':') + 1), ...parts];
+}
+
+/** `withoutEscapes()` does not restore a secret that has an escape of its own, or a character of several bytes. */
+function withEncodings(secret: string): string[] {
+  return [secret, withoutEscapes(secret).text, encodeURIComponent(secret)];
 }

@@ -176,14 +176,17 @@ export class TenantWebhooks {
     const { store, keys, sender } = this.services;
     checkFields(fields, FIELDS);
     const { types, description, headers } = await this.checkSettings(fields);
-    const url = fields.url === undefined ? undefined : await sender.checkUrl(fields.url);
+    const keepsUrl = fields.url === undefined || fields.url === (await this.get(id)).url;
+    const url = keepsUrl ? undefined : await sender.checkUrl(fields.url);
     return this.withLock(id, async ({ endpoint, sealedHeaders }) => {
       const hasNewUrl = url !== undefined && url !== endpoint.url;
       const earlierHeaders = sealedHeaders && (keys.openHeaders(sealedHeaders, endpoint.id) ?? 'unreadable');
       const hasNewHeaders = fields.headers !== undefined && !isDeepStrictEqual(headers, earlierHeaders);
       if (hasNewUrl) await store.setUrl(id, url);
       if (hasNewHeaders) await store.setHeaders(id, headers && keys.sealHeaders(headers, endpoint.id));
-      if (hasNewUrl || hasNewHeaders) await this.emitChange({ endpointId: endpoint.id, change: 'moved' });
+      // The messages of a disabled endpoint wait for `enable()`, which sets their pace.
+      if ((hasNewUrl || hasNewHeaders) && endpoint.disabledAt === undefined)
+        await this.emitChange({ endpointId: endpoint.id, change: 'moved' });
       if (fields.types !== undefined) await store.setTypes(id, types);
       if (fields.description !== undefined && description !== endpoint.description)
         await store.setDescription(id, description);
@@ -309,7 +312,9 @@ export class TenantWebhooks {
   private async emitChange(fields: EndpointChanged): Promise<void> {
     const { outbox } = this.services;
     const event = createEvent(EndpointChanged, fields);
-    const cancelKey = `webhook endpoint ${fields.endpointId} ${fields.change}`;
+    const keyOf = (change: string): string => `webhook endpoint ${fields.endpointId} ${change}`;
+    const cancelKey = keyOf(fields.change);
+    if (fields.change === 'enabled') await outbox.cancel({ key: keyOf('moved') });
     await outbox.cancel({ key: cancelKey });
     await outbox.emit(event);
     await outbox.emit(event, { delayMs: SECOND_PASS_MS, cancelKey });

@@ -95,10 +95,10 @@ function findPasteProblem(text: string): string | undefined {
   if (hasSecondUrl(text)) return 'is followed by a second URL. Add an endpoint for each one.';
   if (/[\p{Cc}\p{Cs}\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff]/u.test(text))
     return 'contains a tab or an invisible character.';
-  // A space in a query or in an inner segment, as in /job/My Job/build, belongs to the URL.
-  if (/^[^?]*\s[^/?]*$|\s\([^()]*\)$/.test(text))
-    return 'is followed by other text. Remove it, or write a space as %20.';
-  if (/[,;>`”’…]$|^[^"]*"$/.test(text)) return `ends with ${text.at(-1)}. Remove it, or percent-encode it.`;
+  // A query can contain anything, and a space in an inner segment, as in /job/My Job/build, belongs to the URL.
+  const end = text.includes('?') ? '' : text.slice(text.lastIndexOf('/'));
+  if (/\s/.test(end)) return 'is followed by other text. Remove it, or write a space as %20.';
+  if (/[,;>"`”’…]$/.test(end)) return `ends with ${end.at(-1)}. Remove it, or percent-encode it.`;
   return undefined;
 }
 

@@ -25,7 +25,7 @@ interface SharedCall {
  *
  * That is safe only for a hook that sets async context. A statement such as `set local` would apply to every event, and a
  * hook that waits may need a lock that its call for an earlier event holds. Either fails the call before the handler starts.
- * A statement inside `runForEvent()` fails it too, even if the handler catches the error.
+ * A statement after `next()` or inside `runForEvent()` fails it too, even if the handler catches the error.
  */
 export async function runInSeparateContexts<T>(
   events: readonly ReceivedEvent[],
@@ -34,6 +34,7 @@ export async function runInSeparateContexts<T>(
 ): Promise<T> {
   const hooks: Promise<unknown>[] = [];
   const activity = statementActivityOf(manager);
+  let sentByHandlerEnd: number | undefined;
   let violation: ConfigurationError | undefined;
 
   const watch = async <Result>(event: ReceivedEvent, work: () => Promise<Result>): Promise<Result> => {
@@ -78,6 +79,7 @@ export async function runInSeparateContexts<T>(
       throw notSharedError('"aroundHandler" waits or uses the transaction before next(), so each event');
     }
     const result = await runCausedByBatch(handler);
+    sentByHandlerEnd = activity?.sent;
     if (violation !== undefined) throw violation;
     return result;
   });
@@ -85,6 +87,10 @@ export async function runInSeparateContexts<T>(
   // Every hook must end before the transaction does.
   await handled.finally(() => Promise.allSettled(hooks));
   await Promise.all(hooks);
+  if (around !== undefined && activity?.sent !== sentByHandlerEnd) {
+    sharing.ruleOut();
+    throw notSharedError('"aroundHandler" uses the transaction after next(), so each event');
+  }
   return handled;
 }
 
