@@ -154,7 +154,12 @@ export class EventSearch {
     const rootEventId = filter.correlationId?.match(EVENT_ID)?.[0];
     const page = { afterTime, afterId, from, limit };
     const values = SEARCH_EVENTS.values(filter, { ...page, rootEventId, parkedIds, includeInFlight });
-    const { rows } = await withoutJit(this.dataSource, timeoutMs).query(searchEventsSql(this.names, start), values);
+    // The index of a destination has no statistics, so the planner would read a million events of one correlation id.
+    const join = filter.destination !== undefined && filter.correlationId !== undefined ? 'by-id' : 'planned';
+    const { rows } = await withoutJit(this.dataSource, timeoutMs).query(
+      searchEventsSql(this.names, start, join),
+      values,
+    );
     return rows.map((row) => ({ cursor: String(row.cursor), event: JSON.parse(String(row.event), revive) }));
   }
 }

@@ -16,6 +16,9 @@ import { headerKey, queueState } from './expressions.js';
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */
 export type SearchStart = 'log' | 'queue' | 'archive' | 'parked' | 'scheduled' | 'canceled';
 
+/** How the events of queued or archived deliveries are found: as the planner chooses, or by their primary key. */
+type Join = 'planned' | 'by-id';
+
 /** The second comparison is planned only for a long value, because it makes the planner expect far too few rows. */
 const hasHeader = (header: string, parameter: string): string =>
   `${headerKey(header)} = left(${parameter}, 255) and (length(${parameter}) < 255 or headers ->> '${header}' = ${parameter})`;
@@ -64,9 +67,9 @@ const NEWEST = `order by created_at desc, id desc limit ${p.limit}`;
  * One page of events with their deliveries, newest first.
  * Locks nothing. Uses the search index, the primary key or the BRIN index on `created_at`, so it must be planned for its values.
  */
-export function searchEventsSql(names: OutboxNames, start: SearchStart = 'queue'): string {
+export function searchEventsSql(names: OutboxNames, start: SearchStart = 'queue', join: Join = 'planned'): string {
   return `with found as materialized (
-  ${matches(names, start)} ${NEWEST}
+  ${matches(names, start, join)} ${NEWEST}
 )
 select to_char(e.created_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z_"') || e.id as cursor,
   json_strip_nulls(json_build_object('id', e.id, 'type', e.type, 'aggregateType', e.aggregatetype, 'aggregateId', e.aggregateid,
@@ -91,8 +94,8 @@ export function readPayloadSql(names: OutboxNames, table = names.event): string 
   return `select coalesce(payload::text, 'null') as payload, headers::text from ${table} where id = $1`;
 }
 
-function matches(names: OutboxNames, start: SearchStart): string {
-  const query = `${candidates(names, start)} and ${start === 'queue' ? 'true' : IGNORES_QUEUE}`;
+function matches(names: OutboxNames, start: SearchStart, join: Join): string {
+  const query = `${candidates(names, start, join)} and ${start === 'queue' ? 'true' : IGNORES_QUEUE}`;
   if (start !== 'log') return `${query} and ${SELECTED}`;
   // The first event of a chain is read separately, so that an index can return the others in order.
   return `(${query} and ${selected(IS_IN_CHAIN)} ${NEWEST})
@@ -100,7 +103,8 @@ function matches(names: OutboxNames, start: SearchStart): string {
 }
 
 /** A query of events `e` that ends with a condition. */
-function candidates(names: OutboxNames, start: SearchStart): string {
+function candidates(names: OutboxNames, start: SearchStart, join: Join): string {
+  const isAmong = (ids: string): string => (join === 'by-id' ? `e.id = any (array(${ids}))` : `e.id in (${ids})`);
   const logged = `select ${COLUMNS}, e.sequence, e.wal_xid, null::timestamptz as due_at, null::json as cancellation
     from ${names.event} e`;
   const unlogged = `select ${COLUMNS}, null::bigint as sequence, null::xid8 as wal_xid`;
@@ -108,13 +112,13 @@ function candidates(names: OutboxNames, start: SearchStart): string {
     where (${p.destination} is null or t.destination = ${p.destination}) and ${state(names)} = ${p.state}))`;
   return {
     log: `${logged} where ${inState}`,
-    archive: `${logged} where e.id in (select event_id from ${names.archive} where outcome = 'discarded') and ${inState}`,
-    queue: `${logged} where e.id in (select d.event_id from ${names.delivery} d
+    archive: `${logged} where ${isAmong(`select event_id from ${names.archive} where outcome = 'discarded'`)} and ${inState}`,
+    queue: `${logged} where ${isAmong(`select d.event_id from ${names.delivery} d
       where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
         and (${p.state} is distinct from 'dead' or d.status = ${DEAD})
         and (${p.endpoint} is null or d.endpoint = ${p.endpoint})
         and (${p.state} is null or ${queueState(names)} = ${p.state} or ${p.includeInFlight} and d.lease_until > now())
-        and ${hasCause(p.cause)})`,
+        and ${hasCause(p.cause)}`)}`,
     parked: `${logged} where ${p.state} = 'parked'`,
     scheduled: `${unlogged}, e.due_at, null::json as cancellation from ${names.scheduled} e
       where coalesce(${p.state}, 'scheduled') = 'scheduled'`,
