@@ -37,21 +37,24 @@ const SOURCES: Readonly<Record<string, (rows: readonly Row[]) => (string | undef
   'Commit to effect there': (rows) =>
     ['HTTP', 'Kafka'].flatMap((transport) => [figure(rows, transport, 'p50, ms'), figure(rows, transport, 'p99, ms')]),
   'Duration of a one-row transaction': (rows) =>
-    ['8 writers', '1 writer'].map((writers) => figure(rows, `@EmitsEvent, ${writers}`, 'Ratio')),
+    ['1 writer', '1 writer, synchronous_commit off'].map((writers) => figure(rows, `@EmitsEvent, ${writers}`, 'Ratio')),
 };
 
 it('each handler in the README has its figures from the whole-job benchmark', () => {
   const handlers = rowsOf(pages().get('README.md')).filter(({ cells }) => cells.has('Handler'));
   const measured = rowsOf(pages().get('docs/performance.md'));
-  const latencies = measured
-    .filter(({ label }) => label.startsWith('median latency'))
-    .flatMap(({ cells }) => [...cells.values()].map((cell) => cell.split(' (')[0]));
-  expect(handlers).toHaveLength(6);
-  for (const { cells } of handlers) {
+  const cellsOfCase = (start: string) =>
+    measured
+      .filter(({ label }) => label.startsWith(start))
+      .flatMap(({ cells }) => [...cells.values()].map((cell) => cell.split(' (')[0]));
+  expect(handlers).toHaveLength(8);
+  for (const [index, { label, cells }] of handlers.entries()) {
     const side = String(cells.get('Handler')).toLowerCase();
-    expect(cells.get('Sustained, orders/s'), side).toBe(figure(measured, side, 'Sustained'));
-    expect(cells.get('Backlog, events/s'), side).toBe(figure(measured, side, 'Backlog'));
-    expect(latencies).toContain(`${side}: ${cells.get('Median latency, ms')} ms`);
+    // A peer's row has no label of its own.
+    const place = (label || handlers[index - 1]?.label)?.includes('2 ms away') ? '2 ms away, ' : '';
+    expect(cellsOfCase(`${place}sustained`)).toContain(`${side}: ${cells.get('Sustained, orders/s')} events/s`);
+    expect(cellsOfCase(`${place}backlog`)).toContain(`${side}: ${cells.get('Backlog, events/s')} events/s`);
+    expect(cellsOfCase(`${place}median latency`)).toContain(`${side}: ${cells.get('Median latency, ms')} ms`);
   }
 });
 

@@ -103,10 +103,10 @@ export const NOT_MEASURED = `- Separate machines. A delay on loopback stands in 
 export const UNPUBLISHED = `\`npm run bench -- --help\` lists further benchmarks of single steps, such as the WAL relays, large backlogs, memory and retention. They are
 tools for contributors, and their figures are not published.`;
 
-export const MISSED = `- **whole-job.** The Node process is the limit, and its profile is flat. A default listener needs three round trips for each event, one fewer than
-  a task with an inbox, but creates nearly twice the promises and runs five calls at once instead of ten. Socket writes and the library's
-  own code each take over a quarter of the time. Every listener also builds and validates each event, which the job queues do not.
-  The slowest events at a low rate spend most of their time in the business transaction, or wait behind the events that a stall has held up.
+export const MISSED = `- **whole-job.** The Node process is the limit on two shared cores, even with the delay, and its profile is flat. A default listener needs
+  one round trip less than a task with an inbox, but about twice its CPU time in Node. Every listener builds and validates each event,
+  which the job queues do not. The slowest events wait for a new connection or in the business transaction, on both sides.
+- **webhook-rate.** With batches, sending is the limit: the bare transport itself is only three to five times as fast as the module without them.
 - **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
 - **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row. Sending the
   event with COMMIT saves a round trip, which matters only over a network.

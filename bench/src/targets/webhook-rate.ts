@@ -61,7 +61,7 @@ export const webhookBacklog: Target = {
     return {
       comparisons: [
         compare('ten times the backlog', rates.batch, rates.bare, { atLeast: 0.5 }),
-        compare('wait behind an import', waits.batch, waits.single, { atMost: 1 / 3 }),
+        compare('wait behind an import', waits.batch, waits.single, { atMost: 0.33 }),
       ],
       notes: [
         `The backlog has ${sizes.backlog} events for 100 endpoints. The import has ${sizes.imported} events of one tenant, followed by one event of another. Rounds: ${rounds.repeats}.`,

@@ -71,7 +71,10 @@ describe.skipIf(mayLackRedisServer)(`endurance: ${EVENTS} ordered events`, { tim
       expect(await query('select last_error from outbox_delivery where status = 1'), `dead letters in ${name}`).toEqual(
         [],
       );
-      expect(await query('select message_id, last_error from processed_events_failed'), `failed messages in ${name}`).toEqual([]);
+      expect(
+        await query('select message_id, last_error from processed_events_failed'),
+        `failed messages in ${name}`,
+      ).toEqual([]);
     }
     expect(processes.exited(), 'processes that ended by themselves').toEqual([]);
   });
