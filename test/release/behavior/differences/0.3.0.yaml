@@ -136,3 +136,22 @@
     - file: test/core/telemetry/files-for-operations.spec.ts
       test: the alert rules, dashboard and metrics page, checked against the running sample applications > the documentation lists exactly the exported metrics, with kind, unit and attributes
       failure: outbox_sender_fault
+
+- kind: corrected
+  reason: >-
+    A failed test message disabled its endpoint, and these tests use one to cause a disabling.
+  tests:
+    - file: test/webhooks/context.spec.ts
+      test: the notice of a disabling has the context headers of the message that failed
+      failure: expected [] to deeply equal
+    - file: test/webhooks/crashes.spec.ts
+      test: one notice is emitted if the dispatcher is killed between disabling an endpoint and the notice
+      failure: Test timed out
+
+- kind: internal
+  reason: >-
+    The test reverts only the last migration, and one has been added.
+  tests:
+    - file: test/webhooks/endpoints.spec.ts
+      test: the migration creates the table, and reverting it drops the table
+      failure: instead of rejecting
