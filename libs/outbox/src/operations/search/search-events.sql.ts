@@ -16,7 +16,7 @@ import { headerKey, queueState } from './expressions.js';
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */
 export type SearchStart = 'log' | 'queue' | 'archive' | 'parked' | 'scheduled' | 'canceled';
 
-/** How the events of queued or archived deliveries are found: as the planner chooses, or by their primary key. */
+/** How the events of queued deliveries are found: as the planner chooses, or by their primary key. */
 type Join = 'planned' | 'by-id';
 
 /** The second comparison is planned only for a long value, because it makes the planner expect far too few rows. */
@@ -112,7 +112,7 @@ function candidates(names: OutboxNames, start: SearchStart, join: Join): string 
     where (${p.destination} is null or t.destination = ${p.destination}) and ${state(names)} = ${p.state}))`;
   return {
     log: `${logged} where ${inState}`,
-    archive: `${logged} where ${isAmong(`select event_id from ${names.archive} where outcome = 'discarded'`)} and ${inState}`,
+    archive: `${logged} where e.id in (select event_id from ${names.archive} where outcome = 'discarded') and ${inState}`,
     queue: `${logged} where ${isAmong(`select d.event_id from ${names.delivery} d
       where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
         and (${p.state} is distinct from 'dead' or d.status = ${DEAD})
