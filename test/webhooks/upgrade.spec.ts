@@ -11,6 +11,7 @@ import { drain } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { beforeEach, expect, it } from 'vitest';
+import { outboxHere } from '../cli/outbox-cli.js';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { releasedFile } from '../release/released-files.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
@@ -136,4 +137,10 @@ it('an index build that waits for a transaction takes no connection of the pool'
   await eventually(async () => expect(await app.get(DataSource).query(builds)).toHaveLength(1));
   await reader.query('commit').finally(() => reader.release());
   expect(await building.finally(() => app.close())).toBe(true);
+});
+
+it('the owner of the tables can build the index with the command that the module logs', async () => {
+  const command = ['events', 'index', '--destination', 'customer-webhooks', '--yes', '--url', database.url];
+  expect(await outboxHere(command)).toMatchObject({ code: 0 });
+  expect(await database.query("select from pg_indexes where indexdef like '%customer-webhooks%'")).toHaveLength(1);
 });

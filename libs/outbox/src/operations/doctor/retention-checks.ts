@@ -121,7 +121,7 @@ export const oldDeadLettersCheck: Check = {
     );
     return warning(
       `dead letters keep retention from removing events older than ${words(retainForMs)}: ${namesInWords(places)}`,
-      'Redrive or discard them with `outbox dead-letters`, which selects by --destination and --endpoint.',
+      'Redrive or discard them. `outbox dead-letters list` shows them, and selects by --destination and --endpoint.',
     );
   },
 };
