@@ -34,7 +34,14 @@ async function start(url: string, migrate: 'auto' | 'verify', poolSize = 10) {
     imports: [
       TypeOrmModule.forRoot({ type: 'postgres', url, poolSize, retryAttempts: 0 }),
       OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
-      WebhooksModule.forRoot({ keys: [KEY], events, migrate, destination: { maxAttempts: 1 }, ...local }),
+      WebhooksModule.forRoot({
+        keys: [KEY],
+        events,
+        migrate,
+        keepResponseBytes: 100,
+        destination: { maxAttempts: 1 },
+        ...local,
+      }),
     ],
   })
     .setLogger({ log: () => undefined, warn, error: warn })
@@ -143,4 +150,22 @@ it('the owner of the tables can build the index with the command that the module
   const command = ['events', 'index', '--destination', 'customer-webhooks', '--yes', '--url', database.url];
   expect(await outboxHere(command)).toMatchObject({ code: 0 });
   expect(await database.query("select from pg_indexes where indexdef like '%customer-webhooks%'")).toHaveLength(1);
+});
+
+it('a role with an append-only event log keeps attempts, and is told why they have no response', async () => {
+  const { url, requests } = await startReceiver(() => ({ status: 200, body: 'ok' }));
+  await database.query(webhookSchemaSql());
+  const use = async (roleUrl: string) => {
+    const { app, acme, pay, warnings } = await start(roleUrl, 'verify');
+    try {
+      const { id } = await acme.create({ url });
+      await pay();
+      const { attempts } = await acme.delivery(id, String(requests[0]?.headers['webhook-id']));
+      expect(attempts).toEqual([{ at: expect.any(Date), durationMs: expect.any(Number), status: 200 }]);
+      expect(warnings.join()).toContain('responses are not kept');
+    } finally {
+      await app.close();
+    }
+  };
+  await withRestrictedRole(database, (role) => `revoke update, delete on outbox_event from ${role}`, use);
 });

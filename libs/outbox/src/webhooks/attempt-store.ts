@@ -25,6 +25,7 @@ export class AttemptStore {
   private unwritten = new Map<string, StoredAttempt[]>();
   private lastWrite: Promise<void> = Promise.resolve();
   private isLosing = false;
+  private mayLockEvents: boolean | undefined;
 
   constructor(
     private readonly dataSource: DataSource,
@@ -89,11 +90,23 @@ export class AttemptStore {
     const hasResponse = messages.some(({ attempts }) => attempts.some(({ response }) => response !== undefined));
     try {
       if (!(await this.tables.areCurrent())) return;
-      await this.query(this.appendSql({ hasResponse }), [JSON.stringify(messages), this.eventTable]);
+      const omitsResponses = hasResponse && !(await this.mayKeepResponses());
+      const json = JSON.stringify(messages, omitsResponses ? withoutResponse : undefined);
+      await this.query(this.appendSql({ hasResponse: hasResponse && !omitsResponses }), [json, this.eventTable]);
       this.isLosing = false;
     } catch (error) {
       this.reportLoss(error);
     }
+  }
+
+  /** The lock of `appendSql` needs a privilege that a role with an append-only event log lacks. */
+  private async mayKeepResponses(): Promise<boolean> {
+    if (this.mayLockEvents !== undefined) return this.mayLockEvents;
+    const sql = "select where has_any_column_privilege($1::text, 'update')";
+    this.mayLockEvents = (await this.query(sql, [this.eventTable])).length > 0;
+    if (!this.mayLockEvents)
+      this.logger.warn(`responses are not kept. Grant update on ${this.eventTable} to this role, and restart.`);
+    return this.mayLockEvents;
   }
 
   /**
@@ -122,4 +135,8 @@ export class AttemptStore {
       await runner.release();
     }
   }
+}
+
+function withoutResponse(key: string, value: unknown): unknown {
+  return key === 'response' ? undefined : value;
 }
