@@ -1,13 +1,17 @@
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, Logger } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import {
   getOutboxToken,
+  InboxAttempt,
   InboxModule,
   InboxRetentionService,
+  type ListenerAttempt,
   OnOutboxEvent,
+  type OnOutboxEventOptions,
   OutboxModule,
   type OutboxModuleOptions,
   OutboxService,
@@ -33,12 +37,15 @@ afterEach(() => harness.end());
 const emit = (outbox: OutboxService, count = 1): Promise<unknown> =>
   outbox.transaction(() => outbox.emit(Array.from({ length: count }, () => noted(randomUUID()))));
 
-function listenerOf(work: () => Promise<void>): new () => object {
+function listenerOf(
+  work: (attempt: ListenerAttempt) => Promise<void>,
+  options: OnOutboxEventOptions = {},
+): new () => object {
   @Injectable()
   class Listener {
-    @OnOutboxEvent('mail', OrderNoted)
-    onNoted(): Promise<void> {
-      return work();
+    @OnOutboxEvent('mail', OrderNoted, options)
+    onNoted(@InboxAttempt() attempt: ListenerAttempt): Promise<void> {
+      return work(attempt);
     }
   }
   return Listener;
@@ -91,12 +98,17 @@ it('the library stops before application modules in the shutdown order of both N
 });
 
 describe('before other modules close', () => {
-  async function start(mail: MailClient, outbox: Partial<OutboxModuleOptions>, work?: () => Promise<void>) {
-    const listeners = work && { transport: new InProcessTransport(), publishTimeoutMs: 50, maxAttempts: 1 };
+  const listenersWithTimeout = (publishTimeoutMs: number) => ({
+    transport: new InProcessTransport(),
+    publishTimeoutMs,
+    maxAttempts: 1,
+  });
+
+  async function start(mail: MailClient, outbox: Partial<OutboxModuleOptions>, ...providers: (new () => object)[]) {
     const app = await startOutboxApp({
-      outbox: { listeners, ...outbox },
+      outbox,
       imports: [mailModule(mail), InboxModule.forRoot({ retention: { everyMs: 100 } })],
-      providers: work ? [listenerOf(work)] : [],
+      providers,
     });
     await emit(app.outbox);
     return app;
@@ -112,13 +124,30 @@ describe('before other modules close', () => {
 
   it('shutdown waits for a listener that has exceeded its timeout', async () => {
     const mail = new MailClient();
-    const started = gate();
-    const app = await start(mail, {}, async () => {
-      started.open();
+    const timedOut = gate();
+    const listener = listenerOf(async ({ signal }) => {
+      if (!signal.aborted) await once(signal, 'abort');
+      timedOut.open();
       await wait(SHUTDOWN_WORK_MS);
       mail.send();
     });
-    await Promise.all([app.dispatcher.drain(), started.opened]);
+    // The work must end well before the hard limit, six times the timeout, at which its transaction is abandoned.
+    const app = await start(mail, { listeners: listenersWithTimeout(1000) }, listener);
+    await Promise.all([app.dispatcher.drain(), timedOut.opened.then(() => app.close())]);
+    expect(mail.sent).toBe(1);
+  });
+
+  it('shutdown waits for a listener without a transaction that has exceeded its hard limit', async () => {
+    const mail = new MailClient();
+    const abandoned = gate();
+    const work = async (): Promise<void> => {
+      await abandoned.opened;
+      await wait(SHUTDOWN_WORK_MS);
+      mail.send();
+    };
+    const app = await start(mail, { listeners: listenersWithTimeout(50) }, listenerOf(work, { transaction: false }));
+    await app.dispatcher.drain();
+    abandoned.open();
     await app.close();
     expect(mail.sent).toBe(1);
   });
