@@ -6,6 +6,9 @@ import { noted, step } from '../../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 import { type RecordedAnswer, type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 
+/** Also the timeout of a publish. With a short one, a stalled machine rightly causes a repeated request. */
+const LONG_LEASE_MS = 120_000;
+
 describe('two dispatcher processes side by side', () => {
   let queue: OutboxQueue;
   let receiver: RecordingServer;
@@ -22,11 +25,14 @@ describe('two dispatcher processes side by side', () => {
     eventually(async () => expect(await queue.deliveries()).toEqual([]), { timeoutMs: 25_000 });
 
   it('deliver 200 events once each, and both take part', async () => {
-    const settings = { BATCH_SIZE: 5, LEASE_MS: 30_000 };
+    const settings = { BATCH_SIZE: 5, LEASE_MS: LONG_LEASE_MS };
     const children = await Promise.all([
       startDispatcherProcess(queue.database, receiver, settings),
       startDispatcherProcess(queue.database, receiver, settings),
     ]);
+    // Otherwise one process could deliver everything before a busy machine lets the other run.
+    const bothPublish = Promise.all(children.map((child) => child.waitForLine(/^publishing/)));
+    receiver.answerWith(() => bothPublish.then(() => ({ status: 204 })));
     const emitted = await queue.emitUnordered(200);
     await queueIsEmpty();
     await Promise.all(children.map((child) => child.kill('SIGTERM')));
@@ -39,7 +45,7 @@ describe('two dispatcher processes side by side', () => {
     receiver.answerWith((_, index) =>
       index > 0 ? { status: 204 } : new Promise<RecordedAnswer>((resolve) => (hang = resolve)),
     );
-    const stopped = await startDispatcherProcess(queue.database, receiver);
+    const stopped = await startDispatcherProcess(queue.database, receiver, { LEASE_MS: 5000 });
     // One claim: the two of an aggregate in their order, and three unordered events in any order.
     const emitted = await queue.emit(step('o', 1), step('o', 2), ...[1, 2, 3].map(() => noted(randomUUID())));
     await eventually(() => expect(receiver.requests).toHaveLength(1));
@@ -47,13 +53,14 @@ describe('two dispatcher processes side by side', () => {
     process.kill(stopped.pid, 'SIGSTOP');
     hang?.({ status: 204 });
 
-    const successor = await startDispatcherProcess(queue.database, receiver);
+    const successor = await startDispatcherProcess(queue.database, receiver, { LEASE_MS: LONG_LEASE_MS });
     await queueIsEmpty();
     const [late] = await queue.emitOrdered(randomUUID(), 1);
     await queueIsEmpty();
     process.kill(stopped.pid, 'SIGCONT');
     await stopped.waitForLine(/lease lost/);
-    expect(stopped.lines.filter((line) => line.startsWith('publish'))).toEqual([`publishing ${sentTwice}`]);
+    // Its running request may succeed or time out, depending on where the process was stopped. No other may start.
+    expect(stopped.lines.filter((line) => line.startsWith('publishing'))).toEqual([`publishing ${sentTwice}`]);
     await Promise.all([stopped.kill('SIGTERM'), successor.kill('SIGTERM')]);
     const received = receivedIds(receiver);
     expect(received.toSorted()).toEqual([sentTwice, ...emitted, late].toSorted());

@@ -3,7 +3,7 @@ import { Logger } from '@nestjs/common';
 import type { ModuleRef } from '@nestjs/core';
 import type { DispatcherOptions } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveOptions } from '../../../../libs/outbox/src/core/config/resolved-options.js';
 import { DispatchSchedule } from '../../../../libs/outbox/src/core/dispatch/wake-up/dispatch-schedule.js';
 import { type ClaimWatch, watchClaims } from '../../../support/claim-watch.js';
@@ -125,17 +125,6 @@ describe('a dispatcher at its defaults', () => {
     await database.drop();
   });
 
-  /** Time between two looks at the queue, and of the ones before it. */
-  const waitsBetweenLooks = async (count: number): Promise<number[]> => {
-    const at: number[] = [];
-    while (at.length <= count) {
-      const { polls } = watch;
-      await eventually(() => expect(watch.polls).toBeGreaterThan(polls));
-      at.push(performance.now());
-    }
-    return at.slice(1).map((time, index) => time - (at[index] ?? 0));
-  };
-
   it('polls 100 idle destinations without running a claim for each, and still finds a new event', async () => {
     const transport = new MemoryTransport();
     const names = Array.from({ length: 100 }, (_, index) => `idle-${index}`);
@@ -160,20 +149,27 @@ describe('a dispatcher at its defaults', () => {
   });
 
   it('polls every second while it cannot listen, and less often when it can', async () => {
+    const scheduled = vi.spyOn(DispatchSchedule.prototype as unknown as { tickAfter(ms: number): void }, 'tickAfter');
+    const said = vi.spyOn(Logger.prototype, 'log');
+    onTestFinished(() => void vi.restoreAllMocks());
+    /** The delay that the next tick asks for. A busy machine changes the observed time between two polls, but not this. */
+    const nextDelayMs = async (): Promise<number | undefined> => {
+      const { polls } = watch;
+      scheduled.mockClear();
+      await eventually(() => expect(scheduled).toHaveBeenCalled());
+      await eventually(() => expect(watch.polls).toBeGreaterThan(polls));
+      return scheduled.mock.lastCall?.[0];
+    };
+
     proxy.refuse(LISTENING);
     app = await startOutboxApp({
       database: { ...database, url: proxy.through(database.url) },
       outbox: { dispatcher: { schedule: 'loop' } },
     });
-    // The median, because a stalled machine can lengthen one wait.
-    const [, , median] = (await waitsBetweenLooks(5)).toSorted((one, other) => one - other);
-    expect(median).toBeLessThan(2000);
-    const said = vi.spyOn(Logger.prototype, 'log');
+    expect(await nextDelayMs()).toBeLessThanOrEqual(1000);
+
     proxy.refuse(undefined);
     await eventually(() => expect(said).toHaveBeenCalledWith('wake-up connection restored'));
-    said.mockRestore();
-    // The first looks that come from now on may be the second one after LISTEN, and the one that waits for less.
-    const [, settled] = await waitsBetweenLooks(2);
-    expect(settled).toBeGreaterThan(3000);
-  }, 40_000);
+    await eventually(async () => expect(await nextDelayMs()).toBeGreaterThan(3000));
+  });
 });
