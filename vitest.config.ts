@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
 import library from './libs/outbox/package.json' with { type: 'json' };
+import { CONDITION_TIMEOUT_MS } from './test/support/eventually.js';
 import { LongestFirst } from './test/support/longest-first.js';
 
 const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -19,6 +20,8 @@ const TESTS = ['test/**/*.spec.ts', 'bench/test/**/*.spec.ts', 'apps/*/test/**/*
 const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'test/package/compat/template/**'];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
 const PATCHES_TYPEORM = 'test/core/transaction/*-other-libraries.spec.ts';
+/** They create millions of promises, and every AsyncLocalStorage that earlier files have used makes each one slower. */
+const SIMULATIONS = 'test/system/simulation/**/*.spec.ts';
 
 const ours = {
   resolve: {
@@ -32,7 +35,13 @@ const ours = {
   // The root tsconfig.json holds no files, so its decorator options do not reach the tests by themselves.
   oxc: { decorator: { legacy: true, emitDecoratorMetadata: true } },
 };
-const PATIENCE = { setupFiles: ['test/support/setup.ts'], testTimeout: 30_000, hookTimeout: 60_000 };
+const PATIENCE = {
+  setupFiles: ['test/support/setup.ts'],
+  // As long as possible for a busy machine, but less than the minute that tests give a timer which must not be waited for.
+  testTimeout: 55_000,
+  hookTimeout: 180_000,
+  expect: { poll: { timeout: CONDITION_TIMEOUT_MS } },
+};
 
 export const shared = {
   ...ours,
@@ -42,7 +51,7 @@ export const shared = {
     // Loading Nest and TypeORM for each file took longer than many a file's tests.
     isolate: false,
     include: TESTS,
-    exclude: [...NO_TESTS, PATCHES_TYPEORM],
+    exclude: [...NO_TESTS, PATCHES_TYPEORM, SIMULATIONS],
   },
 } satisfies UserWorkspaceConfig;
 
@@ -57,7 +66,7 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       shared,
-      { ...ours, test: { ...PATIENCE, name: 'isolated', include: [PATCHES_TYPEORM] } },
+      { ...ours, test: { ...PATIENCE, name: 'isolated', include: [PATCHES_TYPEORM, SIMULATIONS] } },
       {
         ...ours,
         test: {

@@ -69,7 +69,7 @@ describe('the schedule of the dispatcher', () => {
 
   it('removing the loop from SchedulerRegistry stops polling, and the application still shuts down', async () => {
     const module = await start({ schedule: 'loop', pollIntervalMs: 20 }, [ScheduleModule.forRoot()]);
-    await expect.poll(() => watch.polls, { timeout: 10_000 }).toBeGreaterThan(2);
+    await expect.poll(() => watch.polls).toBeGreaterThan(2);
     module.get(SchedulerRegistry).deleteInterval('outbox-dispatcher');
     await watch.quiet();
     await emitElsewhere();

@@ -20,7 +20,7 @@ interface Replay {
 const CHANGE = { by: 'anna', reason: 'the consumer lost them' };
 
 /** Flow is written down once a second. */
-const soon = <Value>(look: () => Value) => expect.poll(look, { timeout: 10_000 });
+const soon = <Value>(look: () => Value) => expect.poll(look);
 
 describe('the background work of the dashboard', () => {
   let app: DashboardApp;

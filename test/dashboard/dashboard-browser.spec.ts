@@ -150,15 +150,12 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
       await app.emit(...Array.from({ length: 40 }, () => noted(randomUUID())));
       await app.dispatcher.drain();
       await expect
-        .poll(
-          async () => {
-            await lookAgain(page);
-            return card(page, 'shipping')
-              .getByRole('img', { name: /^Delivered: .*at most [1-9][\d.]*\/s$/ })
-              .count();
-          },
-          { timeout: 15_000 },
-        )
+        .poll(async () => {
+          await lookAgain(page);
+          return card(page, 'shipping')
+            .getByRole('img', { name: /^Delivered: .*at most [1-9][\d.]*\/s$/ })
+            .count();
+        })
         .toBe(1);
       expect(await card(page, 'shipping').locator('path.line').last().getAttribute('d')).toMatch(/^M[\d. LMh]+$/);
     });

@@ -119,7 +119,7 @@ describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 
     ] as const) {
       await total(name).click();
       const table = page.getByRole('table', { name: list, exact: true });
-      await expect.poll(() => table.locator('tbody tr').count(), { timeout: 15_000 }).toBe(rows);
+      await expect.poll(() => table.locator('tbody tr').count()).toBe(rows);
       if (list === 'Events') expect((await table.boundingBox())?.y).toBeLessThan(640);
       await page.goBack();
     }

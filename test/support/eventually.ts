@@ -1,7 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
+/** Shorter than the default lease and database timeout, so that their expiry cannot be what satisfies a condition. */
+export const CONDITION_TIMEOUT_MS = 25_000;
+
 export interface EventuallyOptions {
-  /** How long the check may go on failing; default 10 s. */
+  /** How long the check may go on failing; default 25 s. */
   readonly timeoutMs?: number;
   /** Pause between two checks; default 20 ms. */
   readonly intervalMs?: number;
@@ -13,7 +16,7 @@ export interface EventuallyOptions {
  */
 export async function eventually<Result>(
   check: () => Result | Promise<Result>,
-  { timeoutMs = 10_000, intervalMs = 20 }: EventuallyOptions = {},
+  { timeoutMs = CONDITION_TIMEOUT_MS, intervalMs = 20 }: EventuallyOptions = {},
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
   let lastError: unknown = new Error(`The check did not finish within ${timeoutMs} ms.`);

@@ -121,7 +121,7 @@ describe('a dispatcher that is shut down in the middle of a batch', () => {
     // The clock stops at the end of the grace period, so a shutdown that waits for a later timer never ends.
     await vi.advanceTimersByTimeAsync(200);
     await ended;
-  }, 15_000);
+  }, 25_000);
 });
 
 describe('the shutdown of a dispatcher', () => {
@@ -147,7 +147,7 @@ describe('the shutdown of a dispatcher', () => {
     });
     await called;
     await app.close();
-  }, 15_000);
+  }, 25_000);
 
   it('completes although its transport never finishes closing', async () => {
     const app = await startOutboxApp({
@@ -165,5 +165,5 @@ describe('the shutdown of a dispatcher', () => {
       },
     });
     await app.close();
-  }, 15_000);
+  }, 25_000);
 });

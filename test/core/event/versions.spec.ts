@@ -109,12 +109,12 @@ it.skipIf(rabbitmq.mayLack)('a broker keeps an unknown version until a consumer 
   const old = await deploy(V1);
   try {
     const failures = () => old.database.query('select attempts, parked_at from processed_events_failed');
-    await expect.poll(failures, { timeout: 20_000 }).toEqual([{ attempts: 0, parked_at: null }]);
+    await expect.poll(failures).toEqual([{ attempts: 0, parked_at: null }]);
   } finally {
     await old.close();
   }
   onTestFinished((await deploy(V2)).close);
-  await expect.poll(() => seen, { timeout: 20_000 }).toEqual([{ class: 'V2', cents: 2 }]);
+  await expect.poll(() => seen).toEqual([{ class: 'V2', cents: 2 }]);
 });
 
 it('the result of an upcast is validated', async () => {

@@ -23,13 +23,11 @@ it('only the event that hangs gets the timeout', async () => {
   ledger.work = (names) => names.includes('a1') && new Promise(() => undefined);
   await post(app, entriesOf('abc', 1));
   await expect
-    .poll(
-      () =>
-        app
-          .get(OutboxDispatcher)
-          .drain()
-          .then(() => deliveries(app)),
-      { timeout: 20_000 },
+    .poll(() =>
+      app
+        .get(OutboxDispatcher)
+        .drain()
+        .then(() => deliveries(app)),
     )
     .toEqual({ a1: 'pending 1', b1: 'done 1', c1: 'done 1' });
 });

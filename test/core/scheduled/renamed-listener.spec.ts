@@ -125,7 +125,7 @@ it.each([
     );
     await mailer.get(OutboxDispatcher).drain();
     const other = await start({ outbox: automatic(), providers: [Reminder] });
-    await expect.poll(() => healthOf(other), { timeout: 5000 }).toMatchObject({ status: 'up' });
+    await expect.poll(() => healthOf(other)).toMatchObject({ status: 'up' });
     expect(await outboxHere(['status', '--url', urlOf(other)])).toMatchObject({ code: 0 });
 
     logs.length = 0;

@@ -159,7 +159,7 @@ it('a packet with a large id is processed once over TCP, also after parking', as
   const packet = `{"data": ${BODY}, "pattern":"paid"}`;
   await once(createConnection(port, 'localhost').end(`${packet.length}#${packet}`).resume(), 'close');
 
-  await expect.poll(() => service.parked.list(), { timeout: 20_000 }).toHaveLength(1);
+  await expect.poll(() => service.parked.list()).toHaveLength(1);
   expect((await service.parked.list())[0]?.body.toString()).toBe(BODY);
   expect((await service.parked.redrive()).processed).toHaveLength(1);
   expect(seen).toMatchObject([{ id: LARGE, type: 'paid', payload: PAYLOAD }]);

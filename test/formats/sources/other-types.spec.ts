@@ -158,5 +158,5 @@ it('an unreadable broker message is parked only for the consumer that subscribes
 
   const parked = async (): Promise<string[][]> =>
     (await service.parked.list()).map(({ consumer, body }) => [consumer, JSON.parse(body.toString()).type]);
-  await expect.poll(parked, { timeout: 10_000 }).toEqual([['shipping', 'placed']]);
+  await expect.poll(parked).toEqual([['shipping', 'placed']]);
 });

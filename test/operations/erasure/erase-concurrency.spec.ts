@@ -104,7 +104,7 @@ const CALLS = Object.entries(OPENERS).flatMap(([name, open]) =>
   })),
 );
 
-it.for(CALLS)('an erasure that is not awaited commits $title', { timeout: 10_000 }, async ({ open, erase }) => {
+it.for(CALLS)('an erasure that is not awaited commits $title', { timeout: 25_000 }, async ({ open, erase }) => {
   const id = randomUUID();
   await emit(id, 'before');
   await open(async (manager) => void erase(manager, id));

@@ -47,9 +47,7 @@ it.skipIf(redis.mayLack)('the search shows what a consumer behind a broker proce
     const log = app.module.get(EventLogService);
     const outcomes = async (): Promise<object> =>
       Object.fromEntries((await log.search()).events.map((event) => [event.aggregateId, event.consumers?.[0]?.state]));
-    await expect
-      .poll(outcomes, { timeout: 15_000 })
-      .toEqual({ good: 'processed', failing: 'parked', invalid: 'parked' });
+    await expect.poll(outcomes).toEqual({ good: 'processed', failing: 'parked', invalid: 'parked' });
     expect((await log.search({ state: 'parked' })).events).toHaveLength(2);
   } finally {
     await consumer.close();

@@ -74,12 +74,17 @@ export function isSuspect(delivery: InMemoryDelivery, request: WindowRequest): b
 /** The deliveries that hold each aggregate, by the first of them. An unordered delivery is a chain of its own. */
 export function chainsByHead(queue: InMemoryQueue, destination: string): Map<InMemoryDelivery, InMemoryDelivery[]> {
   const chains = new Map<InMemoryDelivery, InMemoryDelivery[]>();
-  const heads = new Map<string | undefined, InMemoryDelivery>();
+  const byKey = new Map<string | undefined, InMemoryDelivery[]>();
   for (const one of queue.deliveriesOf(destination)) {
     if (one.status !== 'pending' && !one.holdsKey) continue;
-    const head = heads.get(one.orderingKey) ?? one;
-    if (isOrdered(one)) heads.set(one.orderingKey, head);
-    chains.set(head, [...(chains.get(head) ?? []), one]);
+    const known = byKey.get(one.orderingKey);
+    if (known !== undefined) {
+      known.push(one);
+      continue;
+    }
+    const chain = [one];
+    chains.set(one, chain);
+    if (isOrdered(one)) byKey.set(one.orderingKey, chain);
   }
   return chains;
 }

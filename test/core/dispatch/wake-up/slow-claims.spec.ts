@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createMigratedDatabase } from '../../../support/database.js';
+import { eventually } from '../../../support/eventually.js';
 import { noted, OrderNoted, startOutboxApp } from '../../../support/outbox-app.js';
 
 it('a dispatcher whose claims are slow makes its follow-up poll after 25 ms', async () => {
@@ -29,5 +30,5 @@ it('a dispatcher whose claims are slow makes its follow-up poll after 25 ms', as
   await emit();
   await transport.waitForCount(2, 10_000);
 
-  await vi.waitFor(() => expect(timers).toHaveBeenCalledWith(expect.any(Function), 25));
+  await eventually(() => expect(timers).toHaveBeenCalledWith(expect.any(Function), 25));
 });

@@ -227,7 +227,7 @@ describe('the wake-up listener', () => {
     proxy.swallow(LISTENING, 'dead');
     const [listener] = listeners.splice(0);
     await listener?.stop();
-  }, 10_000);
+  });
 
   it('reports that it is not listening after a lost connection, even if a notification arrived just before', async () => {
     const sender = counting();

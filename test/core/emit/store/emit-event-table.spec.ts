@@ -70,7 +70,7 @@ describe("the event log as a source for Debezium's Outbox Event Router", () => {
       await app.dispatcher.drain();
       return app.database.query('select state, attempts from outbox_event_status where event_id = $1', [retried]);
     };
-    await expect.poll(states, { timeout: 10_000 }).toEqual([{ state: 'done', attempts: 2 }]);
+    await expect.poll(states).toEqual([{ state: 'done', attempts: 2 }]);
     const attempts = memory.received.filter(({ envelope }) => envelope.id === retried).map(({ attempt }) => attempt);
     expect(attempts).toEqual([1, 2]);
     expect(await app.database.query(`select state from outbox_event_status where type = 'order.step'`)).toEqual([
