@@ -492,7 +492,7 @@ describe('the query cache', () => {
   });
 });
 
-// docs/guides/existing-applications.md quotes these two functions.
+// docs/guides/existing-applications.md quotes the first function and describes the second.
 
 function limitInContext(limit: Limit, job: Work): Promise<unknown> {
   return limit(AsyncResource.bind(job));

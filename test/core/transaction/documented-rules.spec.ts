@@ -10,7 +10,7 @@ import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outb
 
 type Work = () => Promise<unknown>;
 
-// docs/concepts/transactions.md quotes these functions.
+// docs/concepts/transactions.md quotes or describes these functions.
 
 async function reserveAndCharge(outbox: OutboxService, reserve: Work, charge: Work): Promise<void> {
   await outbox.transaction(() => Promise.all([reserve(), charge()]));
