@@ -1,5 +1,5 @@
 import type { Transport } from 'nestjs-transactional-outbox';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { BareDispatcher } from '../../../support/bare-dispatcher.js';
 import { eventually } from '../../../support/eventually.js';
 import { gate } from '../../../support/gate.js';
@@ -49,3 +49,39 @@ describe.each([1, 25])('a backlog of %i aggregates, with four batches in flight'
     expect(byAggregate(published.slice(others.length))).toEqual(byAggregate(busy));
   });
 });
+
+// The clock stands just before the end of the 200 ms between two claims, and passes it at each point of the dispatcher's cycle.
+it.each([500, 501, 502, 503, 504, 505, 506])(
+  'a slow aggregate does not delay another if the wait ends at reading %i of the clock',
+  async (reading) => {
+    const queue = await startOutboxQueue();
+    onTestFinished(() => queue.close());
+    await queue.emitOrdered('busy', 120);
+    const others = await queue.emitOrdered('other', 1);
+    let isPublishing = false;
+    let readings = 0;
+    const realNow = performance.now.bind(performance);
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => {
+      if (!isPublishing) return 0;
+      readings += 1;
+      return readings < reading ? 199.5 : realNow();
+    });
+    onTestFinished(() => clock.mockRestore());
+
+    const otherIsSent = gate();
+    const published: string[] = [];
+    const transport: Transport = {
+      capabilities: { batch: true, keepsOrderPerKey: true, deduplicates: false },
+      async publish(batch) {
+        isPublishing = true;
+        if (batch[0]?.envelope.aggregateId === 'busy') await otherIsSent.opened;
+        published.push(...batch.map(({ envelope }) => envelope.id));
+        otherIsSent.open();
+        return batch.map(() => ({ kind: 'delivered' }));
+      },
+    };
+    const options = { batchSize: 10, batchesInFlight: 4, leaseMs: 86_400_000, publishTimeoutMs: 60_000 };
+    await new BareDispatcher({ store: queue.openStore(), transport, ...options }).drain();
+    expect(published[0]).toBe(others[0]);
+  },
+);

@@ -95,8 +95,8 @@ export class DispatchRun {
     return this.tasks === 0 && this.writer.isEmpty;
   }
 
-  private get waitsWithSpareClaim(): boolean {
-    return this.tasks > 0 && this.spareClaimAt !== undefined && monotonicMs() < this.spareClaimAt;
+  private waitsWithSpareClaim(now: number): boolean {
+    return this.tasks > 0 && this.spareClaimAt !== undefined && now < this.spareClaimAt;
   }
 
   private step(): void {
@@ -106,6 +106,8 @@ export class DispatchRun {
     if (draining.aborted) state.stop();
     for (let job = window.start(); job !== undefined; job = window.start()) this.spawn(this.publish.bind(this, job));
     for (const job of window.evict(this.evictionCutOff())) this.release(job);
+    // A wait that ends during this step may have held a claim back, so it still needs the alarm.
+    const beforeClaims = monotonicMs();
     while (this.startRoundTrip());
     if (this.isQuiet && (draining.aborted || (mode !== 'loop' && !state.isBackingOff))) {
       this.alarm.clear();
@@ -113,7 +115,7 @@ export class DispatchRun {
       end();
       return;
     }
-    const claimAt = this.waitsWithSpareClaim ? (this.spareClaimAt ?? 0) : Number.POSITIVE_INFINITY;
+    const claimAt = this.waitsWithSpareClaim(beforeClaims) ? (this.spareClaimAt ?? 0) : Number.POSITIVE_INFINITY;
     const dueAt = Math.min(claimAt, state.isIdle ? this.parts.planner.dueAt : state.endsAt);
     this.alarm.at(Math.min(dueAt, writer.flushAt, mode === 'once' ? Number.POSITIVE_INFINITY : window.evictAt));
   }
@@ -140,7 +142,8 @@ export class DispatchRun {
   private reserve(): ClaimCapacity | undefined {
     const { memory, destination } = this.parts;
     const hasMemory = this.writer.isEmpty || memory.roomFor(destination) > 0;
-    const hasRoom = hasMemory && this.writer.acceptsClaims && this.slotWaits === 0 && !this.waitsWithSpareClaim;
+    const hasRoom =
+      hasMemory && this.writer.acceptsClaims && this.slotWaits === 0 && !this.waitsWithSpareClaim(monotonicMs());
     const capacity = this.state.wantsClaim && hasRoom ? this.window.reserve(this.claimMs) : undefined;
     if (capacity === undefined) return undefined;
     this.state.startClaim();
