@@ -9,8 +9,9 @@ import {
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
+import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { releasedFile } from '../release/released-files.js';
@@ -106,6 +107,62 @@ it("migrate: 'auto' upgrades the table, and the index of a log in use is built i
   }
 }, 90_000);
 
+describe('while a backup reads the endpoints, the migration', () => {
+  async function startBackup() {
+    const backup = new pg.Client(database.url).on('error', () => undefined);
+    await backup.connect();
+    onTestFinished(() => backup.end());
+    await backup.query('begin; lock outbox_webhook_endpoint in access share mode');
+    return backup;
+  }
+
+  it('waits without holding up webhooks', async () => {
+    const { app, acme, pay } = await start(database.url, 'verify');
+    try {
+      const { url, requests } = await startReceiver();
+      const { id } = await acme.create({ url });
+      const backup = await startBackup();
+      const migrated = database.query(webhookSchemaSql());
+      const waiting = "select from pg_stat_activity where datname = current_database() and query like 'do $webhooks$%'";
+      await eventually(async () => expect(await database.query(waiting)).toHaveLength(1));
+      await pay();
+      expect(requests).toHaveLength(1);
+
+      await backup.query('commit');
+      await migrated;
+      expect(await acme.update(id, { description: 'Billing' })).toHaveProperty('description');
+    } finally {
+      await app.close();
+    }
+  });
+
+  it("stops after the session's lock_timeout, and names the process", async () => {
+    const { rows } = await (await startBackup()).query('select pg_backend_pid() as pid');
+    const migrated = database.query(`set local lock_timeout = '100ms'; ${webhookSchemaSql()}`);
+    await expect(migrated).rejects.toThrow(`is in use by process ${rows[0].pid}`);
+  });
+});
+
+it.each(['delete on outbox_event_scheduled', 'delete on outbox_event_dedupe'])(
+  'a role without %s can still move, enable and delete an endpoint',
+  async (privilege) => {
+    const use = async (roleUrl: string) => {
+      const { app, acme } = await start(roleUrl, 'verify');
+      try {
+        const { id } = await acme.create({ url: 'http://127.0.0.1/old' });
+        await acme.update(id, { url: 'http://127.0.0.1/new' });
+        await acme.enable(id);
+        await acme.delete(id);
+        expect(await acme.list()).toEqual([]);
+        expect(await database.query('select from outbox_event_scheduled')).toHaveLength(3);
+      } finally {
+        await app.close();
+      }
+    };
+    await withRestrictedRole(database, (role) => `revoke ${privilege} from ${role}`, use);
+  },
+);
+
 it('default privileges do not open the attempts to a role that cannot read the endpoints', async () => {
   const restrict = (role: string) =>
     `revoke all on all tables in schema public from ${role}; alter default privileges grant all on tables to ${role}`;
@@ -168,4 +225,26 @@ it('a role with an append-only event log keeps attempts, and is told why they ha
     }
   };
   await withRestrictedRole(database, (role) => `revoke update, delete on outbox_event from ${role}`, use);
+});
+
+it('attempts are kept again after the event log has become append-only while the application runs', async () => {
+  const { url, requests } = await startReceiver(() => ({ status: 200, body: 'ok' }));
+  await database.query(webhookSchemaSql());
+  const use = async (roleUrl: string) => {
+    const { app, acme, pay } = await start(roleUrl, 'verify');
+    try {
+      const { id } = await acme.create({ url });
+      const attemptsOfNext = async () => {
+        await pay();
+        return (await acme.delivery(id, String(requests.at(-1)?.headers['webhook-id']))).attempts;
+      };
+      await attemptsOfNext();
+      await database.query(`revoke update on outbox_event from ${new URL(roleUrl).username}`);
+      await attemptsOfNext();
+      expect(await attemptsOfNext()).toMatchObject([{ status: 200 }]);
+    } finally {
+      await app.close();
+    }
+  };
+  await withRestrictedRole(database, () => '', use);
 });

@@ -95,6 +95,8 @@ export class AttemptStore {
       await this.query(this.appendSql({ hasResponse: hasResponse && !omitsResponses }), [json, this.eventTable]);
       this.isLosing = false;
     } catch (error) {
+      // The privilege may have been revoked.
+      if (this.mayLockEvents) this.mayLockEvents = undefined;
       this.reportLoss(error);
     }
   }

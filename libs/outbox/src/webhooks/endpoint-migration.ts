@@ -79,7 +79,8 @@ function createEndpoints(options: WebhookTableOptions): string {
 function addLogAndHeaders(options: WebhookTableOptions): string {
   const endpoints = endpointTable(options);
   const attempts = attemptTable(options);
-  return `alter table ${endpoints}
+  return `${lockWhenFree(endpoints)}
+alter table ${endpoints}
   add column if not exists description text,
   add column if not exists headers jsonb,
   add column if not exists receives_from timestamptz,
@@ -94,6 +95,40 @@ create table if not exists ${attempts} (
 ${copyGrants(options)}
 ${indexEmptyLog(options)}
 `;
+}
+
+/**
+ * Every webhook would queue behind a lock request that waits for a long reader, such as `pg_dump`. So this waits for the
+ * current holders without a request, and then requests the lock for two seconds, until it has it. Like the migrations of the
+ * outbox, it fails after the session's `lock_timeout`, or after five minutes.
+ */
+function lockWhenFree(table: string): string {
+  const locks = `pg_locks where relation = ${literal(table)}::regclass and granted
+    and database = (select oid from pg_database where datname = current_database())
+    and mode <> 'SIReadLock' and pid is distinct from pg_backend_pid()`;
+  return `declare
+  own_timeout text := current_setting('lock_timeout');
+  give_up_at timestamptz := clock_timestamp() + coalesce(nullif(own_timeout, '0'), '5min')::interval;
+  holders text[] := array(select virtualtransaction from ${locks});
+begin
+  loop
+    if not exists (select from ${locks} and virtualtransaction = any (holders)) then
+      begin
+        perform set_config('lock_timeout', '2s', true);
+        lock table ${table};
+        exit;
+      exception when lock_not_available or deadlock_detected then
+        holders := array(select virtualtransaction from ${locks});
+      end;
+    end if;
+    if clock_timestamp() > give_up_at then
+      raise lock_not_available using message = format('%s is in use by %s. Run the migration again later.', ${literal(table)},
+        (select coalesce(string_agg(distinct 'process ' || pid, ', '), 'other sessions') from ${locks}));
+    end if;
+    perform pg_sleep(0.05);
+  end loop;
+  perform set_config('lock_timeout', own_timeout, true);
+end;`;
 }
 
 /**

@@ -65,7 +65,7 @@ export class WebhookTables {
     try {
       await this.dataSource.transaction(async (manager) => {
         await manager.query('select pg_advisory_xact_lock(hashtext($1))', [this.endpoints]);
-        // The webhooks of other processes wait while this one waits for the table.
+        // Startup does not wait long for the table, because webhooks are also sent without the migration.
         if (this.state === 'outdated') await manager.query("set local lock_timeout = '5s'");
         await manager.query(webhookSchemaSql(this.options));
       });
