@@ -11,6 +11,20 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # test/support/runner/ci-jobs.spec.ts checks that each test file belongs to exactly one job.
+        include:
+          - name: Packaging and benchmarks
+            files: test/package/ test/release/ test/docs/ test/cli/ test/architecture/ test/support/ bench/test/
+          - name: End to end
+            files: test/system/e2e/ test/system/managed/ test/brokers/ test/formats/ test/dashboard/ test/wal/ apps/
+          - name: Faults
+            files: test/system/faults/ test/system/chaos/ test/system/simulation/
+          - name: Core
+            files: test/core/ test/application/ test/operations/ test/http/ test/webhooks/ test/testing/ test/cqrs/
     runs-on: ubuntu-latest
     # The script installs Debian packages as root. --init reaps the processes that the fault tests kill.
     container:
@@ -27,4 +41,4 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.files }}
