@@ -285,7 +285,7 @@ describe('outbox doctor', () => {
     expect(await ask('orphans')).toMatchObject({ status: 'problem' });
   });
 
-  it('exits with 1 for a problem, and skips the checks of missing tables', async () => {
+  it('exits with 1 for a problem, and skips the checks of missing tables', { timeout: 120_000 }, async () => {
     const env = { DATABASE_URL: database.url };
     await queued(0, 'mars');
     const { code, out } = await outbox(['doctor', '--config', ORDERS_CONFIG, '--json'], { env });

@@ -162,7 +162,7 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
     'ormconfig.ts': ORMCONFIG,
   };
 
-  it('edits both DataSources, so that TypeORM runs and reverts the migrations', { timeout: 90_000 }, async () => {
+  it('edits both DataSources, so that TypeORM runs and reverts the migrations', { timeout: 180_000 }, async () => {
     const layout = layoutOf(FILES, ['typeorm-transactional']);
     const unchangedMain = layout.read('src/main.ts');
     expect(await init(layout)).toMatchObject({ code: 0, out: expect.not.stringContaining('manually') });

@@ -9,7 +9,7 @@ import { type CliResult, INBOX_CONFIG, ORDERS_CONFIG, outbox, outboxHere } from 
 const orderStep = (id: string): string =>
   JSON.stringify({ specversion: '1.0', id, source: '/orders', type: 'order.step', data: {} });
 
-describe('the outbox CLI', { timeout: 120_000 }, () => {
+describe('the outbox CLI', { timeout: 180_000 }, () => {
   let database: TestDatabase;
   beforeEach(async () => {
     database = await createTestDatabase();

@@ -4,6 +4,9 @@ import type { RecordingServer } from './recording-server.js';
 
 export const dispatcherProgram = new URL('../processes/bundled/dispatcher.js', import.meta.url);
 
+/** The lease is also the timeout of a publish. With a short one, a stalled machine rightly causes a repeated request. */
+const LONG_LEASE_MS = 120_000;
+
 /** What the program `dispatcher` takes beside the database and the receiver; see there. */
 export interface DispatcherSettings {
   readonly LEASE_MS?: number;
@@ -23,7 +26,10 @@ export function environmentOf(
   receiver: RecordingServer,
   settings: DispatcherSettings = {},
 ): Record<string, string> {
-  const numbers = Object.entries(settings).map(([name, value]) => [name, String(value)]);
+  const numbers = Object.entries({ LEASE_MS: LONG_LEASE_MS, ...settings }).map(([name, value]) => [
+    name,
+    String(value),
+  ]);
   return { DATABASE: database.url, RECEIVER: receiver.url, NO_COLOR: '1', ...Object.fromEntries(numbers) };
 }
 

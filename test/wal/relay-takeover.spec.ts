@@ -8,7 +8,7 @@ import { type RecordingServer, startRecordingServer } from '../support/recording
 import { closeWalApp, relayRow } from '../support/wal-app.js';
 
 const RELAY = process.env.OUTBOX_TEST_RELAY === 'wal-only' ? 'wal-only' : 'wal';
-const READS = { RELAY, RELAY_LEASE_MS: 3000, BATCH_SIZE: 20 } as const;
+const READS = { RELAY, LEASE_MS: 1000, RELAY_LEASE_MS: 3000, BATCH_SIZE: 20 } as const;
 const AGGREGATES = ['a', 'b', 'c'];
 
 /** Records which session advanced or released a reading, or queued an event, and who owned the reading at that time. */

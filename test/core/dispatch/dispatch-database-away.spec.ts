@@ -91,7 +91,7 @@ describe('a dispatcher whose database is unavailable', () => {
   });
 
   it('drops its outcomes when its lease expires, and the events are delivered again', async () => {
-    const dispatcher = new BareDispatcher({ store, transport, leaseMs: 1000, publishTimeoutMs: 900 });
+    const dispatcher = new BareDispatcher({ store, transport });
     await dispatcher.dispatchOnce();
     await queue.emitUnordered(1);
     const cutOff = new MemoryTransport({

@@ -23,7 +23,7 @@ describe('a dispatcher that crashed after its claim', () => {
 
   it('cannot finalize or renew its delivery after the lease has expired and another dispatcher has claimed it', async () => {
     await queue.emitUnordered(1);
-    const stale = await mustClaim(crashed, { leaseMs: 1000 });
+    const stale = await mustClaim(crashed, { leaseMs: 4000 });
     expect(await tryClaim(successor)).toBeUndefined();
 
     const current = await eventually(() => mustClaim(successor));

@@ -17,18 +17,16 @@ describe('when a dispatcher process is killed with SIGKILL', () => {
     await queue.close();
   });
 
-  /** Its lease ends two seconds later. */
   const killBeforePublish = async (nth: number): Promise<void> => {
     const doomed = await startDispatcherProcess(queue.database, receiver, {
       TAKES_BATCHES: true,
       PAUSE_BEFORE: nth,
-      LEASE_MS: 2000,
     });
     await doomed.waitForLine(/^pausing$/);
     await doomed.kill('SIGKILL');
+    await queue.expireLeases();
   };
-  const queueIsEmpty = (): Promise<void> =>
-    eventually(async () => expect(await queue.deliveries()).toEqual([]), { timeoutMs: 20_000 });
+  const queueIsEmpty = (): Promise<void> => eventually(async () => expect(await queue.deliveries()).toEqual([]));
 
   it('the 3 of 5 events that were published but not finalized are sent again with the same ids', async () => {
     const emitted = await queue.emitUnordered(5);

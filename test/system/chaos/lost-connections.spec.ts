@@ -13,7 +13,11 @@ describe('a dispatcher process whose database sessions are all terminated', () =
   beforeEach(async () => {
     queue = await startOutboxQueue();
     receiver = await startRecordingServer();
-    child = await startDispatcherProcess(queue.database, receiver, { CONCURRENCY: 2, BATCHES_IN_FLIGHT: 2 });
+    child = await startDispatcherProcess(queue.database, receiver, {
+      LEASE_MS: 1000,
+      CONCURRENCY: 2,
+      BATCHES_IN_FLIGHT: 2,
+    });
   });
   afterEach(async () => {
     await child.kill('SIGKILL');

@@ -6,9 +6,6 @@ import { noted, step } from '../../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 import { type RecordedAnswer, type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 
-/** Also the timeout of a publish. With a short one, a stalled machine rightly causes a repeated request. */
-const LONG_LEASE_MS = 120_000;
-
 describe('two dispatcher processes side by side', () => {
   let queue: OutboxQueue;
   let receiver: RecordingServer;
@@ -25,7 +22,7 @@ describe('two dispatcher processes side by side', () => {
     eventually(async () => expect(await queue.deliveries()).toEqual([]), { timeoutMs: 25_000 });
 
   it('deliver 200 events once each, and both take part', async () => {
-    const settings = { BATCH_SIZE: 5, LEASE_MS: LONG_LEASE_MS };
+    const settings = { BATCH_SIZE: 5 };
     const children = await Promise.all([
       startDispatcherProcess(queue.database, receiver, settings),
       startDispatcherProcess(queue.database, receiver, settings),
@@ -53,7 +50,7 @@ describe('two dispatcher processes side by side', () => {
     process.kill(stopped.pid, 'SIGSTOP');
     hang?.({ status: 204 });
 
-    const successor = await startDispatcherProcess(queue.database, receiver, { LEASE_MS: LONG_LEASE_MS });
+    const successor = await startDispatcherProcess(queue.database, receiver);
     await queueIsEmpty();
     const [late] = await queue.emitOrdered(randomUUID(), 1);
     await queueIsEmpty();
