@@ -28,14 +28,15 @@ it.for(releases)(
     const overlaps: string[] = [];
     const requests = { '/released': 0, '/current': 0 };
     let slow: ReturnType<typeof gate> | undefined;
-    const receiver = await startRecordingServer(async ({ body, url }, index) => {
+    const receiver = await startRecordingServer(async ({ body, url }, index, closed) => {
       const { orderId, step: number } = JSON.parse(body.toString()).data;
       if (busy.has(orderId)) overlaps.push(`${orderId} ${number}`);
       busy.add(orderId);
       requests[url as keyof typeof requests] += 1;
-      await (url === '/released' && slow ? slow.opened : wait(index % 7));
+      // On a busy machine, a held request can reach the transport's timeout. It then has no effect, and is repeated.
+      const end = await Promise.race([url === '/released' && slow ? slow.opened : wait(index % 7), closed]);
       busy.delete(orderId);
-      if (index % 50 === 49) return { status: 500 };
+      if (end === 'closed' || index % 50 === 49) return { status: 500 };
       applied.get(orderId)?.push(number);
       return { status: 204 };
     });

@@ -25,6 +25,8 @@ export interface RecordedAnswer {
 export type AnswerRequest = (
   request: RecordedRequest,
   index: number,
+  /** Resolves when the response has been sent, or the client has disconnected. */
+  closed: Promise<'closed'>,
 ) => RecordedAnswer | 'hang' | 'reset' | Promise<RecordedAnswer | 'hang' | 'reset'>;
 
 export interface RecordingServer {
@@ -66,7 +68,8 @@ export async function startRecordingServer(
       body: await buffer(incoming),
     };
     const index = requests.push(request) - 1;
-    const told = await current(request, index);
+    const closed = new Promise<'closed'>((resolve) => response.once('close', () => resolve('closed')));
+    const told = await current(request, index, closed);
     if (told === 'hang') return;
     if (told === 'reset') {
       incoming.socket.resetAndDestroy();
