@@ -20,7 +20,14 @@ export class Application {
 
   /** @param library a tarball or git URL. */
   async install(library) {
-    const { dependencies, installer } = this.definition;
+    await this.addDependencies();
+    if (this.definition.installer === 'pnpm') await this.run('npx', ['--yes', 'pnpm@10', 'add', library]);
+    else await this.run('npm', ['install', library, ...QUIET]);
+  }
+
+  /** Adds the definition's dependencies to the manifest, and removes the unused tools. */
+  async addDependencies() {
+    const { dependencies } = this.definition;
     await this.edit('package.json', (text) => {
       const manifest = JSON.parse(text);
       const tools = Object.entries(manifest.devDependencies).filter(
@@ -32,8 +39,6 @@ export class Application {
         devDependencies: Object.fromEntries(tools),
       });
     });
-    if (installer === 'pnpm') await this.run('npx', ['--yes', 'pnpm@10', 'add', library]);
-    else await this.run('npm', ['install', library, ...QUIET]);
   }
 
   /** Adds TypeORM, runs `outbox init --example`, then the application's own test scripts. */

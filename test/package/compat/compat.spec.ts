@@ -14,7 +14,7 @@ describe.concurrent('a new Nest 11 application', () => {
     'passes its Jest tests and runs %s with the library installed from %s',
     { timeout: 1_800_000 },
     async (_files, _source, row) => {
-      const args = [PROGRAM, '--only', row, '--local', inject('adminDatabaseUrl')];
+      const args = [PROGRAM, '--only', row, '--locked', '--local', inject('adminDatabaseUrl')];
       const { stdout } = await promisify(execFile)(process.execPath, args);
       expect(stdout).toContain('1 of 1');
     },

@@ -3,6 +3,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { Application } from './application.mjs';
+import { installLocked } from './locks.mjs';
 import { applications, rows } from './matrix.mjs';
 import { compatibilityPage, rowsTable } from './page.mjs';
 import { placeOrder } from './round.mjs';
@@ -15,12 +16,13 @@ const USAGE = `npm run compat                     every row, as a table
 npm run compat -- --only ROW       one row; may be given again
 npm run compat -- --page           every row, written to docs/compatibility.md
 npm run compat -- --local URL      use this Node, the existing build and the PostgreSQL at URL; needs no micromamba
+npm run compat -- --locked         with --only: install from the committed lock file, as npm test does
 
 Rows: ${rows.map(({ name }) => name).join(', ')}`;
 const PAGE = fileURLToPath(new URL('../../../docs/compatibility.md', import.meta.url));
 const EXPECTED = { emitted: 1, processed: 1, shipped: 1 };
 
-const { only, page, local } = readArguments();
+const { only, page, local, locked } = readArguments();
 const chosen = rows.filter(({ name }) => only === undefined || only.includes(name));
 const workshop = await Workshop.open();
 const servers = new Servers(join(workshop.folder, 'programs'), local);
@@ -42,13 +44,19 @@ try {
 }
 
 function readArguments() {
-  const options = { only: { type: 'string', multiple: true }, page: { type: 'boolean' }, local: { type: 'string' } };
+  const options = {
+    only: { type: 'string', multiple: true },
+    page: { type: 'boolean' },
+    local: { type: 'string' },
+    locked: { type: 'boolean' },
+  };
   try {
     const { values } = parseArgs({ options });
     const unknown = values.only?.find((name) => !rows.some((row) => row.name === name));
     if (unknown !== undefined) throw new Error(`There is no row "${unknown}".`);
     if (values.page && (values.only || values.local))
       throw new Error('--page cannot be combined with --only or --local.');
+    if (values.locked && !values.only) throw new Error('--locked needs --only.');
     return values;
   } catch (error) {
     process.stderr.write(`${error.message}\n\n${USAGE}\n`);
@@ -82,9 +90,11 @@ function install(name) {
   return once(`install ${name}`, async () => {
     say(`installs ${name}`);
     const definition = applications[name];
+    const source = definition.source === 'git' ? await workshop.commit() : (await pack()).tarball;
+    if (locked) return installLocked(workshop, name, source);
     const cli = await once(`cli ${definition.cli}`, () => workshop.installSchematics(definition.cli));
     const application = new Application(await workshop.generate(cli, name, definition), definition);
-    await application.install(definition.source === 'git' ? await workshop.commit() : (await pack()).tarball);
+    await application.install(source);
     return application;
   });
 }

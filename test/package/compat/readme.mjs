@@ -10,11 +10,16 @@ const [, appModule] = /^```ts tutorial=readme\/src\/app\.module\.ts\n(.*?)^```/m
 export const readmeApplication = {
   cli,
   appModule,
-  dependencies: Object.fromEntries(
-    packages.split(' ').map((specifier) => {
+  dependencies: dependenciesOf(packages),
+  shipments: 'orders where shipped',
+};
+
+/** Turns the arguments of `npm install` into the dependencies of a manifest. */
+export function dependenciesOf(specifiers) {
+  return Object.fromEntries(
+    specifiers.split(' ').map((specifier) => {
       const [name, version = '*'] = specifier.split(/(?!^)@/);
       return [name, version];
     }),
-  ),
-  shipments: 'orders where shipped',
-};
+  );
+}

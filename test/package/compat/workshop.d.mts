@@ -3,6 +3,4 @@ export class Workshop {
   static open(): Promise<Workshop>;
   close(): Promise<void>;
   pack(options: { isBuilt: boolean }): Promise<{ tarball: string }>;
-  installSchematics(major: string): Promise<string>;
-  generate(cli: string, name: string, options: { type?: string }): Promise<string>;
 }

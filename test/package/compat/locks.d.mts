@@ -1,0 +1,5 @@
+import type { Application } from './application.mjs';
+import type { Workshop } from './workshop.mjs';
+
+/** The part of locks.mjs that TypeScript tests use. */
+export function installLocked(workshop: Workshop, name: string, source: string): Promise<Application>;
