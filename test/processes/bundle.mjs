@@ -1,6 +1,7 @@
 import { readdir, rm } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
+import { bundleApps } from './bundle-apps.mjs';
 import { extractDocumentedSetups } from './extract-setups.mjs';
 
 // Puts the programs that tests start again and again into few files. Node would look for more than a thousand modules,
@@ -20,3 +21,4 @@ await build({
   // Otherwise a shared chunk can run before reflect-metadata.
   output: { dir, strictExecutionOrder: true },
 });
+await bundleApps(`${dir}apps`);

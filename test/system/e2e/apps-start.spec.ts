@@ -10,7 +10,7 @@ import { startChild } from '../../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
-const program = (app: string): string => `${root}apps/${app}/dist/main.js`;
+const program = (app: string): string => `${root}test/processes/bundled/apps/${app}/dist/main.js`;
 const installed = createRequire(import.meta.url);
 
 /** All that the applications read; nothing of it may come from the environment of the test run. */

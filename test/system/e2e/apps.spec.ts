@@ -4,7 +4,7 @@ import { startChild } from '../../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 
-const program = (app: string): URL => new URL(`../../../apps/${app}/dist/main.js`, import.meta.url);
+const program = (app: string): URL => new URL(`../../processes/bundled/apps/${app}/dist/main.js`, import.meta.url);
 
 const KEY = Buffer.from('0123456789abcdef0123456789abcdef');
 const SECRET = `whsec_${KEY.toString('base64')}`;

@@ -1,3 +1,6 @@
+import { execFile } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect as connectNats } from '@nats-io/transport-node';
 import { Redis } from 'ioredis';
@@ -11,6 +14,8 @@ import { createTestDatabase } from '../../support/database.js';
 import { mayLackKafka } from '../../support/kafka-cluster.js';
 
 const demo = new URL('../../../apps/demo/dist/main.js', import.meta.url);
+/** Starts faster, and so do the applications that it starts. It needs `--delivery-only`. */
+const bundledDemo = new URL('../../processes/bundled/apps/demo/dist/main.js', import.meta.url);
 
 /** Second copies are dropped by these two; the others bring them, and the inbox drops them. */
 const OVER: readonly { transport: string; received: number; isSkipped: boolean }[] = [
@@ -27,8 +32,11 @@ const PASSWORDS = 'me:hush@';
 describe('the demo', () => {
   afterEach(() => void vi.unstubAllEnvs());
 
-  const start = (args: readonly string[]): ReturnType<typeof startChild> =>
-    startChild(demo, { args, env: { DATABASE_URL: inject('adminDatabaseUrl'), KAFKA_BROKERS: '', SQS_ENDPOINT: '' } });
+  const start = (program: URL, args: readonly string[]): ReturnType<typeof startChild> =>
+    startChild(program, {
+      args,
+      env: { DATABASE_URL: inject('adminDatabaseUrl'), KAFKA_BROKERS: '', SQS_ENDPOINT: '' },
+    });
 
   /** Databases of demos on the server of this test run. */
   const leftBehind = async (): Promise<string[]> => {
@@ -41,7 +49,7 @@ describe('the demo', () => {
   };
 
   it('ships 5 orders once each after a crash, compares a dual write with the outbox, and runs until it is stopped', async () => {
-    const child = start(['--json']);
+    const child = start(demo, ['--json']);
     const figures = await child.waitForLine(/^\{"transport":/, 400_000);
     expect(child.lines.join('\n')).toMatch(
       /process \d+ ended by SIGKILL\n.*received by shipping: 3; marked as delivered: 0;/,
@@ -83,7 +91,7 @@ describe('the demo', () => {
     it.skipIf(isSkipped)(
       `shows the crash scenario over ${transport}: ${received} received, 5 distinct and 5 shipped`,
       async () => {
-        const child = start(['--once', '--json', '--delivery-only', '--transport', transport]);
+        const child = start(bundledDemo, ['--once', '--json', '--delivery-only', '--transport', transport]);
         expect(await child.exited, child.lines.join('\n')).toBe(0);
         expect(child.lines.join('\n')).toMatch(
           /process \d+ ended by SIGKILL\n.*received by shipping: 3; marked as delivered: 0;/,
@@ -107,7 +115,15 @@ describe('the demo', () => {
   }
 
   it('runs with the WAL relay and in-process delivery, and switches the relay under load without losing or reordering events', async () => {
-    const child = start(['--once', '--json', '--delivery-only', '--relay', 'wal', '--transport', 'in-process']);
+    const child = start(bundledDemo, [
+      '--once',
+      '--json',
+      '--delivery-only',
+      '--relay',
+      'wal',
+      '--transport',
+      'in-process',
+    ]);
     expect(await child.exited, child.lines.join('\n')).toBe(0);
     const { relay, ...delivery } = JSON.parse(child.lines.at(-1) ?? '');
     expect(delivery).toMatchObject({ received: 8, distinct: 5, shipments: 5, lost: 0, outOfOrder: 0 });
@@ -130,6 +146,20 @@ describe('the demo', () => {
     expect(await leftBehind()).toEqual([]);
   }, 400_000);
 
+  // A bundler accepts imports that Node rejects, such as some named imports from CommonJS packages.
+  it('loads the modules of every transport without a bundler', async () => {
+    const folders = ['demo/dist/brokers', 'orders/dist/transports', 'shipping/dist/servers'];
+    const modules = folders
+      .flatMap((path) => {
+        const folder = new URL(`../../../apps/${path}/`, import.meta.url);
+        return readdirSync(folder).map((name) => new URL(name, folder).href);
+      })
+      .filter((url) => url.endsWith('.js'));
+    const script = `for (const url of ${JSON.stringify(modules)}) await import(url); process.stdout.write('loaded');`;
+    const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', script]);
+    expect(stdout).toBe('loaded');
+  }, 120_000);
+
   it.each([
     [['--order', '5'], "Unknown option '--order'"],
     [['--orders', '0'], '--orders is "0"; it must be a whole number from 1 to 1000.'],
@@ -141,7 +171,7 @@ describe('the demo', () => {
   });
 
   it('prints the problem with its arguments, and exits with code 2', async () => {
-    const child = start(['now']);
+    const child = start(demo, ['now']);
     expect(await child.exited).toBe(2);
     expect(child.lines[0]).toContain("demo: Unexpected argument 'now'");
   });
