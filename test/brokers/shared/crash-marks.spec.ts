@@ -67,9 +67,9 @@ async function openSystem() {
   /** Publishes messages that the broker has already delivered once. */
   async function sendRedelivered(...ids: string[]) {
     for (const id of ids) send(id);
-    for (const _ of ids) await vi.waitUntil(() => channel.get(name));
+    for (const _ of ids) await vi.waitUntil(() => channel.get(name), PATIENT);
     channel.nackAll(true);
-    await vi.waitUntil(async () => (await channel.checkQueue(name)).messageCount === ids.length);
+    await vi.waitUntil(async () => (await channel.checkQueue(name)).messageCount === ids.length, PATIENT);
   }
 
   /** Leaves the mark that a process would leave if it died in the handler of this message. */
