@@ -64,7 +64,7 @@ export class ChildProgram {
   }
 
   /** The first line that matches, also one that came before the call. Fails when the program ends without one. */
-  waitForLine(pattern: RegExp, timeoutMs = 90_000): Promise<string> {
+  waitForLine(pattern: RegExp, timeoutMs = 45_000): Promise<string> {
     return new Promise((resolve, reject) => {
       const finish = (settle: () => void): void => {
         clearTimeout(timer);

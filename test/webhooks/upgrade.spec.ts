@@ -108,10 +108,15 @@ it("migrate: 'auto' upgrades the table, and the index of a log in use is built i
 }, 90_000);
 
 describe('while a backup reads the endpoints, the migration', () => {
+  async function connect() {
+    const client = new pg.Client(database.url).on('error', () => undefined);
+    await client.connect();
+    onTestFinished(() => client.end());
+    return client;
+  }
+
   async function startBackup() {
-    const backup = new pg.Client(database.url).on('error', () => undefined);
-    await backup.connect();
-    onTestFinished(() => backup.end());
+    const backup = await connect();
     await backup.query('begin; lock outbox_webhook_endpoint in access share mode');
     return backup;
   }
@@ -136,6 +141,14 @@ describe('while a backup reads the endpoints, the migration', () => {
     }
   });
 
+  it('does not hide a deadlock with that session from PostgreSQL', async () => {
+    await database.query('create table orders ()');
+    const [migrator, reader] = [await connect(), await startBackup()];
+    await migrator.query("set lock_timeout = '20s'; begin; alter table orders add note text");
+    const results = await Promise.allSettled([reader.query('select from orders'), migrator.query(webhookSchemaSql())]);
+    expect(results.filter(({ status }) => status === 'rejected')).toMatchObject([{ reason: { code: '40P01' } }]);
+  });
+
   it("stops after the session's lock_timeout, and names the process", async () => {
     const { rows } = await (await startBackup()).query('select pg_backend_pid() as pid');
     const migrated = database.query(`set local lock_timeout = '100ms'; ${webhookSchemaSql()}`);
@@ -151,7 +164,10 @@ it.each(['delete on outbox_event_scheduled', 'delete on outbox_event_dedupe'])(
       try {
         const { id } = await acme.create({ url: 'http://127.0.0.1/old' });
         await acme.update(id, { url: 'http://127.0.0.1/new' });
-        await acme.enable(id);
+        const keepReading = async () => {
+          for (let count = 0; count < 20; count += 1) await acme.get(id);
+        };
+        await app.get(OutboxService).transaction(() => Promise.all([acme.enable(id), keepReading()]));
         await acme.delete(id);
         expect(await acme.list()).toEqual([]);
         expect(await database.query('select from outbox_event_scheduled')).toHaveLength(3);

@@ -58,7 +58,9 @@ async function keepWriting(app: OutboxApp, aggregate: string): Promise<void> {
 }
 
 const deliveredIds = ({ memory }: OutboxApp) => memory.accepted.map(({ envelope }) => envelope.id);
-const isDelivered = (app: OutboxApp, id?: string) => eventually(() => expect(deliveredIds(app)).toContain(id));
+/** Gives up before a wait for a contended aggregate would end by itself. */
+const isDelivered = (app: OutboxApp, id?: string) =>
+  eventually(() => expect(deliveredIds(app)).toContain(id), { timeoutMs: 15_000 });
 
 describe('a due event of an aggregate that always has a writer', () => {
   it.each(['loop', '* * * * * *'])('is delivered in sequence under the schedule %s', async (cadence) => {

@@ -101,6 +101,9 @@ ${indexEmptyLog(options)}
  * Every webhook would queue behind a lock request that waits for a long reader, such as `pg_dump`. So this waits for the
  * current holders without a request, and then requests the lock for two seconds, until it has it. Like the migrations of the
  * outbox, it fails after the session's `lock_timeout`, or after five minutes.
+ *
+ * If earlier statements of the transaction block another session, waiting without a request could hide a deadlock from
+ * PostgreSQL. The lock is then left to the next statement.
  */
 function lockWhenFree(table: string): string {
   const locks = `pg_locks where relation = ${literal(table)}::regclass and granted
@@ -108,16 +111,19 @@ function lockWhenFree(table: string): string {
     and mode <> 'SIReadLock' and pid is distinct from pg_backend_pid()`;
   return `declare
   own_timeout text := current_setting('lock_timeout');
-  give_up_at timestamptz := clock_timestamp() + coalesce(nullif(own_timeout, '0'), '5min')::interval;
+  wait_limit interval := coalesce(nullif(own_timeout, '0'), '5min');
+  give_up_at timestamptz := clock_timestamp() + wait_limit;
   holders text[] := array(select virtualtransaction from ${locks});
 begin
   loop
+    exit when exists (select from pg_locks
+      where not granted and locktype <> 'advisory' and pg_backend_pid() = any (pg_blocking_pids(pid)));
     if not exists (select from ${locks} and virtualtransaction = any (holders)) then
       begin
-        perform set_config('lock_timeout', '2s', true);
+        perform set_config('lock_timeout', case when wait_limit < '2s' then own_timeout else '2s' end, true);
         lock table ${table};
         exit;
-      exception when lock_not_available or deadlock_detected then
+      exception when lock_not_available then
         holders := array(select virtualtransaction from ${locks});
       end;
     end if;

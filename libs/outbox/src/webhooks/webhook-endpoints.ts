@@ -34,7 +34,6 @@ const OVERLAP_MS = 24 * 3_600_000;
 const MAX_SECRETS = 10;
 /** Longer than an attempt or a fan-out can take at default settings. */
 const SECOND_PASS_MS = 180_000;
-const INSUFFICIENT_PRIVILEGE = '42501';
 
 /** What a customer chooses about an endpoint. */
 export interface WebhookEndpointFields {
@@ -307,26 +306,20 @@ export class TenantWebhooks {
   }
 
   /**
-   * The delayed event covers the messages whose attempt or fan-out had already read the endpoint's old state. It replaces
-   * that of an earlier call, which may have had other options.
+   * The second event covers the messages whose attempt or fan-out had already read the endpoint's old state. It replaces
+   * that of an earlier call, which may have had other options, if the role may cancel events.
    */
   private async emitChange(fields: EndpointChanged): Promise<void> {
-    const { outbox } = this.services;
+    const { outbox, tables } = this.services;
     const event = createEvent(EndpointChanged, fields);
     const keyOf = (change: string): string => `webhook endpoint ${fields.endpointId} ${change}`;
-    const cancelKey = keyOf(fields.change);
-    try {
-      await outbox.transaction(async () => {
-        if (fields.change === 'enabled') await outbox.cancel({ key: keyOf('moved') });
-        await outbox.cancel({ key: cancelKey });
-        await outbox.emit(event, { delayMs: SECOND_PASS_MS, cancelKey });
-      });
-    } catch (error) {
-      // A role that may schedule events but not cancel them can still change endpoints. The earlier event then stays.
-      if (Object(error).cause?.code !== INSUFFICIENT_PRIVILEGE) throw error;
-      await outbox.emit(event, { delayMs: SECOND_PASS_MS });
+    const cancelKey = (await tables.mayCancelEvents()) ? keyOf(fields.change) : undefined;
+    if (cancelKey !== undefined) {
+      if (fields.change === 'enabled') await outbox.cancel({ key: keyOf('moved') });
+      await outbox.cancel({ key: cancelKey });
     }
     await outbox.emit(event);
+    await outbox.emit(event, { delayMs: SECOND_PASS_MS, cancelKey });
   }
 
   private async checkSettings(fields: Partial<WebhookEndpointFields>): Promise<Settings> {

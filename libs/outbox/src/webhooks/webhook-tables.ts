@@ -13,6 +13,11 @@ const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
   when to_regclass($2) is not null and exists (select from pg_attribute where attrelid = to_regclass($1) and attname = 'reported_at')
   then 'current' else 'outdated' end as state`;
 
+/** A row for each table beside the event log $1 on which the role lacks a privilege of `OutboxService.cancel()`. */
+const FIND_DENIED_TABLES_SQL = `select from pg_class e join pg_class t on t.relnamespace = e.relnamespace
+  and t.relname in ((e.relname || '_scheduled')::name, (e.relname || '_dedupe')::name)
+  where e.oid = to_regclass($1) and not (has_table_privilege(t.oid, 'select') and has_table_privilege(t.oid, 'delete'))`;
+
 /**
  * Checks and migrates the module's tables. Webhooks are also sent with only the table of the first migration, so that an
  * upgrade needs no migration and no privilege to keep working. What needs the second one asks `areCurrent()`.
@@ -27,6 +32,7 @@ export class WebhookTables {
   constructor(
     private readonly dataSource: DataSource,
     private readonly options: Pick<WebhooksModuleOptions, 'schema' | 'migrate'>,
+    private readonly eventTable: string,
   ) {
     this.endpoints = endpointTable(options);
     this.attempts = attemptTable(options);
@@ -53,6 +59,12 @@ export class WebhookTables {
     if (this.state !== 'current') await this.check();
     if (this.state === 'current') return;
     throw new ConfigurationError(`An endpoint cannot have "${field}" until a pending migration has run. ${ADVICE}`);
+  }
+
+  /** Asks instead of trying, because a denied statement would abort the caller's transaction. */
+  async mayCancelEvents(): Promise<boolean> {
+    const denied: unknown[] = await this.dataSource.query(FIND_DENIED_TABLES_SQL, [this.eventTable]);
+    return denied.length === 0;
   }
 
   private async check(): Promise<void> {

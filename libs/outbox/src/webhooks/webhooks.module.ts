@@ -95,7 +95,7 @@ function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServ
     useFactory: (options: WebhooksModuleOptions, dataSource, outbox, events: EventLogService, deadLetters, replays) => {
       const keys = new KeyRing(options?.keys);
       checkOptions(options);
-      const tables = new WebhookTables(dataSource, options);
+      const tables = new WebhookTables(dataSource, options, events.table);
       const store = new EndpointStore(dataSource, keys, tables);
       const attempts = new AttemptStore(dataSource, tables, events.table);
       const monitor = new EndpointMonitor(store, outbox, options.disableAfterMs);
