@@ -1,4 +1,5 @@
-import { OutboxHealthService } from 'nestjs-transactional-outbox';
+import { randomUUID } from 'node:crypto';
+import { OutboxHealthService, OutboxService } from 'nestjs-transactional-outbox';
 import { InvalidWebhookRequestError } from 'nestjs-transactional-outbox/webhooks';
 import { expect, it } from 'vitest';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
@@ -119,4 +120,14 @@ it('update() accepts the stored URL, even if create() would refuse it today', as
   const { id } = await acme.create({ url: HOOK });
   await query("update outbox_webhook_endpoint set url = url || ';'");
   expect(await acme.update(id, { url: `${HOOK};`, description: 'Billing' })).toHaveProperty('description');
+});
+
+it('a new URL is committed although a concurrent call of the same transaction fails', async () => {
+  const { app, acme } = await start();
+  const { id } = await acme.create({ url: HOOK });
+  const url = `${HOOK}/new`;
+  const changeBoth = () => Promise.allSettled([acme.delete(randomUUID()), acme.update(id, { url })]);
+  const results = await app.get(OutboxService).transaction(changeBoth);
+  expect(results.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
+  expect(await acme.get(id)).toMatchObject({ url });
 });

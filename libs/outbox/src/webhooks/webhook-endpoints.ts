@@ -176,9 +176,11 @@ export class TenantWebhooks {
     const { store, keys, sender } = this.services;
     checkFields(fields, FIELDS);
     const { types, description, headers } = await this.checkSettings(fields);
-    const keepsUrl = fields.url === undefined || fields.url === (await this.get(id)).url;
-    const url = keepsUrl ? undefined : await sender.checkUrl(fields.url);
+    // The check resolves the host, so it ends before the row is locked. The stored URL stays valid even if it fails.
+    const checkedUrl = fields.url === undefined ? undefined : sender.checkUrl(fields.url);
+    await checkedUrl?.catch(() => undefined);
     return this.withLock(id, async ({ endpoint, sealedHeaders }) => {
+      const url = fields.url === endpoint.url ? undefined : await checkedUrl;
       const hasNewUrl = url !== undefined && url !== endpoint.url;
       const earlierHeaders = sealedHeaders && (keys.openHeaders(sealedHeaders, endpoint.id) ?? 'unreadable');
       const hasNewHeaders = fields.headers !== undefined && !isDeepStrictEqual(headers, earlierHeaders);
