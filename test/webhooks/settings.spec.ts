@@ -131,3 +131,17 @@ it('a new URL is committed although a concurrent call of the same transaction fa
   expect(results.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
   expect(await acme.get(id)).toMatchObject({ url });
 });
+
+it('a refused URL does not roll back concurrent calls of the same transaction', async () => {
+  const { app, acme } = await start();
+  const { id } = await acme.create({ url: HOOK });
+  const updates = () => [id, randomUUID()].map((one) => acme.update(one, { url: 'no URL' }));
+  const changeAll = () => Promise.allSettled([...updates(), acme.create({ url: HOOK })]);
+  const refused = { reason: expect.any(InvalidWebhookRequestError) };
+  expect(await app.get(OutboxService).transaction(changeAll)).toMatchObject([
+    refused,
+    refused,
+    { status: 'fulfilled' },
+  ]);
+  expect(await acme.list()).toHaveLength(2);
+});

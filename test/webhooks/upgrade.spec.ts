@@ -149,10 +149,16 @@ describe('while a backup reads the endpoints, the migration', () => {
     expect(results.filter(({ status }) => status === 'rejected')).toMatchObject([{ reason: { code: '40P01' } }]);
   });
 
-  it("stops after the session's lock_timeout, and names the process", async () => {
+  it("stops after the session's lock_timeout and names the process, also while it blocks a third session", async () => {
     const { rows } = await (await startBackup()).query('select pg_backend_pid() as pid');
-    const migrated = database.query(`set local lock_timeout = '100ms'; ${webhookSchemaSql()}`);
-    await expect(migrated).rejects.toThrow(`is in use by process ${rows[0].pid}`);
+    await database.query('create table orders ()');
+    const migrator = await connect();
+    await migrator.query("begin; lock orders; set local lock_timeout = '100ms'");
+    const blocked = database.query('select from orders');
+    const waiting = "select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
+    await eventually(async () => expect(await database.query(waiting)).toHaveLength(1));
+    await expect(migrator.query(webhookSchemaSql())).rejects.toThrow(`is in use by process ${rows[0].pid}`);
+    await blocked;
   });
 });
 

@@ -102,8 +102,8 @@ ${indexEmptyLog(options)}
  * current holders without a request, and then requests the lock for two seconds, until it has it. Like the migrations of the
  * outbox, it fails after the session's `lock_timeout`, or after five minutes.
  *
- * If earlier statements of the transaction block another session, waiting without a request could hide a deadlock from
- * PostgreSQL. The lock is then left to the next statement.
+ * If a holder waits for this transaction, directly or through others, the lock is left to the next statement. PostgreSQL can
+ * resolve that deadlock only if there is a request.
  */
 function lockWhenFree(table: string): string {
   const locks = `pg_locks where relation = ${literal(table)}::regclass and granted
@@ -116,8 +116,9 @@ function lockWhenFree(table: string): string {
   holders text[] := array(select virtualtransaction from ${locks});
 begin
   loop
-    exit when exists (select from pg_locks
-      where not granted and locktype <> 'advisory' and pg_backend_pid() = any (pg_blocking_pids(pid)));
+    exit when pg_backend_pid() in (with recursive awaited(pid) as (
+      select pid from ${locks}
+      union select unnest(pg_blocking_pids(pid)) from awaited) select pid from awaited);
     if not exists (select from ${locks} and virtualtransaction = any (holders)) then
       begin
         perform set_config('lock_timeout', case when wait_limit < '2s' then own_timeout else '2s' end, true);

@@ -173,14 +173,11 @@ export class TenantWebhooks {
    * endpoint stays disabled.
    */
   async update(id: string, fields: Partial<WebhookEndpointFields>): Promise<WebhookEndpoint> {
-    const { store, keys, sender } = this.services;
+    const { store, keys } = this.services;
     checkFields(fields, FIELDS);
     const { types, description, headers } = await this.checkSettings(fields);
-    // The check resolves the host, so it ends before the row is locked. The stored URL stays valid even if it fails.
-    const checkedUrl = fields.url === undefined ? undefined : sender.checkUrl(fields.url);
-    await checkedUrl?.catch(() => undefined);
+    const url = fields.url === undefined ? undefined : await this.checkUrlOf(id, fields.url);
     return this.withLock(id, async ({ endpoint, sealedHeaders }) => {
-      const url = fields.url === endpoint.url ? undefined : await checkedUrl;
       const hasNewUrl = url !== undefined && url !== endpoint.url;
       const earlierHeaders = sealedHeaders && (keys.openHeaders(sealedHeaders, endpoint.id) ?? 'unreadable');
       const hasNewHeaders = fields.headers !== undefined && !isDeepStrictEqual(headers, earlierHeaders);
@@ -322,6 +319,19 @@ export class TenantWebhooks {
     }
     await outbox.emit(event);
     await outbox.emit(event, { delayMs: SECOND_PASS_MS, cancelKey });
+  }
+
+  /** Returns undefined for the endpoint's stored URL if that would be refused today, so that a form can send it back. */
+  private async checkUrlOf(id: string, url: string): Promise<string | undefined> {
+    const { sender, store, outbox } = this.services;
+    try {
+      return await sender.checkUrl(url);
+    } catch (error) {
+      // A savepoint of its own keeps the read out of that of a concurrent call, which may be rolled back.
+      const [stored] = isUuid(id) ? await outbox.transaction(() => store.byIds([id])) : [];
+      if (stored?.endpoint.tenant === this.tenant && stored.endpoint.url === url) return undefined;
+      throw error;
+    }
   }
 
   private async checkSettings(fields: Partial<WebhookEndpointFields>): Promise<Settings> {
