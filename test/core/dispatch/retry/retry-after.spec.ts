@@ -1,5 +1,6 @@
 import { EventLogService } from 'nestjs-transactional-outbox';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
 import { byHand } from '../../../support/by-hand.js';
 import { LOOP, openSender, startReceiver } from './receiver-app.js';
 
@@ -64,6 +65,14 @@ describe.each([
     receiver.answerWith(() => withRetryAfter(503, 3600));
     await sender.emit('good', 3);
     await drainAfter('1 minute');
+    // The first request for an endpoint's probe is slow, as it is on a connection that has yet to open.
+    const { takeProbe } = PostgresReceiverStore.prototype;
+    const requests = vi.spyOn(PostgresReceiverStore.prototype, 'takeProbe');
+    onTestFinished(() => requests.mockRestore());
+    requests.mockImplementationOnce(async function (this: PostgresReceiverStore, ...args) {
+      await sender.queue.database.query('select pg_sleep(0.2)');
+      return takeProbe.apply(this, args);
+    });
     await events.retryNow({ eventId: id }, byHand);
     await drainAfter('0 s');
     expect(receiver.requests.map(({ headers }) => headers['webhook-id'])).toEqual([id, id]);

@@ -47,6 +47,8 @@ export class EndpointGate {
   private readonly awaited = new Map<string, Pick<Postponement, 'endpoint' | 'receiver'>>();
   /** The former receivers of events whose URL has changed. Their postponed deliveries may have a new URL too. */
   private readonly left = new Set<string>();
+  /** Receivers whose probe an event is requesting. A later event must not overtake it on another connection. */
+  private readonly requestedProbes = new Set<string>();
   /** The next query for receiver states, not yet sent. Events that arrive together share it. */
   private nextRead: { readonly keys: Set<string>; readonly states: Promise<States> } | undefined;
   private lastRead: Promise<unknown> = Promise.resolve();
@@ -163,12 +165,15 @@ export class EndpointGate {
   }
 
   /** A host's probe gets a short lease, so that an unresponsive endpoint does not delay the next probe. */
-  private takeProbe({ key, kind }: Receiver): Promise<boolean> {
+  private async takeProbe({ key, kind }: Receiver): Promise<boolean> {
+    if (this.requestedProbes.has(key)) return false;
+    this.requestedProbes.add(key);
     const { destination, receivers, log } = this.parts;
     const leaseMs = kind === 'host' ? destination.pauseBaseMs : destination.leaseMs;
     return log
       .withAvailability('breaker', () => receivers.takeProbe(destination.name, key, leaseMs))
-      .catch(() => false);
+      .catch(() => false)
+      .finally(() => this.requestedProbes.delete(key));
   }
 
   /** If the database is unavailable, the receivers are treated as healthy, so claimed deliveries are still sent. */
