@@ -162,28 +162,29 @@ describe('while a backup reads the endpoints, the migration', () => {
   });
 });
 
-it.each(['delete on outbox_event_scheduled', 'delete on outbox_event_dedupe'])(
-  'a role without %s can still move, enable and delete an endpoint',
-  async (privilege) => {
-    const use = async (roleUrl: string) => {
-      const { app, acme } = await start(roleUrl, 'verify');
-      try {
-        const { id } = await acme.create({ url: 'http://127.0.0.1/old' });
-        await acme.update(id, { url: 'http://127.0.0.1/new' });
-        const keepReading = async () => {
-          for (let count = 0; count < 20; count += 1) await acme.get(id);
-        };
-        await app.get(OutboxService).transaction(() => Promise.all([acme.enable(id), keepReading()]));
-        await acme.delete(id);
-        expect(await acme.list()).toEqual([]);
-        expect(await database.query('select from outbox_event_scheduled')).toHaveLength(3);
-      } finally {
-        await app.close();
-      }
-    };
-    await withRestrictedRole(database, (role) => `revoke ${privilege} from ${role}`, use);
-  },
-);
+it.each([
+  'revoke delete on outbox_event_scheduled from ROLE',
+  'revoke delete on outbox_event_dedupe from ROLE',
+  'alter table outbox_event_dedupe enable row level security',
+])('a role can still move, enable and delete an endpoint after: %s', async (restriction) => {
+  const use = async (roleUrl: string) => {
+    const { app, acme } = await start(roleUrl, 'verify');
+    try {
+      const { id } = await acme.create({ url: 'http://127.0.0.1/old' });
+      await acme.update(id, { url: 'http://127.0.0.1/new' });
+      const keepReading = async () => {
+        for (let count = 0; count < 20; count += 1) await acme.get(id);
+      };
+      await app.get(OutboxService).transaction(() => Promise.all([acme.enable(id), keepReading()]));
+      await acme.delete(id);
+      expect(await acme.list()).toEqual([]);
+      expect(await database.query('select from outbox_event_scheduled')).toHaveLength(3);
+    } finally {
+      await app.close();
+    }
+  };
+  await withRestrictedRole(database, (role) => restriction.replace('ROLE', role), use);
+});
 
 it('default privileges do not open the attempts to a role that cannot read the endpoints', async () => {
   const restrict = (role: string) =>

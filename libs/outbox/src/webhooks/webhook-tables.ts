@@ -13,10 +13,11 @@ const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
   when to_regclass($2) is not null and exists (select from pg_attribute where attrelid = to_regclass($1) and attname = 'reported_at')
   then 'current' else 'outdated' end as state`;
 
-/** A row for each table beside the event log $1 on which the role lacks a privilege of `OutboxService.cancel()`. */
+/** A row for each table beside the event log $1 that the role cannot use as `OutboxService.cancel()` does. */
 const FIND_DENIED_TABLES_SQL = `select from pg_class e join pg_class t on t.relnamespace = e.relnamespace
   and t.relname in ((e.relname || '_scheduled')::name, (e.relname || '_dedupe')::name)
-  where e.oid = to_regclass($1) and not (has_table_privilege(t.oid, 'select') and has_table_privilege(t.oid, 'delete'))`;
+  where e.oid = to_regclass($1) and not (has_table_privilege(t.oid, 'select') and has_table_privilege(t.oid, 'delete')
+    and (not row_security_active(t.oid) or exists (select from pg_policy where polrelid = t.oid)))`;
 
 /**
  * Checks and migrates the module's tables. Webhooks are also sent with only the table of the first migration, so that an
