@@ -149,6 +149,7 @@ describe('a dispatcher at its defaults', () => {
   });
 
   it('polls every second while it cannot listen, and less often when it can', async () => {
+    // The cast reaches a private method.
     const scheduled = vi.spyOn(DispatchSchedule.prototype as unknown as { tickAfter(ms: number): void }, 'tickAfter');
     const said = vi.spyOn(Logger.prototype, 'log');
     onTestFinished(() => void vi.restoreAllMocks());
