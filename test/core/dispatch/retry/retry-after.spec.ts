@@ -60,7 +60,7 @@ describe.each([
     await sender.untilLeft([]);
   });
 
-  it("lets only the operator's event through while the receiver still refuses", async () => {
+  it("lets only one event through after an operator's retry of the oldest, while the receiver still refuses", async () => {
     const { sender, receiver, id, events, drainAfter } = await startWithBadEvent(withRetryAfter(503, 3600));
     receiver.answerWith(() => withRetryAfter(503, 3600));
     await sender.emit('good', 3);

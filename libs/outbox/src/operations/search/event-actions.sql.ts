@@ -42,7 +42,7 @@ export function countRetryingSql(names: OutboxNames): string {
 }
 
 /**
- * Makes retrying deliveries due. A single event moves to the front of its queue, ahead of a backlog and of other probes.
+ * Makes retrying deliveries due. A single event moves to the front of its queue, ahead of a backlog.
  * With `spacingMs`, each gets its own time, and so does each postponed one, which a closing circuit breaker would release at once.
  * Locks the deliveries, and skips those that a dispatcher is claiming.
  * One row for each destination; none if nothing is retrying.
