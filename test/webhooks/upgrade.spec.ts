@@ -162,11 +162,24 @@ describe('while a backup reads the endpoints, the migration', () => {
   });
 });
 
+const SECURED = 'alter table outbox_event_dedupe enable row level security';
+const withPolicies = (...rules: string[]) =>
+  [SECURED, ...rules.map((rule, index) => `create policy rule_${index} on outbox_event_dedupe ${rule}`)].join('; ');
+
+// enable() cancels the scheduled event of update() only if the role may cancel events.
 it.each([
-  'revoke delete on outbox_event_scheduled from ROLE',
-  'revoke delete on outbox_event_dedupe from ROLE',
-  'alter table outbox_event_dedupe enable row level security',
-])('a role can still move, enable and delete an endpoint after: %s', async (restriction) => {
+  ['no right to delete scheduled events', 'revoke delete on outbox_event_scheduled from ROLE', 3],
+  ['no right to delete dedupe keys', 'revoke delete on outbox_event_dedupe from ROLE', 3],
+  ['no right to update scheduled events', 'revoke update on outbox_event_scheduled from ROLE', 2],
+  ['row-level security and no policy', SECURED, 3],
+  ['a policy for another role', withPolicies('to current_user using (true)'), 3],
+  ['a policy for reads only', withPolicies('for select using (true)'), 3],
+  ['a policy with a condition', withPolicies(`using (current_setting('app.tenant', true) = 'acme')`), 3],
+  ['a policy that refuses new rows', withPolicies('using (true) with check (false)'), 3],
+  ['a restrictive policy', withPolicies('using (true)', 'as restrictive for insert with check (false)'), 3],
+  ['a policy that allows it every row', withPolicies('to ROLE using (true)'), 2],
+  ['a policy that allows everyone every row', withPolicies('using (true)'), 2],
+])('a role with %s can move, enable and delete an endpoint', async (_, restriction, scheduledCount) => {
   const use = async (roleUrl: string) => {
     const { app, acme } = await start(roleUrl, 'verify');
     try {
@@ -178,7 +191,7 @@ it.each([
       await app.get(OutboxService).transaction(() => Promise.all([acme.enable(id), keepReading()]));
       await acme.delete(id);
       expect(await acme.list()).toEqual([]);
-      expect(await database.query('select from outbox_event_scheduled')).toHaveLength(3);
+      expect(await database.query('select from outbox_event_scheduled')).toHaveLength(scheduledCount);
     } finally {
       await app.close();
     }

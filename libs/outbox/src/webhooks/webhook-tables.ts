@@ -13,11 +13,21 @@ const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
   when to_regclass($2) is not null and exists (select from pg_attribute where attrelid = to_regclass($1) and attname = 'reported_at')
   then 'current' else 'outdated' end as state`;
 
-/** A row for each table beside the event log $1 that the role cannot use as `OutboxService.cancel()` does. */
-const FIND_DENIED_TABLES_SQL = `select from pg_class e join pg_class t on t.relnamespace = e.relnamespace
-  and t.relname in ((e.relname || '_scheduled')::name, (e.relname || '_dedupe')::name)
-  where e.oid = to_regclass($1) and not (has_table_privilege(t.oid, 'select') and has_table_privilege(t.oid, 'delete')
-    and (not row_security_active(t.oid) or exists (select from pg_policy where polrelid = t.oid)))`;
+/** The statements that `OutboxService.cancel()` runs on the tables beside the event log, and their codes in `pg_policy`. */
+const CANCEL_COMMANDS = `(values ('_scheduled', 'select', 'r'), ('_scheduled', 'delete', 'd'),
+  ('_dedupe', 'select', 'r'), ('_dedupe', 'insert', 'a'), ('_dedupe', 'update', 'w'), ('_dedupe', 'delete', 'd'))`;
+
+const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'
+  and coalesce(pg_get_expr(polwithcheck, polrelid), 'true') = 'true'`;
+
+/** For the event log $1, a row for each of those statements that a missing privilege or row-level security could deny. */
+const FIND_DENIED_COMMANDS_SQL = `select from pg_class e cross join ${CANCEL_COMMANDS} as command(suffix, privilege, code)
+  join pg_class t on t.relnamespace = e.relnamespace and t.relname = (e.relname || command.suffix)::name
+  where e.oid = to_regclass($1) and (has_table_privilege(t.oid, command.privilege) and (not row_security_active(t.oid) or (
+    select bool_or(${ALLOWS_EVERY_ROW}) and bool_and(polpermissive) from pg_policy
+    where polrelid = t.oid and polcmd::text in ('*', command.code)
+      and exists (select from unnest(polroles) as role where case when role = 0 then true else pg_has_role(role, 'usage') end)
+  ))) is not true`;
 
 /**
  * Checks and migrates the module's tables. Webhooks are also sent with only the table of the first migration, so that an
@@ -64,7 +74,7 @@ export class WebhookTables {
 
   /** Asks instead of trying, because a denied statement would abort the caller's transaction. */
   async mayCancelEvents(): Promise<boolean> {
-    const denied: unknown[] = await this.dataSource.query(FIND_DENIED_TABLES_SQL, [this.eventTable]);
+    const denied: unknown[] = await this.dataSource.query(FIND_DENIED_COMMANDS_SQL, [this.eventTable]);
     return denied.length === 0;
   }
 
