@@ -267,7 +267,11 @@ export class TenantWebhooks {
     return this.services.log.details((await this.get(id)).id, deliveryId);
   }
 
-  /** Sends a failed or retrying message now, with the same id. @returns false for a message in any other state. */
+  /**
+   * Sends a failed or retrying message now, with the same id. If the endpoint is down, the message may wait until a probe succeeds.
+   *
+   * @returns false for a message in any other state.
+   */
   retry(id: string, deliveryId: string): Promise<boolean> {
     return this.sendAgain(id, deliveryId, { includeDelivered: false });
   }
