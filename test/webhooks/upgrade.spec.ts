@@ -176,6 +176,7 @@ it.each([
   ['a policy for reads only', withPolicies('for select using (true)'), 3],
   ['a policy with a condition', withPolicies(`using (current_setting('app.tenant', true) = 'acme')`), 3],
   ['a policy that refuses new rows', withPolicies('using (true) with check (false)'), 3],
+  ['a policy for new rows only', withPolicies('with check (true)'), 3],
   ['a restrictive policy', withPolicies('using (true)', 'as restrictive for insert with check (false)'), 3],
   ['a policy that allows it every row', withPolicies('to ROLE using (true)'), 2],
   ['a policy that allows everyone every row', withPolicies('using (true)'), 2],

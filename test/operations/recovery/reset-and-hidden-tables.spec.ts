@@ -325,6 +325,22 @@ describe('row-level security on all tables', () => {
     await expect(app.module.get(InboxService).erase(request)).rejects.toThrow(/"processed_events_failed"/);
   });
 
+  it('a policy without USING is reported, and refuses an erasure until other policies allow the rows', async () => {
+    const app = await start({ database: asRole });
+    await emitSteps(app, 'a', 1);
+    await untilDelivered(app, 1);
+    const request = { aggregateType: 'order', aggregateId: 'a' };
+    await database.query(`alter table outbox_event enable row level security;
+      create policy writes on outbox_event with check (true)`);
+    await expect(app.outbox.erase(request)).rejects.toThrow(/row-level security.*"outbox_event"/);
+    expect(await healthOf(app)).toMatchObject({ database: expect.stringContaining('may hide rows') });
+
+    for (const command of ['select', 'update', 'delete']) {
+      await database.query(`create policy may_${command} on outbox_event for ${command} using (true)`);
+    }
+    expect(await app.outbox.erase(request)).toMatchObject({ events: 1 });
+  });
+
   it('is reported by health and doctor if it hides processed_events from a listener', async () => {
     @Injectable()
     class Listener {

@@ -17,7 +17,8 @@ const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
 const CANCEL_COMMANDS = `(values ('_scheduled', 'select', 'r'), ('_scheduled', 'delete', 'd'),
   ('_dedupe', 'select', 'r'), ('_dedupe', 'insert', 'a'), ('_dedupe', 'update', 'w'), ('_dedupe', 'delete', 'd'))`;
 
-const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(polqual, polwithcheck), polrelid) = 'true'
+/** A policy without USING allows only inserts. */
+const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(polqual, case command.code when 'a' then polwithcheck end), polrelid) = 'true'
   and coalesce(pg_get_expr(polwithcheck, polrelid), 'true') = 'true'`;
 
 /** For the event log $1, a row for each of those statements that a missing privilege or row-level security could deny. */

@@ -4,7 +4,8 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 const APPLIES = `p.polrelid = c.oid and p.polcmd::text in ('*', command.code)
         and exists (select from unnest(p.polroles) r where r = 0 or pg_has_role(r, 'usage'))`;
 
-const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(p.polqual, p.polwithcheck), c.oid) = 'true'
+/** A policy without USING allows only inserts. */
+const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(p.polqual, case command.code when 'a' then p.polwithcheck end), c.oid) = 'true'
         and coalesce(pg_get_expr(p.polwithcheck, c.oid), 'true') = 'true'`;
 
 /** What row-level security hides from this role, at worst over its granted commands: 0 nothing, 1 some, 2 all. */
