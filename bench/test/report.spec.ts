@@ -51,6 +51,15 @@ describe('the benchmark report', () => {
     expect(contributorReport(results).page).toContain('| 3.00 | at most 2 | **missed** |');
   });
 
+  it("shows a profile with its note on the contributors' page, and other tables on the user's page", () => {
+    const rates = { title: 'Rates', columns: ['side'], rows: [['listener']] };
+    const profile = { ...rates, title: 'Round trips', isProfile: true, note: 'Includes COMMIT.' };
+    const results = { 'whole-job': result({ tables: [rates, profile] }) };
+    const shown = /Rates|Round trips|Includes COMMIT/g;
+    expect(userReport(results).page.match(shown)).toEqual(['Rates']);
+    expect(contributorReport(results).page.match(shown)).toEqual(['Round trips', 'Includes COMMIT']);
+  });
+
   it('adds the quotient of the medians if the ratio is far from it', () => {
     const noisy = compare('p99', figure('a', 'ms', [2, 4, 1]), figure('b', 'ms', [1, 2, 4]), undefined);
     const { page } = userReport({ 'whole-job': result({ comparisons: [noisy] }) });

@@ -83,7 +83,7 @@ export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `The figures come from [one virtual machine](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
 by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
-other results, such as the cost of the inbox, of ordering and of more dispatchers.`;
+other results, such as CPU time per event, and the cost of the inbox, of ordering and of more dispatchers.`;
 
 export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. A target is a bound for the ratio of a
 measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;

@@ -39,7 +39,7 @@ export function userReport(results: StoredResults): Report {
   const shown = Object.fromEntries(
     Object.entries(results)
       .filter(([id]) => USER_IDS.includes(id))
-      .map(([id, result]) => [id, withoutTargets(result)]),
+      .map(([id, result]) => [id, forUsers(result)]),
   );
   const page = pageOf([
     '# Performance',
@@ -80,8 +80,12 @@ function pageOf(parts: readonly string[]): string {
   return `${[notice, ...parts].filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-function withoutTargets(result: StoredResult): StoredResult {
-  return { ...result, comparisons: result.comparisons.map((comparison) => ({ ...comparison, bound: undefined })) };
+function forUsers(result: StoredResult): StoredResult {
+  return {
+    ...result,
+    comparisons: result.comparisons.map((comparison) => ({ ...comparison, bound: undefined })),
+    tables: (result.tables ?? []).filter(({ isProfile }) => !isProfile),
+  };
 }
 
 function targetsOfUserPage(results: StoredResults): string {
@@ -91,11 +95,17 @@ function targetsOfUserPage(results: StoredResults): string {
     const bounded = comparisons.filter(({ bound }) => bound !== undefined);
     return [
       `### ${id}`,
-      `[Performance](../performance.md#${id}) has all figures and their conditions.`,
+      `[Performance](../performance.md#${id}) has all comparisons and their conditions.`,
       bounded.length === 0 ? 'This benchmark has no target.' : comparisonTable(bounded),
+      ...(results[id]?.tables ?? []).filter(({ isProfile }) => isProfile).map(titledTable),
     ];
   });
   return sections.length === 0 ? '' : ['## Targets of the performance page', ...sections].join('\n\n');
+}
+
+function titledTable(table: Table): string {
+  const text = `**${table.title}**\n\n${markdownTable(table)}`;
+  return table.note === undefined ? text : `${text}\n\n${table.note}`;
 }
 
 function markdownTable({ columns, rows }: Pick<Table, 'columns' | 'rows'>): string {
@@ -152,7 +162,7 @@ function resultText(id: string, result: StoredResult, plots: Map<string, string>
   const parts = [`### ${id}`, `${title}: \`${commandOf(id, run)}\``];
   if (run.isQuick) parts.push('**From a quick run: these figures are not meaningful.**');
   if (comparisons.length > 0) parts.push(comparisonTable(comparisons));
-  for (const table of tables) parts.push(`**${table.title}**`, markdownTable(table));
+  parts.push(...tables.map(titledTable));
   if (notes.length > 0) parts.push(notes.map((note) => `- ${note}`).join('\n'));
   for (const [index, plot] of (result.plots ?? []).entries()) {
     const file = `${id.toLowerCase()}-${index + 1}.svg`;

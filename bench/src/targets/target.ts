@@ -36,6 +36,10 @@ export interface Table {
   readonly columns: readonly string[];
   /** As many cells as there are columns; numbers are written with three significant digits. */
   readonly rows: readonly (readonly (string | number)[])[];
+  /** Conditions that apply to this table alone. */
+  readonly note?: string;
+  /** The table explains where the time goes, and appears only on the contributors' page. */
+  readonly isProfile?: boolean;
 }
 
 export interface TargetResult {

@@ -161,6 +161,8 @@ function costTable(byWorkload: ByWorkload): Table {
     measures.map((measure) => median(samplesOf(results, side, measure)) || 'unknown');
   return {
     title: 'Cost of one event',
+    isProfile: true,
+    note: "The sustained cost includes placing the order; that of a backlog does not. Statements include BEGIN and COMMIT, and PostgreSQL's time excludes its background processes.",
     columns: ['Case', 'Round trips', 'Statements', 'Node CPU, µs', 'PostgreSQL CPU, µs'],
     rows: Object.entries(byWorkload).flatMap(([workload, results]) =>
       [...results.keys()].map((side) => [`${workload}: ${side}`, ...cellsOf(results, side)]),
@@ -175,7 +177,7 @@ function notesOf({ sustained, backlog, slow, paced, distant }: Workloads): strin
     `Slow call: ${slow.orders} stored events, whose handler waits ${MAIL_CALL_MS} ms in place of a mail service, ${MAIL_CALLS} at once.`,
     `Latency: ${paced.orders} orders in each round at ${PACED_PER_SECOND} per second, from the start of the business transaction to the end of the handler's insert.`,
     `${DISTANT}: a proxy on loopback stands in for a network, and holds each response with a timer of ${DELAY_MS} ms. A round has ${distant.sustained.orders} sustained orders, ${distant.backlog.orders} stored events, or ${distant.paced.orders} orders for the latency. A default listener runs ${POOL_SIZE / 2} calls at once. "Whole pool" sets \`listenerConcurrency\` to ${POOL_SIZE}, like the workers of the job queue.`,
-    `The sustained cost includes placing the order; that of a backlog does not. Statements include BEGIN and COMMIT, and PostgreSQL's time excludes its background processes. Before each round of inserts, ${LEAD_IN_ORDERS} unmeasured orders reopen the connections that were closed as idle.`,
+    `Before each round of inserts, ${LEAD_IN_ORDERS} unmeasured orders reopen the connections that were closed as idle.`,
     'Each side is one process with its own database and a TypeORM pool of 10; the job queues have pools of their own as well. The tables are not reset between rounds. The event has no validation rules.',
     'The listeners have default settings, except `transaction: false` for "no transaction", and `batch: { size: 100 }` with `batchesInFlight: 2` for batches.',
     `${packageLabel('graphile-worker')} has 10 workers, a local queue of 500 and batched completions, except for the slow call. ${packageLabel('pg-boss')} has two transactional workers with batches of 100, notifications, bursts and a poll every 0.5 s. The hand-written outbox and inbox have no lease and no retry.`,
