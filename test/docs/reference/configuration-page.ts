@@ -28,7 +28,7 @@ const PLACES = {
 /** Every option: the type and meaning from its doc comment, default and bounds from the library, which was asked. */
 export function configurationPage(api: PublicApi): string {
   const introduction = [
-    'This page lists the options of the modules, emits, transports and servers. An option with a range must be an integer within it, or startup fails.',
+    'An option with a range must be an integer within it, or startup fails.',
     'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. See [Configuration](../guides/configuration.md) for how to choose values.',
   ].join(' ');
   const firstSections = new Map<string, string>();
@@ -64,9 +64,11 @@ function sectionOf(api: PublicApi, optionType: OptionType, firstSections: Map<st
       links.push(`[\`${option.name}\`](#${first.toLowerCase()})`);
     }
   }
+  // The comment on a constructor's options would only repeat the heading.
+  const summary = where.startsWith('new ') ? '' : ` ${api.commentOf(api.interfaceNamed(name))}`;
   return [
     `## ${name}`,
-    `\`${where}\`. ${api.commentOf(api.interfaceNamed(name))}`,
+    `\`${where}\`.${summary}`,
     ...(rows.length === 0 ? [] : [table(['option', 'type or range', 'default', 'description'], rows)]),
     ...(links.length === 0 ? [] : [`Shared options: ${links.join(', ')}.`]),
   ].join('\n\n');
