@@ -325,20 +325,45 @@ describe('row-level security on all tables', () => {
     await expect(app.module.get(InboxService).erase(request)).rejects.toThrow(/"processed_events_failed"/);
   });
 
-  it('a policy without USING is reported, and refuses an erasure until other policies allow the rows', async () => {
-    const app = await start({ database: asRole });
-    await emitSteps(app, 'a', 1);
-    await untilDelivered(app, 1);
+  describe('a policy without USING', () => {
     const request = { aggregateType: 'order', aggregateId: 'a' };
-    await database.query(`alter table outbox_event enable row level security;
-      create policy writes on outbox_event with check (true)`);
-    await expect(app.outbox.erase(request)).rejects.toThrow(/row-level security.*"outbox_event"/);
-    expect(await healthOf(app)).toMatchObject({ database: expect.stringContaining('may hide rows') });
-
-    for (const command of ['select', 'update', 'delete']) {
-      await database.query(`create policy may_${command} on outbox_event for ${command} using (true)`);
+    async function startWithPolicies(table: string, otherRules: string[]) {
+      const app = await start({ database: asRole, imports: [InboxModule.forRoot({})] });
+      await emitSteps(app, 'a', 1);
+      await untilDelivered(app, 1);
+      await database.query(`alter table ${table} enable row level security`);
+      for (const [index, rule] of ['with check (true)', ...otherRules].entries()) {
+        await database.query(`create policy rule_${index} on ${table} ${rule}`);
+      }
+      return app;
     }
-    expect(await app.outbox.erase(request)).toMatchObject({ events: 1 });
+
+    it.each([
+      ['read', ['for delete using (true)']],
+      ['delete', ['for select using (true)']],
+      ['read or delete', ['to current_user using (true)']],
+    ])('refuses an erasure that could not %s any event', async (_, rules) => {
+      const app = await startWithPolicies('outbox_event', rules);
+      await expect(app.outbox.erase(request)).rejects.toThrow(/row-level security.*"outbox_event"/);
+    });
+
+    it('on an append-only event log leaves health, a dry run and an erasure in the inbox working', async () => {
+      const app = await startWithPolicies('outbox_event', ['for select using (true)']);
+      expect(await healthOf(app)).toMatchObject({ status: 'up' });
+      expect(await app.outbox.erase({ ...request, dryRun: true })).toMatchObject({ events: 1 });
+      expect(await app.module.get(InboxService).erase(request)).toMatchObject({ parked: 0 });
+    });
+
+    it.each([
+      ['outbox_delivery_operation', []],
+      ['outbox_delivery_operation', ['for select using (true)']],
+      ['outbox_event', ['using (true) with check (false)']],
+      ['outbox_event', ['for select using (true)', 'for delete using (true)']],
+    ])('on %s, beside %j, leaves health and erasure working', async (table, rules) => {
+      const app = await startWithPolicies(table, rules);
+      expect(await healthOf(app)).toMatchObject({ status: 'up' });
+      expect(await app.outbox.erase(request)).toMatchObject({ events: 1 });
+    });
   });
 
   it('is reported by health and doctor if it hides processed_events from a listener', async () => {

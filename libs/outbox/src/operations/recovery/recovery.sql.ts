@@ -4,8 +4,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 const APPLIES = `p.polrelid = c.oid and p.polcmd::text in ('*', command.code)
         and exists (select from unnest(p.polroles) r where r = 0 or pg_has_role(r, 'usage'))`;
 
-/** A policy without USING allows only inserts. */
-const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(p.polqual, case command.code when 'a' then p.polwithcheck end), c.oid) = 'true'
+const ALLOWS_EVERY_ROW = `pg_get_expr(coalesce(p.polqual, p.polwithcheck), c.oid) = 'true'
         and coalesce(pg_get_expr(p.polwithcheck, c.oid), 'true') = 'true'`;
 
 /** What row-level security hides from this role, at worst over its granted commands: 0 nothing, 1 some, 2 all. */
@@ -34,6 +33,14 @@ from unnest($1::text[]) as t(name)
 join pg_class c on c.oid = to_regclass(t.name)
 left join pg_attribute a on a.attrelid = c.oid and a.attidentity <> '' and not a.attisdropped
 left join pg_class s on s.oid = to_regclass(pg_get_serial_sequence(t.name, a.attname))`;
+
+/**
+ * Returns a row if this role cannot delete any row of table $1, because no policy has a USING clause for the select or the
+ * delete. Health accepts such policies, because they suit a role that only inserts.
+ */
+export const FIND_MISSING_USING_SQL = `select from pg_class c, (values ('r'), ('d')) as command(code)
+where c.oid = to_regclass($1) and row_security_active(c.oid) and has_table_privilege(c.oid, 'delete')
+  and not exists (select from pg_policy p where p.polqual is not null and ${APPLIES})`;
 
 /**
  * Returns a row if the tables were copied from a server with a WAL relay, but the relay mode sequence was not. Emits

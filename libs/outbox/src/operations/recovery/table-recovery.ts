@@ -261,3 +261,12 @@ export async function requireVisibleRows(manager: EntityManager, { tables }: Tab
     `row-level security may hide rows of ${hidden.map(({ name }) => name).join(', ')} from this role, so the erasure was refused. Erase as the owner of the tables, or add a policy that allows every row.`,
   );
 }
+
+/** @throws ConfigurationError if row-level security would make an erasure silently delete nothing from the table. */
+export async function requireDeletableRows(manager: EntityManager, table: string): Promise<void> {
+  const missing: unknown[] = await manager.query(queries.FIND_MISSING_USING_SQL, [table]);
+  if (missing.length === 0) return;
+  throw new ConfigurationError(
+    `row-level security lets this role delete no rows of ${table}, so the erasure was refused. Erase as the owner of the table, or add a policy with "using (true)".`,
+  );
+}
