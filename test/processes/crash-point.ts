@@ -17,6 +17,7 @@ const STATEMENTS: Readonly<Record<string, RegExp>> = {
   'ordered-claim': /^with\stoken as.*"outbox_lane"/s,
   renewal: /"outbox_delivery" d set lease_until/,
   finalize: /^with gone as \(\s+delete from "public"\."outbox_delivery" where|^with rescheduled as/,
+  release: /^with rescheduled as/,
   record: /insert into "public"\."processed_events"/,
   shipment: /^INSERT INTO "shipments"/,
   redrive: /, 'redrive', /,

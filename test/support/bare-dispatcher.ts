@@ -26,6 +26,12 @@ export class RecordingLogger extends Logger {
   override error(message: unknown): void {
     this.lines.push(`error ${String(message)}`);
   }
+
+  /** The deliveries that `lease lost` warnings report. Each write has its own warning, and a claim can take several writes. */
+  countLostLeases(): number {
+    const counts = this.lines.map((line) => Number(/^warn lease lost .* count=(\d+)/.exec(line)?.[1] ?? 0));
+    return counts.reduce((sum, count) => sum + count, 0);
+  }
 }
 
 export interface BareDispatcherOptions extends DestinationOptions {

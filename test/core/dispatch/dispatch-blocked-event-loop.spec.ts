@@ -70,7 +70,7 @@ describe('a dispatcher whose event loop was blocked past its lease, while anothe
       expect(sent).toHaveLength(1);
       expect(await allRows()).toEqual(takenOver);
       expect((await queue.deliveries()).every(({ isLeased, attempts }) => isLeased && attempts === 2)).toBe(true);
-      expect(dispatcher.logger.lines.filter((line) => line.startsWith('warn lease lost'))).toHaveLength(1);
+      expect(dispatcher.logger.countLostLeases()).toBe(4);
     },
   );
 });

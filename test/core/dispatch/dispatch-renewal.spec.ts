@@ -137,6 +137,6 @@ describe('while a publish runs,', () => {
     const stale = new BareDispatcher({ store, transport, concurrency: 1, ...LIMITS });
     expect(await stale.dispatchOnce()).toMatchObject({ leaseLost: 3 });
     expect([started.length, interrupted]).toEqual([1, 1]);
-    expect(stale.logger.lines.filter((line) => line.startsWith('warn lease lost'))).toHaveLength(1);
+    expect(stale.logger.countLostLeases()).toBe(3);
   });
 });

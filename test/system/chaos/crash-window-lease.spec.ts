@@ -110,7 +110,7 @@ describe('when a dispatcher process is killed', { timeout: 60_000 }, () => {
 
     it('deliveries that were already released are delivered immediately, and spend no attempt', async () => {
       const ids = await scene.queue.emitOrdered(randomUUID(), 3);
-      await dieAt('after finalize');
+      await dieAt('after release');
       const undone = await scene.undone(ids);
       expect(undone).toHaveLength(2);
       for (const delivery of undone) expect(delivery).toMatchObject({ status: 0, attempts: 0, hasLease: false });
