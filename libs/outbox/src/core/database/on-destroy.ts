@@ -1,5 +1,7 @@
 import type { DataSource, Driver } from 'typeorm';
 import { ConnectionError } from '../support/errors.js';
+import { wrapMethod } from '../support/wrap-method.js';
+import { poolOf } from '../transaction/connection/pg-client.js';
 
 type Close = () => unknown;
 
@@ -11,8 +13,8 @@ const registered = new WeakMap<Driver, Set<Close>>();
  *
  * @returns a function that undoes the registration.
  */
-export function onDestroy({ driver }: DataSource, close: Close): () => void {
-  const closers = registered.get(driver) ?? wrapDisconnect(driver);
+export function onDestroy(dataSource: DataSource, close: Close): () => void {
+  const closers = registered.get(dataSource.driver) ?? wrapDisconnect(dataSource);
   closers.add(close);
   return () => closers.delete(close);
 }
@@ -21,13 +23,15 @@ export function destroyedError(): ConnectionError {
   return new ConnectionError('the DataSource was destroyed. Call app.close() first, or initialize it again.');
 }
 
-function wrapDisconnect(driver: Driver): Set<Close> {
+function wrapDisconnect(dataSource: DataSource): Set<Close> {
+  const { driver } = dataSource;
   const closers = new Set<Close>();
-  const disconnect = driver.disconnect.bind(driver);
-  driver.disconnect = async () => {
-    await disconnect();
-    await Promise.allSettled([...closers].map((close) => close()));
-  };
+  wrapMethod(driver, 'disconnect', async (disconnect, self, args) => {
+    const result = await disconnect.apply(self, args);
+    // A copy of the driver may have closed a pool of its own.
+    if (poolOf(dataSource)?.ending !== false) await Promise.allSettled([...closers].map((close) => close()));
+    return result;
+  });
   registered.set(driver, closers);
   return closers;
 }

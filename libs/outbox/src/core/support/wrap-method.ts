@@ -14,13 +14,14 @@ export type Around<Self> = (original: Method<Self>, self: Self, args: unknown[])
  * @returns the wrapper.
  */
 export function wrapMethod<Self extends object>(target: Self, name: string, around: Around<Self>): Method<Self> {
-  const own: Method<Self> | undefined = Object.hasOwn(target, name) ? Reflect.get(target, name) : undefined;
+  const methods = target as Record<string, Method<Self>>; // the name is that of a method
+  const own = Object.hasOwn(target, name) ? methods[name] : undefined;
   function wrapper(this: Self, ...args: unknown[]): unknown {
     return around(own ?? inheritedMethod(target, this, name), this, args);
   }
   // Packages check the signatures of the methods that they patch.
   if (own !== undefined) Object.defineProperties(wrapper, { name: { value: own.name }, length: { value: own.length } });
-  (target as Record<string, unknown>)[name] = wrapper; // the name is that of a method
+  methods[name] = wrapper;
   return wrapper;
 }
 

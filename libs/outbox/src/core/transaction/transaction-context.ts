@@ -66,6 +66,7 @@ export class TransactionContext {
   readonly dataSource: DataSource;
   /** Resolves when the calls with `precedesEmits` of a scope have ended. */
   private readonly beforeEmits = new WeakMap<Scope, Promise<unknown>>();
+  private readonly prepareForCall: () => void;
 
   constructor(
     injected: DataSource,
@@ -77,7 +78,7 @@ export class TransactionContext {
     // Instrumentation may inject a proxy. Use the real DataSource, to which managers and runners refer.
     this.dataSource = dataSourceOf(injected.manager) ?? injected;
     setDatabaseTimeout(this.dataSource, databaseTimeoutMs);
-    enlistDataSource(this.dataSource);
+    this.prepareForCall = enlistDataSource(this.dataSource);
   }
 
   /**
@@ -112,7 +113,7 @@ export class TransactionContext {
 
   /** Runs `work` in a savepoint of the open transaction, or in a new one that commits when `work` resolves. */
   async run<T>(work: (manager: EntityManager) => Promise<T>, options: RunOptions = {}): Promise<T> {
-    enlistDataSource(this.dataSource);
+    this.prepareForCall();
     const given = options.managers?.find((manager) => this.isActive(manager));
     const plain = this.plainTransactionFor(given, options);
     if (plain !== undefined && plain.state !== 'open') {
@@ -148,6 +149,7 @@ export class TransactionContext {
 
   /** Makes the runner's transaction the ambient one for `work`, without a savepoint. For tests that roll back. */
   async enlist<T>(runner: QueryRunner, work: () => Promise<T>): Promise<T> {
+    this.prepareForCall();
     const scope = joinRunner(this.dataSource, runner);
     scope.transaction.acceptsAnyIsolation = true;
     return runInScope(scope, work);

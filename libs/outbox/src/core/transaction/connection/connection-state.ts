@@ -1,5 +1,6 @@
 import type { QueryRunner } from 'typeorm';
 import { ConnectionError } from '../../support/errors.js';
+import { wrapMethod } from '../../support/wrap-method.js';
 import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
 
 const READ_ONLY_TRANSACTION = '25006';
@@ -55,11 +56,11 @@ export function discardIfReadOnly(runner: QueryRunner, client: PgClient): void {
   if (guarded.has(runner)) return;
   guarded.add(runner);
   const state = ConnectionState.of(client);
-  const { release } = runner;
-  runner.release = () =>
+  wrapMethod(runner, 'release', (release, self, args) =>
     state.isReadOnly
       ? destroyConnection(runner, new ConnectionError('the connection is read-only'))
-      : release.call(runner);
+      : release.apply(self, args),
+  );
 }
 
 /** True if the runner's connection broke. Also valid after the runner was released. */

@@ -116,6 +116,7 @@ export interface PgPool extends EventEmitter {
   readonly totalCount: number;
   readonly idleCount: number;
   readonly waitingCount: number;
+  readonly ending?: boolean;
 }
 
 /** The pool of the primary server; undefined for other databases and before initialization. */

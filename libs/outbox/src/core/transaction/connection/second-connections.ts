@@ -1,7 +1,9 @@
 import type { DataSource, QueryRunner } from 'typeorm';
+import { type Around, wrapMethod } from '../../support/wrap-method.js';
 import { enclosingEntries } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
+import { type Hook, hook } from '../typeorm/hook.js';
 import { unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { standstillOf, watchCheckOuts } from './check-out.js';
 import { BackendProbe } from './connection-watchdog.js';
@@ -10,27 +12,33 @@ import { clientOf, hasState, poolOf } from './pg-client.js';
 
 const QUERY_CANCELED = '57014';
 
+type ConnectionRequest = Promise<[connection: unknown, release: () => void]>;
+
 /**
  * Limits two waits of code that uses a second connection while its transaction holds the first: for the pool, and for a
  * lock of that transaction. PostgreSQL cannot see these deadlocks, because the transaction is waiting in the application.
  * The library cannot see whether the transaction awaits that code either, so both waits last until the stall limit.
  */
-export function hookSecondConnections(dataSource: DataSource): void {
-  const { driver } = dataSource;
-  const { obtainMasterConnection, createQueryRunner } = driver;
-  driver.obtainMasterConnection = () => {
-    const request = obtainMasterConnection.call(driver);
-    const holders = holdersBeside(dataSource, undefined);
-    return holders.length === 0 ? request : limitPoolWait(dataSource, holders, request);
+export function secondConnectionHooks(dataSource: DataSource): Hook[] {
+  const watchQuery: Around<QueryRunner> = (query, runner, args) => {
+    const statement = query.apply(runner, args);
+    const holders = holdersBeside(dataSource, runner);
+    return holders.length === 0 ? statement : limitLockWait(dataSource, runner, String(args[0]), statement, holders);
   };
-  driver.createQueryRunner = (mode) => {
-    const runner = createQueryRunner.call(driver, mode);
-    const { query } = runner;
-    runner.query = function (this: QueryRunner, ...args: unknown[]) {
-      return limitLockWait(dataSource, runner, String(args[0]), Reflect.apply(query, this, args));
-    } as QueryRunner['query']; // the arguments of all overloads pass through unchanged
-    return runner;
-  };
+  return [
+    hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
+      const request = obtain.apply(driver, args) as ConnectionRequest; // as PostgresDriver declares it
+      const holders = holdersBeside(dataSource, undefined);
+      // A copy of the driver may have a pool of its own.
+      const isOfPool = holders.length > 0 && Reflect.get(driver, 'master') === poolOf(dataSource);
+      return isOfPool ? limitPoolWait(dataSource, holders, request) : request;
+    }),
+    hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
+      const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
+      wrapMethod(runner, 'query', watchQuery);
+      return runner;
+    }),
+  ];
 }
 
 /** True while a connection that the running code requests is a second one, so that the stall limit applies. */
@@ -41,7 +49,7 @@ export function holdsConnection(dataSource: DataSource): boolean {
 async function limitPoolWait(
   dataSource: DataSource,
   holders: TrackedTransaction[],
-  request: Promise<[unknown, () => void]>,
+  request: ConnectionRequest,
 ): Promise<unknown> {
   const pool = poolOf(dataSource);
   if (pool === undefined) return request;
@@ -69,25 +77,39 @@ async function limitPoolWait(
   throw secondConnectionError(mayWait ? limitMs : undefined);
 }
 
-function limitLockWait<T>(dataSource: DataSource, runner: QueryRunner, sql: string, statement: Promise<T>): Promise<T> {
-  const holders = holdersBeside(dataSource, runner);
-  if (holders.length === 0) return statement;
+async function limitLockWait(
+  dataSource: DataSource,
+  runner: QueryRunner,
+  sql: string,
+  statement: unknown,
+  holders: TrackedTransaction[],
+): Promise<unknown> {
+  // Only this function awaits the statement. With a second handler, the stack of its error would end here.
+  let end = (): void => undefined;
+  const ended = new Promise<void>((resolve) => {
+    end = resolve;
+  });
   let cancellation: Promise<boolean> | undefined;
   const findStalled = (): Promise<TrackedTransaction[]> =>
-    stalledBy(statement, 'a statement on a second connection', holders);
+    stalledBy(ended, 'a statement on a second connection', holders);
   const watch = async (): Promise<void> => {
     for (let stalled = await findStalled(); stalled.length > 0; ) {
-      cancellation = cancelIfBlocked(dataSource, runner, sql, statement, stalled).catch(() => false); // no client for the probe
+      cancellation = cancelIfBlocked(dataSource, runner, sql, ended, stalled).catch(() => false); // no client for the probe
       stalled = (await cancellation) ? [] : await findStalled();
     }
   };
   void watch();
-  // Wait for a pending cancellation, so that it cannot hit the connection's next statement.
-  return statement
-    .finally(() => cancellation)
-    .catch(async (error: unknown) => {
-      throw hasState(error, QUERY_CANCELED) && (await cancellation) ? ownLockError() : error;
-    });
+  let failure: unknown;
+  try {
+    return await statement;
+  } catch (error) {
+    failure = error;
+  } finally {
+    end();
+    // Wait for a pending cancellation, so that it cannot hit the connection's next statement.
+    await cancellation;
+  }
+  throw hasState(failure, QUERY_CANCELED) && (await cancellation) ? ownLockError() : failure;
 }
 
 async function cancelIfBlocked(
@@ -112,9 +134,14 @@ async function cancelIfBlocked(
 /** The open transactions around the running code, including those it has left, except the one on `runner`. */
 function holdersBeside(dataSource: DataSource, runner: QueryRunner | undefined): TrackedTransaction[] {
   return enclosingEntries().flatMap(({ dataSource: owner, openRunner }) => {
-    const isBeside = owner === dataSource && openRunner !== undefined && openRunner !== runner;
+    const isBeside = owner === dataSource && openRunner !== undefined && !isSameRunner(openRunner, runner);
     return (isBeside ? unfinishedRoot(openRunner)?.transaction : undefined) ?? [];
   });
+}
+
+/** A proxy of a runner, or an object that is derived from it, has the same connection. */
+function isSameRunner(open: QueryRunner, other: QueryRunner | undefined): boolean {
+  return other !== undefined && (open === other || clientOf(open) === clientOf(other));
 }
 
 /** The holders that have stopped making progress. Empty if `work` ends first, or if they all have ended. */

@@ -1,25 +1,26 @@
-import { Logger } from '@nestjs/common';
+import { isProxy } from 'node:util/types';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../../support/errors.js';
-import { describeError } from '../../support/log-text.js';
+import type { Method } from '../../support/wrap-method.js';
 import { outsideTransaction } from '../ambient-context.js';
 import { hasSingleConnection } from '../connection/check-out.js';
 import { dataSourceOf } from '../connection/pg-client.js';
-import { hookSecondConnections } from '../connection/second-connections.js';
+import { secondConnectionHooks } from '../connection/second-connections.js';
 import { connectTypeormTransactional } from '../libraries/typeorm-transactional.js';
 import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from '../process-state.js';
 import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { committedError, rolledBackError } from '../transaction-errors.js';
+import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
+import { queryCacheHooks } from './query-cache-hooks.js';
 import { scopeOn } from './runner-hooks.js';
 
 /** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
 const OWN_RUNNER = Symbol.for('nestjs-transactional-outbox/own-runner');
 
 type Manager = EntityManager & { [OWN_RUNNER]?: QueryRunner };
-type Method = (this: Manager, ...args: unknown[]) => unknown;
 type Callback = (manager: EntityManager) => Promise<unknown>;
 
 /** Methods that write with several statements, or that would release a runner if the ambient one changed meanwhile. */
@@ -33,26 +34,40 @@ const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release']
  *
  * The hooks are on the prototype of EntityManager, because many applications build repositories with
  * `dataSource.createEntityManager()` before the module is initialized.
+ *
+ * @returns a function to run before each call. It adapts to what other code has patched or restored in the meantime.
  */
-export function enlistDataSource(dataSource: DataSource): void {
-  if (isEnlistedByEarlierRelease(dataSource)) {
-    throw new ConfigurationError(
-      'two versions of nestjs-transactional-outbox use the same DataSource, and cannot share its transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
-    );
-  }
+export function enlistDataSource(dataSource: DataSource): () => void {
   const prototype = entityManagerPrototype(dataSource.manager);
-  // An earlier release that uses another DataSource in this process has an accessor of its own.
-  const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
-  if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
-  if (needsHooks(prototype)) hookManager(prototype);
-  if (needsHooks(dataSource)) {
-    hookDataSource(dataSource);
-    hookWritingBuilders(dataSource);
-    hookQueryCache(dataSource);
-    if (!hasSingleConnection(dataSource)) hookSecondConnections(dataSource);
+  const builders = writingBuilderPrototypes(dataSource);
+  const hooks = [
+    ...managerHooks(prototype),
+    ...builders.map((builder) => hook(builder, 'execute', executeInScope)),
+    ...dataSourceHooks(dataSource),
+    ...queryCacheHooks(dataSource),
+    ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
+  ];
+  function prepare(): void {
+    rejectEarlierRelease(dataSource);
+    // An earlier release that uses another DataSource in this process has an accessor of its own.
+    const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
+    if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
+    for (const { restore } of hooks) restore();
+    connectTypeormTransactional(dataSource);
   }
+  prepare();
+  for (const { install } of hooks) install();
+  // Keeps a copy of version 0.3.0 or 0.4.0 from adding its own hooks.
+  for (const target of [prototype, dataSource, ...builders]) needsHooks(target);
   enlisted.add(dataSource);
-  connectTypeormTransactional(dataSource);
+  return prepare;
+}
+
+function rejectEarlierRelease(dataSource: DataSource): void {
+  if (!isEnlistedByEarlierRelease(dataSource)) return;
+  throw new ConfigurationError(
+    'two versions of nestjs-transactional-outbox use the same DataSource, and cannot share its transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
+  );
 }
 
 function defineRunnerAccessor(prototype: EntityManager, previous: (() => QueryRunner | undefined) | undefined): void {
@@ -79,43 +94,42 @@ function runnerFor(dataSource: DataSource | undefined, named: QueryRunner | unde
   return transaction.runner;
 }
 
-function hookDataSource(dataSource: DataSource): void {
-  const query = dataSource.query;
-  dataSource.query = function (this: DataSource, text: string, parameters?: unknown[], runner?: QueryRunner) {
-    return query.call(this, text, parameters, runnerFor(dataSource, runner));
-  } as DataSource['query'];
-
-  // Lazy relations of entities that were loaded outside come through here too.
-  // The overloads cannot be spelled out once for both major versions; the arguments pass through unchanged.
-  const createQueryBuilder = dataSource.createQueryBuilder as unknown as (...args: unknown[]) => unknown;
-  dataSource.createQueryBuilder = function (this: DataSource, first?: unknown, alias?: unknown, runner?: QueryRunner) {
-    return alias
-      ? createQueryBuilder.call(this, first, alias, runnerFor(dataSource, runner))
-      : createQueryBuilder.call(this, runnerFor(dataSource, first as QueryRunner | undefined));
-  } as DataSource['createQueryBuilder'];
+function dataSourceHooks(dataSource: DataSource): Hook[] {
+  /** Adds the runner only if it differs from the caller's, because other packages count the arguments. */
+  function withRunner(self: DataSource | undefined, args: unknown[], position: number): unknown[] {
+    if (!usesDriverOf(dataSource, self)) return args;
+    const named = args[position] as QueryRunner | undefined; // TypeORM takes a runner at this position
+    const runner = runnerFor(dataSource, named);
+    return runner === named ? args : Object.assign([...args], { [position]: runner });
+  }
+  return [
+    hook(dataSource, 'query', (query, self, args) => query.apply(self, withRunner(self, args, 2))),
+    // Lazy relations of entities that were loaded outside come through here too.
+    hook(dataSource, 'createQueryBuilder', (create, self, args) =>
+      create.apply(self, withRunner(self, args, args[1] ? 2 : 0)),
+    ),
+  ];
 }
 
-function hookManager(prototype: EntityManager): void {
-  // The methods have different signatures; arguments and results pass through unchanged.
-  const methods = prototype as unknown as Record<string, Method>;
-  const wrap = (name: string, around: (manager: Manager, method: Method, args: unknown[]) => unknown): void => {
-    const method = methods[name];
-    if (method === undefined) return;
-    methods[name] = function (...args) {
-      return around(this, method, args);
-    };
-  };
-  for (const name of WITHOUT_AMBIENT_RUNNER) wrap(name, withoutAmbientRunner);
-  for (const name of OPERATIONS) wrap(name, asOperation);
-  wrap('transaction', asTransaction);
+/** False for a copy with its own driver, whose runners may set a tenant. Instrumentation may wrap the driver in a proxy. */
+function usesDriverOf({ driver }: DataSource, other: DataSource | undefined): boolean {
+  return other?.driver === driver || isProxy(other?.driver);
 }
 
-function withoutAmbientRunner(manager: Manager, method: Method, args: unknown[]): unknown {
+function managerHooks(prototype: Manager): Hook[] {
+  return [
+    ...WITHOUT_AMBIENT_RUNNER.map((name) => hook(prototype, name, withoutAmbientRunner)),
+    ...OPERATIONS.map((name) => hook(prototype, name, asOperation)),
+    hook(prototype, 'transaction', asTransaction),
+  ];
+}
+
+function withoutAmbientRunner(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const isUnaffected = manager[OWN_RUNNER] !== undefined || currentScopes().length === 0;
   return isUnaffected ? method.apply(manager, args) : outsideTransaction(() => method.apply(manager, args));
 }
 
-function asOperation(manager: Manager, method: Method, args: unknown[]): unknown {
+function asOperation(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const scope = scopeOf(manager);
   if (scope === undefined) return method.apply(manager, args);
   const work = async (): Promise<unknown> => method.apply(manager, args);
@@ -125,11 +139,11 @@ function asOperation(manager: Manager, method: Method, args: unknown[]): unknown
       isAtomic
         ? open.runAtomicOperation(work, scope.currentSavepoint)
         : open.runOperation(work, scope.currentSavepoint),
-    committed: () => afterCommit(manager, () => asOperation(manager, method, args)),
+    committed: () => afterCommit(manager, () => asOperation(method, manager, args)),
   });
 }
 
-function asTransaction(manager: Manager, method: Method, args: unknown[]): unknown {
+function asTransaction(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const dataSource = dataSourceOf(manager);
   const work = args.find((argument): argument is Callback => typeof argument === 'function');
   if (work === undefined || dataSource === undefined || !enlisted.has(dataSource)) return method.apply(manager, args);
@@ -149,7 +163,7 @@ function asTransaction(manager: Manager, method: Method, args: unknown[]): unkno
   const isolation = hasOwnSettings && typeof args[0] === 'string' ? args[0] : undefined;
   return scope.admit('call', {
     open: (open) => runNestedTransaction(open, scope, { isolation, hasOwnSettings }, work),
-    committed: () => afterCommit(manager, () => asTransaction(manager, method, args)),
+    committed: () => afterCommit(manager, () => asTransaction(method, manager, args)),
   });
 }
 
@@ -183,64 +197,30 @@ function entityManagerPrototype(manager: EntityManager): EntityManager {
 interface WritingBuilder {
   queryRunner?: QueryRunner | undefined;
   readonly expressionMap: { readonly useTransaction: boolean };
-  execute(): Promise<unknown>;
+}
+
+function writingBuilderPrototypes(dataSource: DataSource): WritingBuilder[] {
+  const select = (): ReturnType<DataSource['createQueryBuilder']> => dataSource.createQueryBuilder();
+  return [select().insert(), select().update(), select().delete(), select().softDelete()].map(Object.getPrototypeOf);
 }
 
 /**
  * Makes the execution of an insert, update or delete one operation, so that a commit does not come between its
  * statement and what its subscribers write. The corresponding methods of managers and repositories use these builders.
  */
-function hookWritingBuilders(dataSource: DataSource): void {
-  const select = (): ReturnType<DataSource['createQueryBuilder']> => dataSource.createQueryBuilder();
-  for (const builder of [select().insert(), select().update(), select().delete(), select().softDelete()]) {
-    const prototype: WritingBuilder = Object.getPrototypeOf(builder);
-    if (needsHooks(prototype)) hookExecute(prototype);
-  }
-}
-
-function hookExecute(prototype: WritingBuilder): void {
-  const { execute } = prototype;
-  function executeInScope(this: WritingBuilder): Promise<unknown> {
-    const scope = this.queryRunner && scopeOn(this.queryRunner);
-    if (!scope) return execute.call(this);
-    const work = (): Promise<unknown> => execute.call(this);
-    const isAtomic = this.expressionMap.useTransaction && ambientScope(scope.dataSource) !== undefined;
-    return scope.admit('operation', {
-      open: (open) =>
-        isAtomic
-          ? open.runAtomicOperation(work, scope.currentSavepoint)
-          : open.runOperation(work, scope.currentSavepoint),
-      committed: () => {
-        this.queryRunner = ambientScope(scope.dataSource)?.transaction.runner;
-        return executeInScope.call(this);
-      },
-    });
-  }
-  prototype.execute = executeInScope;
-}
-
-/** Makes removals from TypeORM's query cache use the ambient transaction, in which a cached read has stored its entry. */
-function hookQueryCache(dataSource: DataSource): void {
-  const cache = dataSource.queryResultCache;
-  if (cache === undefined) return;
-  const { remove, clear } = cache;
-  cache.remove = (ids, runner) => invalidate(dataSource, runner, (on) => remove.call(cache, ids, on));
-  cache.clear = (runner) => invalidate(dataSource, runner, (on) => clear.call(cache, on));
-}
-
-function invalidate(
-  dataSource: DataSource,
-  given: QueryRunner | undefined,
-  remove: (runner?: QueryRunner) => Promise<void>,
-): Promise<void> {
-  const scope = ambientScope(dataSource)?.activeOrOutcome();
-  if (given !== undefined || typeof scope !== 'object') return remove(given);
-  // Invalidate again after the commit, because until then other connections can cache the old value.
-  const onCommit = (): void => {
-    remove().catch((error: unknown) => {
-      new Logger('Outbox').warn(`the query cache was not invalidated after the commit: ${describeError(error)}`);
-    });
-  };
-  scope.transaction.onOutcome(scope.currentSavepoint, { onCommit });
-  return remove(scope.transaction.runner);
+function executeInScope(execute: Method<WritingBuilder>, builder: WritingBuilder, args: unknown[]): unknown {
+  const scope = builder.queryRunner && scopeOn(builder.queryRunner);
+  if (!scope) return execute.apply(builder, args);
+  const work = (): Promise<unknown> => Promise.resolve(execute.apply(builder, args));
+  const isAtomic = builder.expressionMap.useTransaction && ambientScope(scope.dataSource) !== undefined;
+  return scope.admit('operation', {
+    open: (open) =>
+      isAtomic
+        ? open.runAtomicOperation(work, scope.currentSavepoint)
+        : open.runOperation(work, scope.currentSavepoint),
+    committed: async () => {
+      builder.queryRunner = ambientScope(scope.dataSource)?.transaction.runner;
+      return executeInScope(execute, builder, args);
+    },
+  });
 }

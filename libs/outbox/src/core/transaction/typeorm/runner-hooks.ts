@@ -1,4 +1,5 @@
 import type { DataSource, QueryRunner } from 'typeorm';
+import { wrapMethod } from '../../support/wrap-method.js';
 import { countAtomicWrite } from '../ambient-context.js';
 import { hasSingleConnection } from '../connection/check-out.js';
 import { withWatchdog } from '../connection/connection-watchdog.js';
@@ -64,20 +65,27 @@ export function unfinishedRoot(runner: QueryRunner): Scope | undefined {
 
 /** Passes everything that the runner sends through the scope that it comes from. */
 function hookRunner(runner: QueryRunner): void {
-  const { query, startTransaction, commitTransaction, rollbackTransaction, release } = runner;
-  runner.query = (...args: [sql: string, ...rest: unknown[]]) =>
-    // biome-ignore lint/suspicious/noExplicitAny: TypeORM declares the result of query() as any.
-    routeQuery(runner, args, () => Reflect.apply(query, runner, args)) as Promise<any>;
-  runner.startTransaction = (isolation) => start(runner, () => startTransaction.call(runner, isolation));
-  runner.commitTransaction = () => commit(runner, () => commitTransaction.call(runner));
-  runner.rollbackTransaction = () => rollBack(runner, () => rollbackTransaction.call(runner));
-  runner.release = async () => {
-    if (!runner.isReleased && rootOf(runner)?.transaction.mayLeakSessionLock) {
-      const unlock = (): Promise<unknown> => query.call(runner, 'select pg_advisory_unlock_all()');
-      await withWatchdog(runner, unlock).catch((error: Error) => destroyConnection(runner, error));
-    }
-    await release.call(runner);
-  };
+  function route(name: string, through: (runner: QueryRunner, send: Send, args: unknown[]) => unknown): void {
+    // These methods of a runner return promises.
+    wrapMethod(runner, name, (method, self, args) =>
+      through(runner, () => method.apply(self, args) as Promise<unknown>, args),
+    );
+  }
+  route('query', (_, send, args) => routeQuery(runner, args as [string, ...unknown[]], send)); // SQL comes first
+  route('startTransaction', start);
+  route('commitTransaction', commit);
+  route('rollbackTransaction', rollBack);
+  route('release', release);
+}
+
+async function release(runner: QueryRunner, releaseRunner: Send): Promise<unknown> {
+  const transaction = rootOf(runner)?.transaction;
+  if (!runner.isReleased && transaction?.mayLeakSessionLock) {
+    const unlock = (): Promise<unknown> =>
+      transaction.order.asCommand(() => runner.query('select pg_advisory_unlock_all()'));
+    await withWatchdog(runner, unlock).catch((error: Error) => destroyConnection(runner, error));
+  }
+  return releaseRunner();
 }
 
 function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], send: Send): Promise<unknown> {
@@ -120,7 +128,7 @@ function sendCommitOf(root: Scope, send: Send): Promise<unknown> {
   return root.close('ending', () => root.transaction.commit(send));
 }
 
-async function start(runner: QueryRunner, startTransaction: () => Promise<void>): Promise<void> {
+async function start(runner: QueryRunner, startTransaction: Send): Promise<unknown> {
   const previous = unfinishedRoot(runner)?.transaction;
   if (previous !== undefined && !runner.isTransactionActive) {
     // The previous transaction was already ending when the library joined it, so the hooks did not see its end.
@@ -129,10 +137,10 @@ async function start(runner: QueryRunner, startTransaction: () => Promise<void>)
   }
   const scope = scopeOn(runner);
   if (scope !== undefined) requireOpen(scope);
-  await startTransaction();
+  return startTransaction();
 }
 
-async function commit(runner: QueryRunner, commitTransaction: () => Promise<void>): Promise<void> {
+async function commit(runner: QueryRunner, commitTransaction: Send): Promise<unknown> {
   const scope = scopeOn(runner);
   if (scope === undefined) return commitTransaction();
   const { transaction, currentSavepoint: savepoint } = scope;
@@ -142,7 +150,7 @@ async function commit(runner: QueryRunner, commitTransaction: () => Promise<void
     return commitTransaction();
   }
   try {
-    await scope.root.close('closing', () => transaction.order.asCommand(commitTransaction));
+    return await scope.root.close('closing', () => transaction.order.asCommand(commitTransaction));
   } catch (error) {
     // TypeORM still regards the transaction as active, so its owner rolls back as usual.
     transaction.abandon(error);
@@ -152,7 +160,7 @@ async function commit(runner: QueryRunner, commitTransaction: () => Promise<void
   }
 }
 
-async function rollBack(runner: QueryRunner, rollbackTransaction: () => Promise<void>): Promise<void> {
+async function rollBack(runner: QueryRunner, rollbackTransaction: Send): Promise<unknown> {
   const scope = scopeOn(runner);
   if (scope === undefined) return rollbackTransaction();
   if (!mayRollBack(scope)) requireOpen(scope);
