@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import { ClsPluginTransactional, Propagation as ClsPropagation, TransactionHost } from '@nestjs-cls/transactional';
 import { TransactionalAdapterTypeOrm } from '@nestjs-cls/transactional-adapter-typeorm';
-import { ClsModule } from 'nestjs-cls';
+import { ClsModule, ClsServiceManager } from 'nestjs-cls';
 import { EmitsEvent, InboxModule, InboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource, type EntityManager } from 'typeorm';
@@ -109,6 +109,32 @@ describe.each([
   const decorated = (work: Work) => app.module.get(Decorated).call(work);
   const receive = (work: Work) =>
     app.module.get(InboxService).process({ consumer: 'c', event: { id: randomUUID(), type: 't', payload: {} } }, work);
+
+  if (name === 'nestjs-cls') {
+    describe.each<[string, (work: Work) => Promise<unknown>]>([
+      ['a call', decorated],
+      ['a plain transaction', (work) => app.dataSource.transaction(work)],
+    ])('SUPPORTS inside %s', (_, enclose) => {
+      const cls = ClsServiceManager.getClsService();
+      const asSystem = () =>
+        transactional('SUPPORTS', async () => {
+          cls.set('user', 'system');
+          return cls.get('user');
+        });
+
+      it("does not overwrite the values of the request's context", async () => {
+        const users = await cls.runWith({ user: 'ada' } as never, async () => [
+          await enclose(asSystem),
+          cls.get('user'),
+        ]);
+        expect(users).toEqual(['system', 'ada']);
+      });
+
+      it('has a context without a request', async () => {
+        expect(await enclose(asSystem)).toBe('system');
+      });
+    });
+  }
 
   describe.each<[string, (work: Work) => Promise<unknown>]>([
     ['a decorated method', decorated],

@@ -1,11 +1,12 @@
 import type { ModulesContainer } from '@nestjs/core';
 import type { DataSource, EntityManager } from 'typeorm';
 import { ConfigurationError } from '../../support/errors.js';
+import { wrapMethod } from '../../support/wrap-method.js';
 import { ambient, contextOutside } from '../ambient-context.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { enlisted, needsHooks } from '../process-state.js';
 import { ambientScope } from '../scope/scope.js';
-import { enclosingPlainTransaction, isOfLeftTransaction } from '../typeorm/plain-transaction.js';
+import { isOfLeftTransaction } from '../typeorm/plain-transaction.js';
 
 /** The public members of `TransactionHost` from `@nestjs-cls/transactional` that are used here. */
 interface TransactionHost {
@@ -34,35 +35,39 @@ function isHost(prototype: Partial<TransactionHost> | undefined): prototype is T
 }
 
 function hookHost(prototype: TransactionHost): void {
-  const { withTransaction, withoutTransaction } = prototype;
+  /** The function of a SUPPORTS method that is starting. The host gives it a context with `withoutTransaction()`. */
+  let joining: unknown;
   hideLeftTransactions(prototype);
-  prototype.withoutTransaction = function (this: TransactionHost, work) {
-    return suspending(enlistedDataSourceOf(this.tx), () => withoutTransaction.call(this, work));
-  };
-  prototype.withTransaction = function (this: TransactionHost, ...args) {
-    const proceed = (): unknown => withTransaction.apply(this, args);
-    const dataSource = enlistedDataSourceOf(this.tx);
+  wrapMethod(prototype, 'withoutTransaction', (withoutTransaction, host, args) => {
+    const joins = args[0] === joining;
+    joining = undefined;
+    return suspending(joins ? undefined : enlistedDataSourceOf(host.tx), () => withoutTransaction.apply(host, args));
+  });
+  wrapMethod(prototype, 'withTransaction', (withTransaction, host, args) => {
+    const proceed = (): unknown => withTransaction.apply(host, args);
+    const dataSource = enlistedDataSourceOf(host.tx);
     const [propagation] = args;
     if (propagation === 'REQUIRES_NEW') return suspending(dataSource, proceed);
-    if (dataSource === undefined || this.isTransactionActive()) return proceed();
+    if (dataSource === undefined || host.isTransactionActive()) return proceed();
     const work = args.find((argument) => typeof argument === 'function');
     const isInScope = ambientScope(dataSource) !== undefined;
     if (propagation === 'NEVER' && isInScope) throw neverError(work?.name);
-    // MANDATORY and SUPPORTS just run: `host.tx` is the DataSource's manager, which joins the ambient transaction.
+    // For MANDATORY and SUPPORTS, `host.tx` is the DataSource's manager, which joins the ambient transaction.
     if (propagation === 'MANDATORY' && isInScope) return work?.();
-    if (propagation === 'SUPPORTS' && (isInScope || enclosingPlainTransaction(dataSource))) return work?.();
+    if (propagation === 'SUPPORTS') joining = work;
     return proceed();
-  };
+  });
 }
 
 /** Makes `outsideTransaction()` leave the host's transaction too. */
 function hideLeftTransactions(prototype: TransactionHost): void {
-  const { isTransactionActive } = prototype;
   const currentClient = Object.getOwnPropertyDescriptor(prototype, 'tx')?.get;
   if (currentClient === undefined) return;
-  prototype.isTransactionActive = function (this: TransactionHost) {
-    return isTransactionActive.call(this) && leftDataSource(currentClient.call(this)) === undefined;
-  };
+  wrapMethod(
+    prototype,
+    'isTransactionActive',
+    (isActive, host, args) => isActive.apply(host, args) && leftDataSource(currentClient.call(host)) === undefined,
+  );
   Object.defineProperty(prototype, 'tx', {
     configurable: true,
     get(this: TransactionHost): unknown {

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Logger } from '@nestjs/common';
 import type { DataSource, EntityManager } from 'typeorm';
+import { wrapMethod } from '../../support/wrap-method.js';
 import { type AmbientContext, ambient, contextOutside, contextWith, outsideTransaction } from '../ambient-context.js';
 import { enlisted, needsHooks } from '../process-state.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
@@ -44,38 +45,37 @@ export function connectTypeormTransactional(dataSource: DataSource): void {
  * gets a manager. To leave it, the package calls `run()` again and stores new hooks with `set()`.
  */
 class StorageHooks {
-  private readonly original: Storage;
   private running: Run | undefined;
   /** For each hook emitter that the package has created: the scope and DataSource that were current then. */
   private readonly origins = new WeakMap<object, { readonly scope?: Scope; readonly dataSource?: DataSource }>();
 
-  constructor(private readonly found: Package) {
-    const { storage } = found;
-    this.original = { get: storage.get.bind(storage), set: storage.set.bind(storage), run: storage.run.bind(storage) };
-  }
+  constructor(private readonly found: Package) {}
 
   install(): void {
     const { storage } = this.found;
-    storage.run = (callback) => this.run(callback);
-    storage.get = (key) => (key === HOOKS_KEY ? this.hooks() : this.get(key));
-    storage.set = (key, value) => {
-      if (key === HOOKS_KEY) this.leaveTransaction(Object(value));
-      this.original.set(key, value);
-    };
+    wrapMethod(storage, 'run', (run, self, args) => this.run(args[0] as Run['callback'], () => run.apply(self, args))); // see Storage
+    wrapMethod(storage, 'get', (get, self, args) => {
+      const own = get.apply(self, args);
+      return args[0] === HOOKS_KEY ? this.hooks(own) : this.get(String(args[0]), own);
+    });
+    wrapMethod(storage, 'set', (set, self, args) => {
+      if (args[0] === HOOKS_KEY) this.leaveTransaction(Object(args[1]));
+      return set.apply(self, args);
+    });
   }
 
-  private run(callback: () => unknown): unknown {
+  private run(callback: () => unknown, proceed: () => unknown): unknown {
     const run: Run = { callback, context: contextWith({}), outer: this.running, hasStarted: false };
     this.running = run;
     try {
-      return ambient.run(run.context, () => this.original.run(callback));
+      return ambient.run(run.context, proceed);
     } finally {
       this.running = run.outer;
     }
   }
 
-  private get(key: string): unknown {
-    const own = this.ownManager(key);
+  private get(key: string, stored: unknown): unknown {
+    const own = this.ownManager(key, stored);
     const run = this.running;
     if (run === undefined || run.hasStarted) return own;
     run.hasStarted = true;
@@ -86,8 +86,7 @@ class StorageHooks {
   }
 
   /** Makes `outsideTransaction()` leave the package's transaction too. */
-  private ownManager(key: string): unknown {
-    const own = this.original.get(key);
+  private ownManager(key: string, own: unknown): unknown {
     const dataSource = own ? this.found.dataSourceOfKey(key) : undefined;
     // Under the key of a DataSource, the package stores a manager.
     return dataSource && enlisted.has(dataSource) && isOfLeftTransaction(own as EntityManager) ? undefined : own;
@@ -104,8 +103,7 @@ class StorageHooks {
   }
 
   /** The emitter on which `runOnTransactionCommit()` and its siblings register. It follows the real outcome. */
-  private hooks(): unknown {
-    const own = this.original.get(HOOKS_KEY);
+  private hooks(own: unknown): unknown {
     const origin = own ? this.origins.get(own) : undefined;
     const scope = origin?.dataSource === undefined ? innermostScope() : ambientScope(origin.dataSource);
     if (scope === undefined || origin?.scope === scope) return own;
