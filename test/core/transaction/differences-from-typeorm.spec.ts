@@ -1,5 +1,6 @@
 import { AsyncResource } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
+import { Logger } from '@nestjs/common';
 import {
   ConfigurationError,
   DatabaseUnreachableError,
@@ -8,7 +9,7 @@ import {
   TransactionNotCommittedError,
 } from 'nestjs-transactional-outbox';
 import { DataSource, type EntityManager, type EntitySubscriberInterface } from 'typeorm';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
@@ -459,6 +460,73 @@ describe('a session advisory lock', () => {
   ])('is free after an SQL error in %s', async (_, run) => {
     await Promise.allSettled([run()]);
     expect(await database.query('select pg_try_advisory_xact_lock(1) as free')).toEqual([{ free: true }]);
+  });
+});
+
+describe('the data option of save()', () => {
+  const stamps = new Map<string, unknown>();
+  const save = async (data?: object, on: EntityManager = dataSource.manager): Promise<unknown> =>
+    stamps.get((await on.save(Order, order(), { data })).id);
+  const stamp: EntitySubscriberInterface = {
+    afterInsert: ({ entity, queryRunner }) => void stamps.set(entity.id, queryRunner.data.user),
+  };
+
+  it.each(['an injected manager', "the call's manager"])(
+    'is separate for concurrent saves through %s',
+    async (which) => {
+      subscribe(stamp);
+      const users = await call(async (manager) => {
+        const on = which === 'an injected manager' ? undefined : manager;
+        const concurrent = [{ user: 'a' }, undefined, { user: 'b' }, { user: 'c' }].map((data) => save(data, on));
+        return [...(await Promise.all(concurrent)), await save(undefined, on)];
+      });
+      expect(users).toEqual(['a', undefined, 'b', 'c', undefined]);
+    },
+  );
+
+  it('leaves what the application has put into the data of the runner', async () => {
+    subscribe(stamp);
+    const users = await call(async ({ queryRunner }) => {
+      Object.assign(queryRunner?.data ?? {}, { user: 'own' });
+      const concurrent = await Promise.all([save({ user: 'a' }), save(), save({ user: 'b' })]);
+      Object.assign(queryRunner ?? {}, { data: { user: `${queryRunner?.data.user}, replaced` } });
+      return [...concurrent, await save()];
+    });
+    expect(users).toEqual(['a', 'own', 'b', 'own, replaced']);
+  });
+
+  it("reaches a subscriber's save through the manager of its event, and not through another manager", async () => {
+    const nested: unknown[] = [];
+    subscribe(stamp);
+    subscribe({
+      async afterInsert({ entity, manager }) {
+        if (entity.amountCents === 2) nested.push(await save(undefined, manager), await save());
+      },
+    });
+    const work = () => app.orders.save(order(2), { data: { user: 'a' } });
+    await work();
+    await call(work);
+    expect(nested).toEqual(['a', undefined, 'a', undefined]);
+  });
+});
+
+describe('an isolation level in another spelling', () => {
+  const nest = (level: string) =>
+    dataSource.transaction(level as 'SERIALIZABLE', (manager) => manager.query('show transaction_isolation'));
+
+  it('gets one warning if the transaction has a weaker level, and none otherwise', async () => {
+    const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
+    onTestFinished(() => warn.mockRestore());
+    await app.outbox.transaction(() => nest('serializable'), { isolation: 'SERIALIZABLE' });
+    await call(() => nest('read committed'));
+    expect(warn).not.toHaveBeenCalled();
+
+    await call(() => nest('serializable'));
+    expect(await call(() => nest('serializable'))).toEqual([{ transaction_isolation: 'read committed' }]);
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/serializable.*runs at READ COMMITTED/));
+
+    await call(() => nest(' Repeatable  Read'));
+    expect(warn).toHaveBeenCalledTimes(2);
   });
 });
 

@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
 import type { MigrateMode } from '../config/module-options.js';
-import { DatabaseUnreachableError, SchemaVersionError } from '../support/errors.js';
+import { ConfigurationError, DatabaseUnreachableError, SchemaVersionError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 import { NO_LIMIT } from '../transaction/connection/connection-watchdog.js';
 import { runOwnTransaction, withConnection } from '../transaction/owned-transaction.js';
@@ -88,6 +88,7 @@ async function reachable<T>(ask: () => Promise<T>): Promise<T> {
   try {
     return await ask();
   } catch (error) {
+    if (error instanceof ConfigurationError) throw error;
     throw new DatabaseUnreachableError(
       'the outbox could not read its schema version. Check that PostgreSQL is running and that the DataSource can read the schema.',
       error,

@@ -78,7 +78,7 @@ export function contextOutside(dataSource: DataSource): AmbientContext {
   return { scopes: scopes.filter(isOfAnother), plain: plain.filter(isOfAnother), isOutside, left: enclosingEntries() };
 }
 
-/** Like AsyncLocalStorage, but `outsideTransaction()` clears it. For the transactions of unit tests. */
+/** Like AsyncLocalStorage, but `outsideTransaction()` clears it. */
 export class TransactionLocal<Value> {
   getStore(): Value | undefined {
     return currentContext().locals?.get(this) as Value | undefined; // run() stores a Value under this key

@@ -1,5 +1,6 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConnectionError } from '../support/errors.js';
+import { runAfterRelease } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
 import { checkOut, runExclusively } from './connection/check-out.js';
 import { ConnectionState } from './connection/connection-state.js';
@@ -8,8 +9,10 @@ import { withDefaultTypes } from './connection/default-types.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
 import { holdsConnection } from './connection/second-connections.js';
 import { type FirstStatement, sendBegin } from './connection/send-with-begin.js';
-import { ambientScope, runInScope } from './scope/scope.js';
+import { sharedRunnerError } from './connection/test-wrappers.js';
+import { ambientScope, runInScope, type Scope } from './scope/scope.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
+import type { TrackedTransaction } from './tracked-transaction.js';
 import { unfinishedWorkError } from './transaction-errors.js';
 import { enclosingPlainTransaction } from './typeorm/plain-transaction.js';
 import { trackTransaction } from './typeorm/runner-hooks.js';
@@ -21,29 +24,42 @@ export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABL
  * Opens a transaction, runs `work` in it and commits. It resolves only when PostgreSQL has confirmed the COMMIT: an
  * error that was swallowed inside `work` makes it reject. The connection returns to its pool idle or not at all.
  */
-export function runOwnTransaction<T>(
+export async function runOwnTransaction<T>(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
   first?: FirstStatement,
 ): Promise<T> {
-  return runExclusively(dataSource, () => runOnOwnRunner(dataSource, isolation, work, first));
+  let opened: TrackedTransaction | undefined;
+  try {
+    return await runExclusively(dataSource, async () => {
+      const root = await open(dataSource, isolation, first);
+      opened = root.transaction;
+      return await runAndEnd(root, work);
+    });
+  } finally {
+    if (opened !== undefined) await runAfterRelease(opened);
+  }
 }
 
-async function runOnOwnRunner<T>(
+async function open(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
-  work: (manager: EntityManager) => Promise<T>,
   first: FirstStatement | undefined,
-): Promise<T> {
+): Promise<Scope> {
   const runner = await checkOut(
     dataSource,
     (fresh) => begin(fresh, isolation, first),
     () => holdsConnection(dataSource),
   );
   const root = trackTransaction(dataSource, runner, { isOwned: true });
+  if (first?.result !== undefined) root.savepoint.noteWrite();
+  return root;
+}
+
+async function runAndEnd<T>(root: Scope, work: (manager: EntityManager) => Promise<T>): Promise<T> {
   const { transaction } = root;
-  if (first?.result !== undefined) transaction.stack.root.noteWrite();
+  const { runner } = transaction;
   const watchdog = startWatchdog(runner, NO_LIMIT);
   try {
     const result = await runInScope(root, () => work(runner.manager));
@@ -71,6 +87,7 @@ async function begin(
   isolation: IsolationLevel | undefined,
   first: FirstStatement | undefined,
 ): Promise<void> {
+  if (runner.isTransactionActive && clientOf(runner) !== undefined) throw sharedRunnerError();
   const start = (): Promise<void> => runner.startTransaction(isolation);
   try {
     await (first === undefined ? start() : sendBegin(runner, start, first));

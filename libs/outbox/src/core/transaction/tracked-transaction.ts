@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { resolvesWithin } from '../support/timing.js';
+import type { Opener } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './connection/database-timeout.js';
@@ -22,7 +23,7 @@ interface OutcomeListener {
  * One database transaction that the library has opened or joined. It commits only if no rollback to a savepoint has
  * removed other work, and it reports success only if the database really committed.
  */
-export class TrackedTransaction {
+export class TrackedTransaction implements Opener {
   readonly stack = new SavepointStack();
   readonly order = new StatementOrder();
   readonly savepoints: SavepointCommands;
@@ -39,6 +40,11 @@ export class TrackedTransaction {
   emitsEnded: Promise<void> | undefined;
   /** The savepoints whose code has taken or released a session advisory lock, and whether such a statement was refused. */
   readonly sessionLocks = new Set<Savepoint | 'refused'>();
+  /** The number of the application's statements that may have written, since the library opened or joined it. */
+  applicationWrites = 0;
+  /** True once a statement has visibly changed a local setting. */
+  hasChangedSettings = false;
+  afterRelease: Opener['afterRelease'] = [];
   private writes = 0;
   private hasWarned = false;
   private resolveEnded: () => void = () => undefined;

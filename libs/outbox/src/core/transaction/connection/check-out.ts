@@ -6,6 +6,7 @@ import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { startWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
+import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrappers.js';
 
 interface Progress {
   count: number;
@@ -37,7 +38,7 @@ export async function checkOut(
     if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource), hasOtherDeadline);
     const watchdog = startWatchdog(runner);
     try {
-      if (!isKnownToBeIdle(runner)) await requireIdle(runner);
+      if (!isKnownToBeIdle(runner)) await requireIdle(dataSource, runner);
       await begin?.(runner);
       return runner;
     } catch (error) {
@@ -56,11 +57,13 @@ function isKnownToBeIdle(runner: QueryRunner): boolean {
   return state?.isLost === false && state.knownStatus === 'I';
 }
 
-async function requireIdle(runner: QueryRunner): Promise<void> {
+async function requireIdle(dataSource: DataSource, runner: QueryRunner): Promise<void> {
   const client = clientOf(runner);
   // Test libraries make createQueryRunner() return a runner with an open transaction on purpose.
   if (client === undefined || runner.isTransactionActive) return;
   const state = ConnectionState.of(client);
+  // Closing this connection would end the test's transaction, and the package would not open another.
+  if (hasPgTransactionalTests(dataSource) && !(await state.isIdle())) throw pgTransactionalTestsError();
   try {
     if (state.isLost) throw new ConnectionError('the server closed the connection before its first statement.');
     if (await state.isIdle()) return;

@@ -14,6 +14,7 @@ import {
   replaceQuery,
   withMethods,
 } from './pg-client.js';
+import { hasPgTransactionalTests } from './test-wrappers.js';
 
 export interface Session {
   readonly runner: QueryRunner;
@@ -72,11 +73,13 @@ export function canShareRoundTrip({ client, Query }: Session, status: 'I' | 'T')
 
 export function canSendWithCommit(session: Session): boolean {
   const { manager } = session.runner;
-  const { subscribers }: DataSource = manager.dataSource ?? manager.connection;
+  const dataSource: DataSource = manager.dataSource ?? manager.connection;
   return (
     canShareRoundTrip(session, 'T') &&
+    // That package must see COMMIT, or the transaction of the test would commit.
+    !hasPgTransactionalTests(dataSource) &&
     // `beforeTransactionCommit` would run before the insert, even if PostgreSQL then rejects the events.
-    subscribers.every((subscriber) => subscriber.beforeTransactionCommit === undefined)
+    dataSource.subscribers.every((subscriber) => subscriber.beforeTransactionCommit === undefined)
   );
 }
 

@@ -21,6 +21,7 @@ import {
   withMethods,
 } from './pg-client.js';
 import { canSendWithCommit } from './send-with-commit.js';
+import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrappers.js';
 
 /** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
 interface Epoch {
@@ -100,7 +101,9 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
 
   function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
     const status = client.getTransactionStatus?.();
-    if (epoch.value !== boundEpoch || status === 'I' || status === null) return endedError();
+    if (epoch.value !== boundEpoch || status === 'I' || status === null) {
+      return hasPgTransactionalTests(dataSource) ? pgTransactionalTestsError() : endedError();
+    }
     if (status === 'E') return failedError();
     if (!session.keepsStatements) this.name = undefined;
     return Query?.prototype.submit.call(this, connection);

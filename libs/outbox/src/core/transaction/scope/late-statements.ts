@@ -9,6 +9,8 @@ type QueryArguments = readonly [sql: string, ...rest: unknown[]];
 const READ_ONLY_TRANSACTION = '25006';
 const COMMENTS_AND_PARENTHESES = /^(?:[\s(]|--.*\n|\/\*[\s\S]*?\*\/)*/;
 
+const readOnlyRunners = new WeakSet<QueryRunner>();
+
 /** Runs a statement on a connection from the pool, in auto-commit mode. */
 export function queryOnItsOwn(dataSource: DataSource, args: QueryArguments): Promise<unknown> {
   return withRunner(dataSource, (runner) => Reflect.apply(runner.query, runner, args));
@@ -64,7 +66,12 @@ export function readOnlyRunner(dataSource: DataSource, rejection: () => Error): 
     release: () => Promise.resolve(),
   });
   dataSource.createEntityManager(runner); // sets runner.manager
+  readOnlyRunners.add(runner);
   return runner;
+}
+
+export function isReadOnlyRunner(runner: QueryRunner): boolean {
+  return readOnlyRunners.has(runner);
 }
 
 async function streamOnItsOwn(

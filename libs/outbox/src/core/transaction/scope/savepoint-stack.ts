@@ -55,6 +55,8 @@ const TYPEORM_SAVEPOINT = /^typeorm_(\d+)$/;
 export class SavepointStack {
   /** The whole transaction. */
   readonly root = new Savepoint('');
+  /** True once a part of the transaction has been rolled back. */
+  hasRolledBack = false;
   /** The first entry stands for the savepoints that were set before the library joined the transaction. */
   private readonly stack = [new Savepoint('', this.root, this.root)];
   private readonly losses: { readonly savepoint: Savepoint; readonly cause: unknown }[] = [];
@@ -118,6 +120,7 @@ export class SavepointStack {
 
   /** Removes the savepoint and all newer ones, together with their work. */
   rollBack(savepoint: Savepoint, cause: unknown): void {
+    this.hasRolledBack = true;
     for (const removed of this.stack.splice(this.stack.indexOf(savepoint))) {
       for (const affected of [removed, ...removed.outsideWriters]) {
         if (affected.undone === undefined) this.noteLoss(affected, cause);

@@ -15,6 +15,7 @@ import { committedError, rolledBackError } from '../transaction-errors.js';
 import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
 import { queryCacheHooks } from './query-cache-hooks.js';
+import { withOwnData } from './runner-data.js';
 import { scopeOn } from './runner-hooks.js';
 
 /** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
@@ -132,8 +133,13 @@ function withoutAmbientRunner(method: Method<Manager>, manager: Manager, args: u
 function asOperation(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const scope = scopeOf(manager);
   if (scope === undefined) return method.apply(manager, args);
-  const work = async (): Promise<unknown> => method.apply(manager, args);
-  const isAtomic = manager[OWN_RUNNER] === undefined && (args.length < 2 || Object(args.at(-1)).transaction !== false);
+  const options = args.length < 2 ? {} : Object(args.at(-1));
+  const isOnOwnRunner = manager[OWN_RUNNER] !== undefined;
+  const isAtomic = !isOnOwnRunner && options.transaction !== false;
+  const isInCall = ambientScope(scope.dataSource)?.transaction === scope.transaction;
+  const operation = { hasData: isInCall && Boolean(options.data), inheritsData: isOnOwnRunner };
+  const work = async (): Promise<unknown> =>
+    withOwnData(scope.transaction.runner, operation, () => method.apply(manager, args));
   return scope.admit('operation', {
     open: (open) =>
       isAtomic

@@ -1,4 +1,5 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import { type Opener, runAfterRelease } from '../after-release.js';
 import { currentContext, runWith } from '../ambient-context.js';
 import { currentScopes } from '../scope/scope.js';
 import { leaveToNode } from '../scope/unhandled-rejections.js';
@@ -9,8 +10,9 @@ import { leaveToNode } from '../scope/unhandled-rejections.js';
  *
  * open: the callback is running. ending: it has resolved, and the commit is in progress.
  */
-export class PlainTransaction {
+export class PlainTransaction implements Opener {
   state: 'open' | 'ending' | 'committed' | 'rolled-back' = 'open';
+  afterRelease: Opener['afterRelease'] = [];
   /** Cleared when the transaction ends, because a timer created in the callback would keep the manager in memory. */
   private openManager: EntityManager | undefined;
   private rolledBackManager: WeakRef<EntityManager> | undefined;
@@ -43,6 +45,7 @@ export class PlainTransaction {
     } finally {
       this.openManager = undefined;
       for (const resume of this.waiting.splice(0)) resume();
+      await runAfterRelease(this);
     }
   }
 
@@ -72,6 +75,10 @@ export class PlainTransaction {
 /** The innermost plain transaction of this DataSource around the running code that has not committed. */
 export function enclosingPlainTransaction(dataSource: DataSource): PlainTransaction | undefined {
   return plainTransactions().find((plain) => plain.dataSource === dataSource && plain.state !== 'committed');
+}
+
+export function outermostPlainTransactionOn(runner: QueryRunner): PlainTransaction | undefined {
+  return plainTransactions().findLast(({ openRunner }) => openRunner === runner);
 }
 
 function plainTransactions(): readonly PlainTransaction[] {

@@ -1,31 +1,104 @@
 import { Logger } from '@nestjs/common';
-import type { DataSource } from 'typeorm';
+import type { DataSource, QueryRunner } from 'typeorm';
 import { describeError } from '../../support/log-text.js';
-import type { Around } from '../../support/wrap-method.js';
-import { ambientScope } from '../scope/scope.js';
+import type { Method } from '../../support/wrap-method.js';
+import { afterCommitOf } from '../after-commit.js';
+import { isReadOnlyRunner } from '../scope/late-statements.js';
+import { ambientScope, type Scope } from '../scope/scope.js';
+import type { TrackedTransaction } from '../tracked-transaction.js';
 import { type Hook, hook } from './hook.js';
+import { scopeOn } from './runner-hooks.js';
 
 type Cache = NonNullable<DataSource['queryResultCache']>;
+type StoreArguments = Parameters<Cache['storeInCache']>;
 
-/** Makes removals from TypeORM's query cache use the ambient transaction, in which a cached read has stored its entry. */
+/** Limits the results that one transaction keeps in memory, and the time that storing them adds to its call. */
+const MAX_POSTPONED = 1000;
+
+const instances = new WeakMap<Cache, QueryCacheHooks>();
+
 export function queryCacheHooks(dataSource: DataSource): Hook[] {
   const cache = dataSource.queryResultCache;
   if (cache === undefined) return [];
-  return [hook(cache, 'remove', invalidating(dataSource, 1)), hook(cache, 'clear', invalidating(dataSource, 0))];
+  const hooks = instances.get(cache) ?? new QueryCacheHooks(dataSource, 'queryResultCacheTable' in cache);
+  instances.set(cache, hooks);
+  return [
+    // TypeORM declares these arguments.
+    hook(cache, 'storeInCache', (store, self, args) => hooks.store(store, self, args as StoreArguments)),
+    hook(cache, 'remove', (remove, self, args) => hooks.invalidate(remove, self, args, 1)),
+    hook(cache, 'clear', (clear, self, args) => hooks.invalidate(clear, self, args, 0)),
+  ];
 }
 
-/** @param position of the query runner among the arguments. */
-function invalidating(dataSource: DataSource, position: number): Around<Cache> {
-  return (invalidate, cache, args) => {
-    const scope = ambientScope(dataSource)?.activeOrOutcome();
-    if (args[position] !== undefined || typeof scope !== 'object') return invalidate.apply(cache, args);
+/**
+ * Keeps the uncommitted rows of a call out of TypeORM's query cache, and its cached reads from locking the cache table.
+ *
+ * A result is stored after the commit, unless it may be wrong by then. A cache outside the database gets it at once if
+ * the transaction has written nothing, because an invalidation by another process could come before the commit.
+ */
+class QueryCacheHooks {
+  private invalidations = 0;
+  /** For each transaction: the functions that store its results, by the key of the entry. */
+  private readonly postponed = new WeakMap<TrackedTransaction, Map<string | undefined, () => unknown>>();
+
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly isTable: boolean,
+  ) {}
+
+  store(store: Method<Cache>, cache: Cache, args: StoreArguments): unknown {
+    const [entry, previous, runner] = args;
+    const scope = this.callOn(runner);
+    if (scope === undefined) return store.apply(cache, args);
+    const { transaction } = scope;
+    const { applicationWrites, isOwned } = transaction;
+    const hasOnlyCommittedRows = isOwned && applicationWrites === 0;
+    if (hasOnlyCommittedRows && !this.isTable) return store.apply(cache, args);
+    // After the commit, the name of the table would be resolved without the transaction's search path.
+    const mayUseOtherTable = this.isTable && (!isOwned || transaction.hasChangedSettings);
+    if (mayUseOtherTable || transaction.isOver) return Promise.resolve();
+    const { invalidations } = this;
+    const isCommittedResult = (): boolean =>
+      hasOnlyCommittedRows || (transaction.applicationWrites === applicationWrites && !transaction.stack.hasRolledBack);
+    this.postpone(scope, entry.identifier ?? entry.query, () =>
+      this.invalidations === invalidations && isCommittedResult() ? store.call(cache, entry, previous) : undefined,
+    );
+    return Promise.resolve();
+  }
+
+  /** @param position of the query runner among the arguments. */
+  invalidate(invalidate: Method<Cache>, cache: Cache, args: unknown[], position: number): unknown {
+    const send = (given: unknown[]): unknown => {
+      this.invalidations += 1;
+      return invalidate.apply(cache, given);
+    };
+    const scope = ambientScope(this.dataSource)?.activeOrOutcome();
+    if (args[position] !== undefined || typeof scope !== 'object') return send(args);
     // Invalidate again after the commit, because until then other connections can cache the old value.
     const onCommit = (): void => {
-      Promise.resolve(invalidate.apply(cache, args)).catch((error: unknown) => {
+      Promise.resolve(send(args)).catch((error: unknown) => {
         new Logger('Outbox').warn(`the query cache was not invalidated after the commit: ${describeError(error)}`);
       });
     };
     scope.transaction.onOutcome(scope.currentSavepoint, { onCommit });
-    return invalidate.apply(cache, Object.assign([...args], { [position]: scope.transaction.runner }));
-  };
+    return send(Object.assign([...args], { [position]: scope.transaction.runner }));
+  }
+
+  /** The scope of the call that has read on this runner. Undefined if the read was not part of a call. */
+  private callOn(runner: QueryRunner | undefined): Scope | undefined {
+    const ambient = ambientScope(this.dataSource);
+    const scope = runner && scopeOn(runner);
+    if (scope) return scope.transaction.isOwned || scope.transaction === ambient?.transaction ? scope : undefined;
+    return runner && isReadOnlyRunner(runner) ? ambient : undefined;
+  }
+
+  private postpone(scope: Scope, key: string | undefined, store: () => unknown): void {
+    const stores = this.postponed.get(scope.transaction) ?? new Map<string | undefined, () => unknown>();
+    this.postponed.set(scope.transaction, stores);
+    if (!stores.has(key)) {
+      if (stores.size === MAX_POSTPONED) return;
+      afterCommitOf(scope, 'storing a result in the query cache', () => stores.get(key)?.());
+    }
+    stores.set(key, store);
+  }
 }

@@ -212,6 +212,8 @@ export async function sendStatement(
   const isWrite = !/^\s*select\b/i.test(sql);
   try {
     if (isPlainRead(sql)) return await transaction.order.sendStatement(send);
+    transaction.applicationWrites += 1;
+    transaction.hasChangedSettings ||= names.length > 0;
     if (isWrite) countAtomicWrite();
     if (needsIsolation(sql)) savepoint.noteNeedsIsolation();
     if (SESSION_LOCK.test(sql)) transaction.sessionLocks.add(savepoint);
