@@ -4,6 +4,7 @@ import { methodOf } from '../../core/inbox/inbound-message.js';
 import { findConsumer } from '../../core/inbox/nest/consumer.decorator.js';
 import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
 import { ConfigurationError } from '../../core/support/errors.js';
+import { wrapMethod } from '../../core/support/wrap-method.js';
 import { expressRoutes } from './express-routes.js';
 import { fastifyRoutes } from './fastify-routes.js';
 
@@ -33,19 +34,18 @@ export function enableInboxRoutes(app: INestApplication): void {
   }
   if (hasInboxParser(adapter)) return;
   ENABLED.add(adapter.getInstance());
-  const addRoute = (platform === 'express' ? expressRoutes : fastifyRoutes)(adapter);
+  const addRoute = platform === 'express' ? expressRoutes(adapter, app) : fastifyRoutes(adapter);
   const moduleLimit = largestLimit(app);
   const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.keys()]);
   // Nest calls these adapter methods with the full path (prefix and version) and a handler with the route's metadata.
   for (const method of ['post', 'put', 'patch', 'all'] as const) {
-    const original = adapter[method];
-    adapter[method] = (...args: unknown[]): unknown => {
+    wrapMethod(adapter, method, (original, self, args) => {
       const [path, handler] = args;
-      const register = (): unknown => Reflect.apply(original, adapter, args);
-      return typeof handler === 'function' && hasInboxInterceptor(handler)
-        ? addRoute(register, routeLimit(handler, controllers) ?? moduleLimit, method, path)
-        : register();
-    };
+      const register = (): unknown => original.apply(self, args);
+      if (typeof handler !== 'function') return register();
+      const limit = hasInboxInterceptor(handler) ? (routeLimit(handler, controllers) ?? moduleLimit) : undefined;
+      return addRoute(register, { method, path, handler, limit });
+    });
   }
 }
 

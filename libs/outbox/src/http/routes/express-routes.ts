@@ -1,20 +1,35 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
+import type { INestApplication } from '@nestjs/common';
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
 import { decodeText, FORM, isJson, mediaTypeOf } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
 import { decompress, reportLargeBody } from './inbound-request.js';
 import { parseOnFirstRead } from './lazy-body.js';
+import { RouteFilters } from './route-filters.js';
+import { type Endpoint, type Layer, type RoutedRequest, RoutePredictor } from './route-predictor.js';
 
 type Method = 'post' | 'put' | 'patch' | 'all';
-type RegisterRoute = (register: () => unknown, limit: number, method: Method, path: unknown) => void;
 
-interface Router {
-  readonly stack: { readonly name: string }[];
+/** A route that is being added to the HTTP adapter. */
+export interface NewRoute {
+  readonly method: Method;
+  readonly path: unknown;
+  readonly handler: object;
+  /** The limit of the body. Only an inbox route has one. */
+  readonly limit: number | undefined;
 }
 
-interface Express extends Record<Method, (path: unknown, ...middleware: Middleware[]) => void> {
+/** Calls `register`, which adds the route, and returns its result. */
+export type AddRoute = (register: () => unknown, route: NewRoute) => unknown;
+
+interface Router {
+  readonly stack: Layer[];
+}
+
+interface Express extends Record<Method, (path: unknown, middleware: RouteMiddleware) => void> {
+  use(middleware: RouteMiddleware): void;
   /** The router in Express 4, where reading `router` throws. */
   readonly _router?: Router;
   readonly router: Router;
@@ -29,33 +44,112 @@ export function hasBodyParser(adapter: AbstractHttpAdapter): boolean {
   return router?.stack.some(({ name }) => PARSER_NAME.test(name)) ?? false;
 }
 
-/** Returns a function that registers an inbox route and puts its parser ahead of the application's parsers. */
-export function expressRoutes(adapter: AbstractHttpAdapter): RegisterRoute {
+/** Returns a function that registers a route. The parser of inbox routes is put ahead of the application's parsers. */
+export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplication): AddRoute {
   const express = adapter.getInstance<Express>();
   adapter.use(((_request, _response, next) => next()) satisfies Middleware);
   const { stack } = express._router ?? express.router;
   const marker = stack.at(-1);
+  const predictor = new RoutePredictor(stack, new RouteFilters(app, adapter));
+  const bodies = new InboxBodies(adapter, predictor);
+  let hasInboxRoute = false;
 
-  return (register, limit, method, path) => {
-    const position = stack.findIndex((layer) => layer === marker || PARSER_NAME.test(layer.name));
-    express[method](path, watchResponse, bodyParser(adapter, limit));
-    stack.splice(position, 0, ...stack.splice(-1));
-    register();
+  return (register, { method, path, handler, limit }) => {
+    let endpoint: Endpoint | undefined;
+    if (limit !== undefined && !hasInboxRoute) {
+      hasInboxRoute = true;
+      const position = stack.findIndex((layer) => layer === marker || PARSER_NAME.test(layer.name));
+      express.use((request, response, next) => bodies.readIfExpected(request, response, next));
+      stack.splice(position, 0, ...stack.splice(-1));
+    }
+    if (limit !== undefined) {
+      express[method](path, (request, response, next) => bodies.readIfUnexpected(endpoint, request, response, next));
+    }
+    const result = register();
+    endpoint = predictor.addLast(handler, path, limit);
+    return result;
   };
 }
 
-/** Blocks 2xx responses early, because parser and middleware errors reach the global filters before any guard. */
-const watchResponse: Middleware = (request, response, next) => {
-  if (request.method !== 'OPTIONS') withholdAcknowledgement(response);
-  next();
-};
+type ExpressRequest = IncomingMessage & Request & RoutedRequest;
+type Next = (error?: unknown) => void;
+type RouteMiddleware = (request: ExpressRequest, response: ServerResponse, next: Next) => void;
+
+/** Reads the bodies of requests for inbox routes, and leaves other requests to the application's parsers. */
+class InboxBodies {
+  private readonly parsers = new Map<number, Middleware>();
+  /** The bytes of requests that have the path of an inbox route, but are expected at another route. */
+  private readonly copies = new WeakMap<object, Buffer[]>();
+
+  constructor(
+    private readonly adapter: AbstractHttpAdapter,
+    private readonly predictor: RoutePredictor,
+  ) {}
+
+  readIfExpected(request: ExpressRequest, response: ServerResponse, next: Next): void {
+    const limits = this.predictor.inboxRoutesAt(request).map(({ limit = 0 }) => limit);
+    const limit = limits.length === 0 ? undefined : this.predictor.predict(request)?.limit;
+    if (limit !== undefined) {
+      this.read(limit, request, response, next);
+      return;
+    }
+    if (limits.length > 0) this.copies.set(request, copyOfBody(request, Math.max(...limits)));
+    next();
+  }
+
+  /** A request still reaches an inbox route if middleware changes its version or its host. */
+  readIfUnexpected(route: Endpoint | undefined, request: ExpressRequest, response: ServerResponse, next: Next): void {
+    const chunks = this.copies.get(request);
+    if (
+      chunks === undefined ||
+      route?.limit === undefined ||
+      !route.acceptsHost(request) ||
+      !route.acceptsVersion(request)
+    ) {
+      next();
+      return;
+    }
+    this.copies.delete(request);
+    const { limit } = route;
+    if (chunks.length === 0) {
+      this.read(limit, request, response, next);
+      return;
+    }
+    withholdAcknowledgement(response);
+    decompress(Buffer.concat(chunks), request.headers['content-encoding'], limit).then((bytes) => {
+      request.rawBody ??= bytes;
+      next();
+    }, next);
+  }
+
+  private read(limit: number, request: ExpressRequest, response: ServerResponse, next: Next): void {
+    // Block 2xx responses early, because parser and middleware errors reach the global filters before any guard.
+    if (request.method !== 'OPTIONS') withholdAcknowledgement(response);
+    const parser = this.parsers.get(limit) ?? bodyParser(this.adapter, limit);
+    this.parsers.set(limit, parser);
+    parser(request, response, next);
+  }
+}
+
+/** Collects what others read from the request, until it exceeds the limit. Unlike `on`, `prependListener` reads nothing. */
+function copyOfBody(request: IncomingMessage, limit: number): Buffer[] {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  request.prependListener('data', (chunk: Buffer | string) => {
+    if (length > limit) return;
+    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, request.readableEncoding ?? undefined) : chunk;
+    chunks.push(bytes);
+    length += bytes.length;
+  });
+  return chunks;
+}
 
 interface Request extends Pick<IncomingMessage, 'headers' | 'method' | 'url'> {
   body?: unknown;
   rawBody?: Buffer;
 }
 
-type Middleware = (request: Request, response: ServerResponse, next: (error?: unknown) => void) => void;
+type Middleware = (request: Request, response: ServerResponse, next: Next) => void;
 
 const TEXT_TYPE = /^text\/|[/+]xml$/;
 

@@ -4,6 +4,7 @@ import { quoteRoundedNumbers } from '../../core/event/json.js';
 import type { PlatformResponse } from '../../core/support/rewrite-status.js';
 import { decodeText, isJson } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
+import type { AddRoute } from './express-routes.js';
 import { decompress, headerOf, type InboundRequest, mediaTypeOfRequest, reportLargeBody } from './inbound-request.js';
 import { parseOnFirstRead, UNPARSED } from './lazy-body.js';
 
@@ -25,11 +26,12 @@ interface Fastify {
 const MEDIA_TYPE = /^[\w!#$%&'*+.^`|~-]+\/[\w!#$%&'*+.^`|~-]+\s*(;|$)/;
 
 /** Returns a function that registers an inbox route in a plugin, because Fastify scopes parsers to plugins. */
-export function fastifyRoutes(adapter: AbstractHttpAdapter): (register: () => unknown, bodyLimit: number) => void {
+export function fastifyRoutes(adapter: AbstractHttpAdapter): AddRoute {
   const root = adapter.getInstance<Fastify>();
   const parseJson = root.getDefaultJsonParser('remove', 'remove');
 
-  return (register, bodyLimit) => {
+  return (register, { limit: bodyLimit }) => {
+    if (bodyLimit === undefined) return register();
     const parser = bodyParser(parseJson, bodyLimit);
     root.register(async (scope) => {
       scope.removeAllContentTypeParsers();
@@ -50,6 +52,7 @@ export function fastifyRoutes(adapter: AbstractHttpAdapter): (register: () => un
         adapter.setInstance(root);
       }
     });
+    return undefined;
   };
 }
 
