@@ -32,8 +32,22 @@ export async function closeClient(client: Redis | Cluster): Promise<void> {
   if (client.status !== 'end') client.disconnect();
 }
 
+/** The clients that must not reconnect, their options, and the strategies that prevent it. */
+const DISABLED = new WeakSet<object>();
+
+/** `duplicate()` copies the options, so another client that has received this strategy gets the original one. */
 function disableReconnection(client: Redis | Cluster): void {
-  Object.assign(client.options, { [client.isCluster ? 'clusterRetryStrategy' : 'retryStrategy']: () => null });
+  const option = client.isCluster ? 'clusterRetryStrategy' : 'retryStrategy';
+  const original: unknown = Reflect.get(client.options, option);
+  // ioredis calls a strategy as a method of the options, or of the cluster.
+  DISABLED.add(client).add(client.options);
+  if (DISABLED.has(Object(original))) return;
+  function strategy(this: object | undefined, ...args: unknown[]): unknown {
+    const isCopy = this !== undefined && !DISABLED.has(this);
+    return isCopy && typeof original === 'function' ? original.apply(this, args) : null;
+  }
+  DISABLED.add(strategy);
+  Reflect.set(client.options, option, strategy);
 }
 
 async function untilReady(client: Redis | Cluster): Promise<void> {
