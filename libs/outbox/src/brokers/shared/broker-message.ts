@@ -88,6 +88,8 @@ export interface BrokerAdapter {
 
 /** What an adapter knows about the guarded handlers of its server. It is complete when the server listens. */
 export interface GuardedServer {
+  /** The patterns of all of the server's guarded handlers. */
+  readonly patterns: ReadonlySet<unknown>;
   /** The patterns of the server's guarded event handlers. */
   readonly eventPatterns: ReadonlySet<unknown>;
   readonly inboxes: ReadonlySet<InboxServices>;

@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http';
+import { wrapMethod } from './wrap-method.js';
 
 /** A response of Express, or a reply of Fastify. */
 export type PlatformResponse = ServerResponse | { readonly raw: ServerResponse };
@@ -6,6 +7,9 @@ export type PlatformResponse = ServerResponse | { readonly raw: ServerResponse }
 /** Replaces the status when the headers are written, which is after every interceptor and exception filter. */
 export function rewriteStatus(response: PlatformResponse, rewrite: (status: number) => number): void {
   const raw = 'raw' in response ? response.raw : response;
-  const { writeHead } = raw;
-  raw.writeHead = (status: number, ...rest: unknown[]) => Reflect.apply(writeHead, raw, [rewrite(status), ...rest]);
+  wrapMethod(
+    raw,
+    'writeHead',
+    (writeHead, self, [status, ...rest]) => writeHead.call(self, rewrite(status as number), ...rest), // Node validates the status
+  );
 }

@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { AbstractHttpAdapter, HttpAdapterHost } from '@nestjs/core';
 import { ConfigurationError } from '../../core/support/errors.js';
+import { wrapMethod } from '../../core/support/wrap-method.js';
 import type { WebhookVerifierOptions } from '../../formats/webhook-verifier.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { hasBodyParser } from './express-routes.js';
@@ -63,11 +64,11 @@ export class RawBodyWatch {
   }
 
   private observe(adapter: AbstractHttpAdapter): void {
-    const register = adapter.registerParserMiddleware;
-    adapter.registerParserMiddleware = (prefix?: string, rawBody?: boolean): unknown => {
+    wrapMethod(adapter, 'registerParserMiddleware', (register, self, args) => {
+      const [, rawBody] = args;
       // A parser of the application may keep the bytes itself.
       this.discardsBodies = !rawBody && !hasInboxParser(adapter) && !hasBodyParser(adapter);
-      return register.call(adapter, prefix, rawBody);
-    };
+      return register.apply(self, args);
+    });
   }
 }

@@ -3,6 +3,7 @@ import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../..
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
 import { bodyOf, headerTexts, type RawMessage } from '../../../formats/message.js';
 import type { BrokerAdapter, BrokerMessage } from '../../shared/broker-message.js';
+import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js';
 
 /** Members that identify the servers which provide raw message bytes: the library's, RabbitMQ's and Kafka's. */
 const OTHER_SERVERS = ['health', 'setupChannel', 'groupId'];
@@ -49,7 +50,7 @@ function natsHeaders(context: Context): RawMessage['headers'] {
 
 /** The members of Nest's TCP, Redis and NATS servers that parse a packet. */
 export interface ParsingServer {
-  deserializer?: { deserialize(value: unknown, options?: unknown): { readonly data?: unknown } | undefined };
+  deserializer?: { deserialize(...args: unknown[]): { readonly data?: unknown } | undefined };
   parseMessage?(text: string): unknown;
   getSocketInstance?(socket: unknown): { emitMessage(text: string): void };
 }
@@ -68,29 +69,28 @@ function keepPacketTexts(server: ParsingServer): void {
   let current: string | undefined;
   const noting =
     (parse: (text: string) => unknown) =>
-    (text: string): unknown => {
-      current = text;
-      return parse(text);
+    (...args: [text: string]): unknown => {
+      [current] = args;
+      return parse(...args);
     };
   // The Redis server has `parseMessage`, and the TCP server has `getSocketInstance`.
   if (server.parseMessage) wrapMethod(server, 'parseMessage', noting);
   if (server.getSocketInstance) {
-    wrapMethod(server, 'getSocketInstance', (getSocketInstance) => (connection) => {
-      const socket = getSocketInstance(connection);
+    wrapMethod(server, 'getSocketInstance', (getSocketInstance) => (...args) => {
+      const socket = getSocketInstance(...args);
       wrapMethod(socket, 'emitMessage', noting);
       return socket;
     });
   }
-  server.deserializer = {
-    deserialize(value, options) {
-      // NATS passes the bytes, or since Nest 12 the message that holds them.
-      const sent = current ?? [value, Object(value).data].find(ArrayBuffer.isView);
-      current = undefined;
-      const packet = deserializer.deserialize(value, options);
-      PACKETS.set(Object(packet?.data), sent);
-      return packet;
-    },
-  };
+  server.deserializer = withDeserialize(deserializer, (...args) => {
+    const [value] = args;
+    // NATS passes the bytes, or since Nest 12 the message that holds them.
+    const sent = current ?? [value, Object(value).data].find(ArrayBuffer.isView);
+    current = undefined;
+    const packet = deserializer.deserialize(...args);
+    PACKETS.set(Object(packet?.data), sent);
+    return packet;
+  });
 }
 
 /** Serializes the data. If parsing changed a value, returns the original text, so it is read or parked intact. */

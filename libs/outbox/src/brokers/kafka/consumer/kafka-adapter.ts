@@ -39,20 +39,22 @@ function isKafkaServer(server: object): server is KafkaServer {
 }
 
 function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
-  const subscription = new KafkaSubscription(server, guarded.eventPatterns);
+  const subscription = new KafkaSubscription(server, guarded);
   let watch: ConsumerWatch | undefined;
   guarded.reportHealth(
     `Kafka group "${server.groupId}"`,
     () => watch?.state ?? { state: 'down', reason: 'not running' },
   );
 
-  wrapMethod(server, 'bindEvents', (bindEvents) => (consumer) => {
-    const consume = (): Promise<void> => subscription.subscribe(consumer, () => bindEvents(consumer));
+  wrapMethod(server, 'bindEvents', (bindEvents) => (...args) => {
+    const [consumer] = args;
+    const consume = (): Promise<void> => subscription.subscribe(consumer, () => bindEvents(...args));
     watch = new ConsumerWatch(server, consumer, consume);
     return consume();
   });
 
-  wrapMethod(server, 'handleMessage', (handleMessage) => async (delivery) => {
+  wrapMethod(server, 'handleMessage', (handleMessage) => async (...args) => {
+    const [delivery] = args;
     await confirmMembership(delivery, failedCommitOf(server.consumer));
     // KafkaJS sends heartbeats only between messages, so a slow handler would be expelled from its group. An error, such as
     // a rebalance, recurs at KafkaJS's own heartbeat after this message and is handled there.
@@ -60,16 +62,16 @@ function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
     const heartbeats = setInterval(() => delivery.heartbeat().catch(() => undefined), intervalMs).unref();
     try {
       await subscription.commitStartOffset(delivery);
-      return await handleMessage(delivery);
+      return await handleMessage(...args);
     } finally {
       clearInterval(heartbeats);
     }
   });
 
-  wrapMethod(server, 'close', (close) => () => {
+  wrapMethod(server, 'close', (close) => (...args) => {
     watch?.stop();
     watch = undefined;
-    return close();
+    return close(...args);
   });
 
   if (server.parser) keepOriginalRecords(server.parser);
@@ -99,10 +101,10 @@ class KafkaSubscription {
   private readonly fromBeginning: boolean | undefined;
   private readonly committedPartitions = new Set<string>();
 
-  /** @param topics of the guarded event handlers. Other topics keep the default, because nothing deduplicates them. */
+  /** @param guarded has the inbox's topics. Other topics keep the default, because nothing deduplicates them. */
   constructor(
     private readonly server: KafkaServer,
-    private readonly topics: ReadonlySet<unknown>,
+    private readonly guarded: GuardedServer,
   ) {
     this.fromBeginning = server.options.subscribe?.fromBeginning;
     if (this.fromBeginning !== false) return;
@@ -113,25 +115,47 @@ class KafkaSubscription {
 
   /** Replaces `consumer.subscribe` while `bindEvents` runs. */
   async subscribe(consumer: KafkaConsumer, bindEvents: () => Promise<void>): Promise<void> {
-    const original = consumer.subscribe;
-    wrapMethod(consumer, 'subscribe', (subscribe) => async (subscription) => {
-      await untilTopicsExist(() => subscribe(subscription));
-      const topics = subscription.topics.filter((topic) => this.topics.has(topic));
-      if (this.fromBeginning === undefined) await subscribe({ topics, fromBeginning: true });
+    const original = Object.getOwnPropertyDescriptor(consumer, 'subscribe');
+    let isBinding = true;
+    wrapMethod(consumer, 'subscribe', (subscribe) => (...args) => {
+      return isBinding ? this.subscribeFromBeginning(subscribe, args) : subscribe(...args);
     });
+    const wrapper = consumer.subscribe;
     try {
-      await bindEvents();
+      return await bindEvents();
     } finally {
-      consumer.subscribe = original;
+      isBinding = false;
+      // Keep a patch that was put on top of the wrapper meanwhile.
+      if (consumer.subscribe === wrapper) {
+        if (original) Object.defineProperty(consumer, 'subscribe', original);
+        else Reflect.deleteProperty(consumer, 'subscribe');
+      }
     }
+  }
+
+  private async subscribeFromBeginning(
+    subscribe: KafkaConsumer['subscribe'],
+    args: Parameters<KafkaConsumer['subscribe']>,
+  ): Promise<void> {
+    const result = await untilTopicsExist(() => subscribe(...args));
+    const [subscription] = args;
+    const topics = (subscription.topics ?? [subscription.topic]).filter((one) => this.guarded.eventPatterns.has(one));
+    if (this.fromBeginning === undefined && topics.length > 0) await subscribe({ topics, fromBeginning: true });
+    return result;
   }
 
   /** With `fromBeginning: false`, commits a partition's position before its first message is handled. */
   async commitStartOffset({ topic, partition, message }: KafkaDelivery): Promise<void> {
     const name = `${topic} ${partition}`;
-    if (this.fromBeginning !== false || this.committedPartitions.has(name)) return;
+    if (this.fromBeginning !== false || this.committedPartitions.has(name) || !this.isGuarded(topic)) return;
     await this.server.consumer?.commitOffsets([{ topic, partition, offset: message.offset }]);
     this.committedPartitions.add(name);
+  }
+
+  private isGuarded(topic: string): boolean {
+    return [...this.guarded.patterns].some((one) =>
+      one instanceof RegExp ? topic.search(one) >= 0 : String(one) === topic,
+    );
   }
 }
 

@@ -17,7 +17,7 @@ export interface KafkaCrash {
 export interface KafkaConsumer {
   connect(): Promise<void>;
   disconnect(): Promise<void>;
-  subscribe(subscription: { topics: (string | RegExp)[]; fromBeginning?: boolean }): Promise<void>;
+  subscribe(subscription: { topics?: unknown[]; topic?: unknown; fromBeginning?: boolean }): Promise<void>;
   commitOffsets(offsets: KafkaPosition[]): Promise<void>;
   seek(position: KafkaPosition): void;
   pause(partitions: { topic: string; partitions: number[] }[]): void;
@@ -72,8 +72,9 @@ const ORIGINALS = new WeakMap<KafkaRecord, { readonly original: KafkaRecord; rea
 
 /** Keeps unparsed records: Nest parses JSON values and headers, which rounds numbers and replaces invalid UTF-8. */
 export function keepOriginalRecords(parser: KafkaParser): void {
-  wrapMethod(parser, 'parse', (parse) => (original) => {
-    const parsed = parse(original);
+  wrapMethod(parser, 'parse', (parse) => (...args) => {
+    const [original] = args;
+    const parsed = parse(...args);
     ORIGINALS.set(parsed, { original, parsed: { value: parsed.value, headers: { ...parsed.headers } } });
     return parsed;
   });

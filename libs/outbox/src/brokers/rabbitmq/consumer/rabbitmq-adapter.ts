@@ -14,6 +14,7 @@ import {
   toRawMessage,
 } from '../../../formats/message.js';
 import { type BrokerAdapter, type BrokerMessage, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
+import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js';
 import { AggregateQueues, RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from './cloud-event-deserializer.js';
 
@@ -52,27 +53,27 @@ function isRabbitmqServer(server: object): server is RabbitmqServer {
 
 /** Nest drops every message that has no handler. This parks such a message instead if it has no event type. */
 function routeEveryMessage(server: RabbitmqServer, guarded: GuardedServer): void {
-  // Wrap the deserializer instead of modifying it, because the application may use it for other servers too.
   const { deserializer } = server;
-  server.deserializer = { deserialize: (value, properties) => deserialize(server, deserializer, value, properties) };
+  server.deserializer = withDeserialize(deserializer, (...args) => deserialize(server, deserializer, args));
 
-  wrapMethod(server, 'handleEvent', (handleEvent) => (pattern, packet, context) => {
+  wrapMethod(server, 'handleEvent', (handleEvent) => (...args) => {
+    const [pattern, , context] = args;
     if (!server.getHandlerByPattern(pattern)) {
       if (pattern === UNREADABLE) return park(guarded.firstHandler(), context);
       guarded.firstHandler().inbox.health.countIgnored();
     }
-    return handleEvent(pattern, packet, context);
+    return handleEvent(...args);
   });
 }
 
 async function deserialize(
   server: RabbitmqServer,
   deserializer: RabbitmqServer['deserializer'],
-  value: unknown,
-  properties: AmqpMessage['properties'],
+  args: Parameters<RabbitmqServer['deserializer']['deserialize']>,
 ): Promise<Packet> {
+  const [value, properties] = args;
   try {
-    const packet = await deserializer.deserialize(value, properties);
+    const packet = await deserializer.deserialize(...args);
     if (isRoutable(server, packet)) return packet;
   } catch (error) {
     new Logger('Inbox').error(logLine('the deserializer failed', { error: describeError(error) }));
@@ -158,7 +159,7 @@ export class RabbitmqMessage implements BrokerMessage {
 const OUTAGE_POLL_MS = 250;
 
 /** The members of an amqplib channel that are used here. */
-export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => void> {
+export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
   checkQueue(queue: string): Promise<unknown>;
 }
@@ -168,7 +169,7 @@ interface SubscribingServer {
   readonly queue: string;
   readonly options: { readonly noAssert?: boolean; readonly queueOptions?: { readonly noAssert?: boolean } };
   readonly server: { readonly connection?: { close(): Promise<void> } } | null;
-  setupChannel(channel: Channel, onReady: () => void): Promise<void>;
+  setupChannel(channel: Channel, onReady: () => void): Promise<unknown>;
 }
 
 const CLOSING = new WeakMap<object, AbortSignal>();
@@ -188,7 +189,8 @@ function keepSubscribed(server: SubscribingServer, guarded: GuardedServer): void
   let hasSubscribed = false;
   guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
 
-  wrapMethod(server, 'setupChannel', (setUp) => async (channel, onReady) => {
+  wrapMethod(server, 'setupChannel', (setUp) => async (...args) => {
+    const [channel] = args;
     settleOnce(channel);
     const connection = server.server?.connection;
     const closed = new AbortController();
@@ -206,22 +208,24 @@ function keepSubscribed(server: SubscribingServer, guarded: GuardedServer): void
     });
     const onError = (error: unknown): void => reconnect(describeError(error));
     if (!hasSubscribed) {
-      await setUp(channel, onReady);
+      const result = await setUp(...args);
       channel.on('error', onError);
       hasSubscribed = true;
       problem = undefined;
-      return;
+      return result;
     }
     channel.on('error', onError);
-    if (!(await untilDatabaseIsBack(guarded, closed.signal))) return;
+    if (!(await untilDatabaseIsBack(guarded, closed.signal))) return undefined;
     try {
       // Nest does not await `consume()`; on a missing queue it would be an unhandled rejection.
       const { noAssert = server.options.queueOptions?.noAssert } = server.options;
       if (noAssert && server.queue !== '') await channel.checkQueue(server.queue);
-      await setUp(channel, onReady);
+      const result = await setUp(...args);
       problem = undefined;
+      return result;
     } catch (error) {
       if (!closed.signal.aborted) onError(error);
+      return undefined;
     }
   });
 }
@@ -245,8 +249,10 @@ function settleOnce(channel: Channel): void {
   const settled = new WeakSet<object>();
   for (const method of ['ack', 'nack', 'reject'] as const) {
     wrapMethod(channel, method, (settle) => (message, ...flags) => {
-      if (!settled.has(message)) settle(message, ...flags);
+      if (settled.has(message)) return undefined;
+      const result = settle(message, ...flags);
       settled.add(message);
+      return result;
     });
   }
 }

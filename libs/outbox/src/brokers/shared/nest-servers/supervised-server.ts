@@ -8,6 +8,7 @@ import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
 import { runDetached, runIsolated } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
+import { wrapMethod as wrapPrototypeMethod } from '../../../core/support/wrap-method.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
 import { AggregateQueues } from '../retry-loop.js';
 import { type NestHandler, Route } from './route.js';
@@ -15,7 +16,7 @@ import { type NestHandler, Route } from './route.js';
 /** The members of Nest's `Server` that are used here, and the optional one of the library's servers. */
 interface MicroserviceServer {
   readonly transportId?: unknown;
-  addHandler(pattern: unknown, handler: NestHandler, isEventHandler?: boolean, extras?: unknown): void;
+  addHandler(pattern: unknown, handler: NestHandler, ...rest: [isEventHandler?: boolean, extras?: unknown]): unknown;
   listen(...args: unknown[]): unknown;
   stopReceiving?(): void;
 }
@@ -54,6 +55,7 @@ export async function superviseServers(
  * and after its interceptors. Events go through a RetryLoop, and requests through a BrokerRequest.
  */
 class SupervisedServer {
+  private readonly patterns = new Set<unknown>();
   private readonly eventPatterns = new Set<unknown>();
   private readonly inboxes = new Set<InboxServices>();
   private readonly registrations: Registration[] = [];
@@ -67,17 +69,20 @@ class SupervisedServer {
   ) {}
 
   wrapHandlers(): void {
-    wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, isEventHandler, extras) => {
+    wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, ...rest) => {
+      const [isEventHandler, extras] = rest;
       const own: Registration = { isEvent: isEventHandler === true, members: [] };
       // Nest sets `next` on the function that it is given, and the handler reads it. A proxy forwards that write.
-      const proxy = new Proxy(handler, { apply: (_, __, args) => this.receive(own, handler, args) });
-      addHandler(pattern, proxy, isEventHandler, extras);
+      const proxy = new Proxy(handler, { apply: (_, self, args) => this.receive(own, handler, self, args) });
+      const result = addHandler(pattern, proxy, ...rest);
       const registration = this.registrations.find(({ members }) => members.at(-1)?.call.next === proxy) ?? own;
       if (registration === own) this.registrations.push(own);
       const methods = this.handlers.guardedMethods.filter((method) => isRegisteredAs(method, pattern, extras));
       registration.members.push({ call: handler, methods });
+      if (methods.length > 0) this.patterns.add(pattern);
       if (methods.length > 0 && registration.isEvent) this.eventPatterns.add(pattern);
       for (const method of methods) this.guard(method);
+      return result;
     });
   }
 
@@ -99,6 +104,7 @@ class SupervisedServer {
           runDetached(() => listen(...args)),
     );
     const guarded: GuardedServer = {
+      patterns: this.patterns,
       eventPatterns: this.eventPatterns,
       inboxes: this.inboxes,
       firstHandler: () => this.handlers.require(first),
@@ -108,12 +114,13 @@ class SupervisedServer {
   }
 
   /** A message keeps the async context in which its client delivers it, because tracing libraries put its span there. */
-  private receive(registration: Registration, handler: NestHandler, args: unknown[]): Promise<unknown> {
+  private receive(registration: Registration, handler: NestHandler, self: unknown, args: unknown[]): Promise<unknown> {
+    if (this.inboxes.size === 0) return handler.apply(self, args);
     const [data, context] = args;
     const isGuarded = registration.members.some(({ methods }) => methods.length > 0);
     const broker = isGuarded ? this.brokerMessageOf(context, data) : undefined;
     // If the server is not supported, InboxGuard reports that.
-    if (broker === undefined) return runIsolated(() => handler(...args));
+    if (broker === undefined) return runIsolated(() => handler.apply(self, args));
 
     registration.route ??= this.routeOf(registration);
     const { route, isEvent } = registration;
@@ -163,11 +170,11 @@ async function recordNewServers(): Promise<void> {
   const prototype = await loadPrototype();
   if (prototype === undefined || WRAPPED.has(prototype)) return;
   WRAPPED.add(prototype);
-  const { createServer } = prototype;
-  prototype.createServer = function (config) {
-    createServer.call(this, config);
-    REGISTRIES.get(this.container.getModules())?.next(this.serverInstance ?? this.server);
-  };
+  wrapPrototypeMethod(prototype, 'createServer', (createServer, self, args) => {
+    const result = createServer.apply(self, args);
+    REGISTRIES.get(self.container.getModules())?.next(self.serverInstance ?? self.server);
+    return result;
+  });
 }
 
 async function loadPrototype(): Promise<Microservice | undefined> {
