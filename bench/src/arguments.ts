@@ -40,6 +40,7 @@ export function usage(known: readonly { readonly id: string; readonly title: str
 ${known.map(({ id, title }) => `  ${id.padEnd(22)} ${(numberedIdOf(id) ?? '').padEnd(4)} ${title}`).join('\n')}
 
 Set DATABASE_URL to use an existing server instead of the embedded one. Temporary databases are created there.
+Set BENCH_OTHER_NODE to the path of a second Node binary, and unrelated-find measures that one too.
 The exit status is 0 even if a target is missed, 1 if a benchmark fails, and 2 for an invalid argument.
 `;
 }

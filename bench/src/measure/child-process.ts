@@ -14,10 +14,15 @@ export interface Child {
  * Forks one of the programs in `processes`, without the arguments of this one.
  *
  * @param program Name of its file, without the ending.
+ * @param execPath The Node binary; by default the one that runs this process.
  */
-export function startProcess(program: string, args: readonly string[] = []): Child {
+export function startProcess(
+  program: string,
+  args: readonly string[] = [],
+  { execPath = process.execPath }: { readonly execPath?: string } = {},
+): Child {
   const file = new URL(`../processes/${program}.js`, import.meta.url);
-  const child = fork(file, args, { execArgv: [], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
+  const child = fork(file, args, { execPath, execArgv: [], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   return {
     next: () =>

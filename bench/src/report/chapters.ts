@@ -24,6 +24,12 @@ With several writers, a duration is the elapsed time divided by the number of tr
     ids: ['emit-cost'],
   },
   {
+    title: 'What does the library cost code that does not use it?',
+    text: `The library patches TypeORM, and keeps the current transaction in an \`AsyncLocalStorage\`. Both also affect other queries,
+so the table separates their shares.`,
+    ids: ['unrelated-find'],
+  },
+  {
     title: 'How fast are customer webhooks?',
     text: 'The [module](guides/sending-webhooks.md) also stores a message for each endpoint, reads the endpoint before each request, and logs the attempt.',
     ids: ['webhook-rate'],
@@ -96,7 +102,7 @@ state is restored before each round, and payloads are about 300 bytes. Benchmark
 figures only within one table. The samples are in \`bench/results.json\`.`;
 
 export const NOT_MEASURED = `- Separate machines. A delay on loopback stands in for a network.
-- Other disks, and other versions of Node or PostgreSQL.
+- Other disks, and versions of Node or PostgreSQL that this page does not name.
 - PgBouncer, replication, and a database with other load.
 - \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.`;
 

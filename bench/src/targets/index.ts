@@ -28,6 +28,7 @@ import { scheduled } from './scheduled.js';
 import { sizing } from './sizing.js';
 import { slowReceiverBacklog, slowReceiverLatency } from './slow-receiver.js';
 import type { Target } from './target.js';
+import { unrelatedFind } from './unrelated-find.js';
 import { webhookLog } from './webhook-log.js';
 import { webhookBacklog, webhookRate } from './webhook-rate.js';
 import { defaultListener, wholeJob } from './whole-job.js';
@@ -48,6 +49,7 @@ export const targets: readonly Target[] = [
   latency,
   emit,
   emitOverhead,
+  unrelatedFind,
   scheduled,
   eventSearch,
   webhookLog,

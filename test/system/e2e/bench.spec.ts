@@ -54,6 +54,17 @@ describe('the benchmark command', () => {
     600_000,
   );
 
+  it('measures an unrelated find() with the library, with an AsyncLocalStorage alone, and with neither', async () => {
+    const child = start(['--quick', '--only', 'unrelated-find', '--json']);
+    expect(await child.exited, child.lines.join('\n')).toBe(0);
+    const { parts } = JSON.parse(await child.waitForLine(/^\{"unrelated-find"/))['unrelated-find'];
+    const node = `Node ${Number.parseInt(process.versions.node, 10)}`;
+    for (const name of ['library', 'AsyncLocalStorage alone', 'control']) {
+      expect(parts[`${node}, ${name}`].ratio).toBeGreaterThan(0);
+    }
+    expect(await leftBehind()).toEqual([]);
+  }, 300_000);
+
   it('runs the whole-job benchmark for every implementation', async () => {
     const child = start(['--quick', '--only', 'whole-job', '--json']);
     expect(await child.exited, child.lines.join('\n')).toBe(0);
