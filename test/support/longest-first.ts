@@ -11,6 +11,7 @@ const LONGEST = [
   'test/system/faults/endurance.spec.ts',
   'test/system/e2e/bench.spec.ts',
   'test/core/transaction/model/transaction-model.spec.ts',
+  'test/core/transaction/differential/',
   'test/system/faults/crashing-message.spec.ts',
   'test/system/e2e/demo.spec.ts',
   'test/system/e2e/golevelup.spec.ts',
