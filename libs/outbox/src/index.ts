@@ -124,6 +124,7 @@ export {
   UnserializablePayloadError,
   UpkeepPostponedError,
 } from './core/support/errors.js';
+export { afterCommit } from './core/transaction/after-commit.js';
 export { outsideTransaction } from './core/transaction/ambient-context.js';
 export type { IsolationLevel } from './core/transaction/owned-transaction.js';
 export type { CurrentManager } from './core/transaction/transaction-context.js';

@@ -36,7 +36,7 @@ import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 import { markExternalSql } from './core/dispatch/queue/destinations.sql.js';
 import { ShutdownHooksCheck } from './core/dispatch/shutdown-hooks-check.js';
 import { markUnconfigured } from './core/dispatch/unconfigured.js';
-import { EmitsEventExplorer } from './core/emit/emits-event.decorator.js';
+import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
 import { OutboxService } from './core/emit/outbox.service.js';
 import { OutboxQueue } from './core/emit/outbox-queue.js';
 import { SilentChangeDetector } from './core/emit/silent-change-detector.js';

@@ -1,15 +1,16 @@
 import type { StandardSchema } from '../event/event-schema.js';
 import 'reflect-metadata';
-import { Inject, type InjectionToken, type OnModuleInit } from '@nestjs/common';
-import type { DiscoveryService } from '@nestjs/core';
+import { Inject, type InjectionToken } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import type { ResolvedOptions } from '../config/resolved-options.js';
 import { outboxToken } from '../config/tokens.js';
 import { type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
+import type { CallWatch } from '../transaction/watch/call-watch.js';
+import type { WatchedCall } from '../transaction/watch/warnings.js';
+import { watchCall } from '../transaction/watch/watched-calls.js';
 import { type Emission, OutboxService } from './outbox.service.js';
-import { adviseOnRoute, EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
+import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
 
 /** The result of a mapping: an event, its fields, a list of either, or nothing to emit no event. */
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
@@ -69,6 +70,7 @@ export function EmitsEvent(
     const spec: EmitsEventSpec = {
       eventClass,
       map: (map as EmitsEventSpec['map'] | undefined) ?? ((result) => result),
+      storesResult: map === undefined,
       options,
       className: target.constructor.name,
       method: String(member),
@@ -90,13 +92,12 @@ export function EmitsEvent(
 function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapped {
   const wrapper: Wrapped = async function (...args) {
     const outbox = requireOutbox(this?.[property], specs);
-    return outbox.runEmitting(args.filter(isEntityManager), async () => {
-      const result = await method.apply(this, args);
-      return {
-        result,
-        emissions: specs.map((spec) => emissionOf(spec, result, args)),
-      };
-    });
+    return outbox.runEmitting(args.filter(isEntityManager), () =>
+      watchCall(watchedCallOf(specs), async (watch) => {
+        const result = await method.apply(this, args);
+        return { result, emissions: specs.map((spec) => watchedEmissionOf(spec, result, args, watch)) };
+      }),
+    );
   };
   Object.defineProperties(wrapper, {
     name: { value: method.name, configurable: true },
@@ -172,10 +173,11 @@ function isEntityManager(value: unknown): value is EntityManager {
 }
 
 /** The arguments of one `@EmitsEvent`, and the method that it decorates. */
-interface EmitsEventSpec {
+export interface EmitsEventSpec {
   readonly eventClass: EventClass;
   /** Maps the method's result and arguments to a MappedEvent. */
   readonly map: (result: unknown, ...args: unknown[]) => unknown;
+  readonly storesResult: boolean;
   readonly options: ComputedEmitsEventOptions<never>;
   readonly className: string;
   readonly method: string;
@@ -200,11 +202,34 @@ function addSpec(prototype: object, spec: EmitsEventSpec): void {
 }
 
 /** All declarations of a class, inherited ones included. */
-function specsOf(prototype: object): readonly EmitsEventSpec[] {
+export function specsOf(prototype: object): readonly EmitsEventSpec[] {
   return (Reflect.getMetadata(SPECS, prototype) as readonly EmitsEventSpec[] | undefined) ?? [];
 }
 
 const OPTIONS = Object.keys(EMIT_OPTION_NAMES) as (keyof EmitOptions)[]; // Object.keys forgets the type of the keys
+
+function watchedCallOf(specs: readonly EmitsEventSpec[]): WatchedCall {
+  const [spec] = specs;
+  return {
+    kind: 'method',
+    name: `${spec?.className}.${spec?.method}()`,
+    method: specs,
+    event: spec?.eventClass.name,
+    storesResult: specs.some(({ storesResult }) => storesResult),
+  };
+}
+
+function watchedEmissionOf(
+  spec: EmitsEventSpec,
+  result: unknown,
+  args: readonly unknown[],
+  watch: CallWatch | undefined,
+): Emission {
+  const emission = emissionOf(spec, result, args);
+  if (emission.events.length > 0) watch?.noteEvent(spec.eventClass.name);
+  if (spec.storesResult) watch?.checkPayload(result, spec.eventClass.name, spec);
+  return emission;
+}
 
 /** The events of one declaration with their options. Option functions are not called if there is no event. */
 function emissionOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): Emission {
@@ -254,30 +279,5 @@ function construct(eventClass: EventClass, spec: EmitsEventSpec): object {
       `@EmitsEvent(${eventClass.name}) on ${spec.className}.${spec.method}: the class cannot be constructed without arguments. Return an instance from the mapping.`,
       error,
     );
-  }
-}
-
-/** Fails startup if a method with `@EmitsEvent` emits an event that has no route. */
-export class EmitsEventExplorer implements OnModuleInit {
-  constructor(
-    private readonly discovery: DiscoveryService,
-    private readonly options: ResolvedOptions,
-    private readonly dataSource: InjectionToken | undefined,
-  ) {}
-
-  onModuleInit(): void {
-    const token = outboxToken(OutboxService, this.dataSource);
-    for (const { metatype } of [...this.discovery.getProviders(), ...this.discovery.getControllers()]) {
-      if (typeof metatype !== 'function' || typeof metatype.prototype !== 'object' || metatype.prototype === null)
-        continue;
-      for (const spec of specsOf(metatype.prototype)) {
-        const { type } = requireEventDefinition(spec.eventClass);
-        if (outboxToken(OutboxService, spec.options.dataSource) !== token || this.options.routes.destinationsOf(type))
-          continue;
-        throw new ConfigurationError(
-          `${spec.className}.${spec.method}() emits "${type}" (${spec.eventClass.name}), but no route names it. ${adviseOnRoute(type, this.options)}`,
-        );
-      }
-    }
   }
 }

@@ -20,6 +20,8 @@ import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
+import type { WatchedCall } from '../transaction/watch/warnings.js';
+import { noteEvent, watchCall } from '../transaction/watch/watched-calls.js';
 import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, prepareEvents, storeOptionsOf } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
 import {
@@ -29,6 +31,8 @@ import {
   type StorableEvent,
   type StoreOptions,
 } from './store/event-store.js';
+
+const TRANSACTION: WatchedCall = { kind: 'transaction', name: 'a callback of outbox.transaction()' };
 
 /**
  * Stores events in the transaction of the business change: both commit, or neither does.
@@ -148,7 +152,7 @@ export class OutboxService {
     options: { readonly isolation?: IsolationLevel } = {},
   ): Promise<T> {
     this.unknownTransactionOptions.warnAbout(options);
-    return this.context.run(work, { isolation: options.isolation });
+    return this.context.run((manager) => watchCall(TRANSACTION, () => work(manager)), { isolation: options.isolation });
   }
 
   /**
@@ -215,7 +219,11 @@ export class OutboxService {
     const store = (trace: EventHeaders | undefined): Promise<string[]> => {
       const prepared = Promise.all(emissions.map((emission) => this.prepare(emission, trace)));
       prepared.catch(() => undefined); // reported below, unless there is no transaction
-      return withEmitClient(async (client) => this.writeAll(client, await prepared), prepared);
+      return withEmitClient(async (client) => {
+        const first = emissions.find(({ events }) => events.length > 0)?.events[0];
+        if (first !== undefined) noteEvent(client.runner, first.constructor.name);
+        return this.writeAll(client, await prepared);
+      }, prepared);
     };
     // No emit span is needed if the caller supplied trace headers for every event.
     if (emissions.every(({ options }) => carriesTrace(options.headers))) return store(undefined);

@@ -38,7 +38,7 @@ export const applyInTransaction: ApplyEvent = (handler, event, call, signal) => 
   // Validate after the duplicate check, so that a duplicate is still acknowledged if the rules have become stricter.
   const work = async (manager: EntityManager): Promise<unknown> =>
     call({ manager, instance: await instanceFor(handler, event), envelope: event });
-  return inbox.service.process({ consumer, event, keepResult, onStale }, work, { signal });
+  return inbox.service.process({ consumer, event, keepResult, onStale }, work, { signal, method: handler });
 };
 
 /** Records nothing and takes no connection, so a repeated delivery calls the handler again. */

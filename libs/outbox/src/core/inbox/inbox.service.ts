@@ -22,6 +22,8 @@ import { isLostToOutage } from '../transaction/connection/connection-state.js';
 import { interruptStatement } from '../transaction/connection/connection-watchdog.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
 import type { TransactionContext } from '../transaction/transaction-context.js';
+import type { WatchedCall } from '../transaction/watch/warnings.js';
+import { watchCall } from '../transaction/watch/watched-calls.js';
 import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
 import { type InboxMessage, type InboxResult, isSameContent, toProcessedEntry } from './inbox-message.js';
@@ -80,12 +82,16 @@ export class InboxService {
       readonly manager?: EntityManager;
       /** @internal The transaction is rolled back when the call of this signal is abandoned. */
       readonly signal?: AbortSignal | undefined;
+      /** @internal The method that `handler` calls. */
+      readonly method?: { readonly where: string };
     } = {},
   ): Promise<InboxResult<T>> {
     const work = (): Promise<InboxResult<T>> => {
       const entry = toProcessedEntry(message);
+      const watched = (manager: EntityManager): Promise<T> =>
+        watchCall(handlerCall(message.consumer, options.method), () => handler(manager));
       const apply: Apply<T> = (manager, waitMs, first) =>
-        this.apply(manager, entry, this.store.record(manager, entry, waitMs, first), message, handler);
+        this.apply(manager, entry, this.store.record(manager, entry, waitMs, first), message, watched);
       const outer = this.outerManager(options.manager);
       return outer === undefined
         ? this.inOwnTransaction(message, entry, apply, options.signal)
@@ -140,7 +146,7 @@ export class InboxService {
       // A replay can put an event into a batch twice.
       const [first, ...others] = events.filter(({ id }) => recorded.delete(id));
       if (first === undefined) return 0;
-      await handler(manager, [first, ...others]);
+      await watchCall(handlerCall(consumer), () => handler(manager, [first, ...others]));
       return 1 + others.length;
     };
     await this.telemetry.processingBatch(consumer, events, () =>
@@ -189,7 +195,7 @@ export class InboxService {
           opened = manager;
           return untilAbandoned(manager, () => work(manager), signal);
         },
-        { isolationIfOpened: this.limits.isolation, firstStatement },
+        { isolationIfOpened: this.limits.isolation, firstStatement, signal },
       );
     } catch (error) {
       // If the connection or BEGIN failed, the event was never tried and is not at fault.
@@ -290,6 +296,10 @@ export class InboxService {
       cause,
     );
   }
+}
+
+function handlerCall(consumer: string, method?: { readonly where: string }): WatchedCall {
+  return { kind: 'handler', name: method ? `${method.where}()` : `the handler of consumer "${consumer}"`, method };
 }
 
 /** Runs `work`, but rejects on `abandon(signal)`, so that the transaction is rolled back. */

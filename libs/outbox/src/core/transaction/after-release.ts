@@ -4,9 +4,13 @@ export interface Opener {
   afterRelease: (() => Promise<void>)[] | undefined;
 }
 
-/** Runs the callbacks one at a time, in the order in which they were added. */
-export async function runAfterRelease(opener: Opener): Promise<void> {
+/** Runs the callbacks one at a time, in the order in which they were added. Returns undefined if there are none. */
+export function runAfterRelease(opener: Opener): Promise<void> | undefined {
   const callbacks = opener.afterRelease ?? [];
   opener.afterRelease = undefined;
+  return callbacks.length === 0 ? undefined : runInOrder(callbacks);
+}
+
+async function runInOrder(callbacks: readonly (() => Promise<void>)[]): Promise<void> {
   for (const callback of callbacks) await callback();
 }

@@ -1,5 +1,6 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConnectionError } from '../support/errors.js';
+import { untilAborted } from '../support/timing.js';
 import { runAfterRelease } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
 import { checkOut, runExclusively } from './connection/check-out.js';
@@ -23,12 +24,15 @@ export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABL
 /**
  * Opens a transaction, runs `work` in it and commits. It resolves only when PostgreSQL has confirmed the COMMIT: an
  * error that was swallowed inside `work` makes it reject. The connection returns to its pool idle or not at all.
+ *
+ * @param signal ends the wait for the callbacks that follow the commit.
  */
 export async function runOwnTransaction<T>(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
   first?: FirstStatement,
+  signal?: AbortSignal,
 ): Promise<T> {
   let opened: TrackedTransaction | undefined;
   try {
@@ -38,7 +42,8 @@ export async function runOwnTransaction<T>(
       return await runAndEnd(root, work);
     });
   } finally {
-    if (opened !== undefined) await runAfterRelease(opened);
+    const callbacks = opened && runAfterRelease(opened);
+    if (callbacks) await (signal ? untilAborted(callbacks, signal, () => undefined) : callbacks);
   }
 }
 

@@ -36,6 +36,8 @@ export interface RunOptions {
   readonly isolationIfOpened?: IsolationLevel;
   /** Sent with the BEGIN of a new transaction, if that is possible. */
   readonly firstStatement?: FirstStatement | undefined;
+  /** When it aborts, a new transaction that has committed no longer waits for the callbacks of `afterCommit()`. */
+  readonly signal?: AbortSignal | undefined;
   /** The first of these that has an active transaction is joined, in preference to the ambient transaction. */
   readonly managers?: readonly EntityManager[];
   /** Also joins an enclosing `dataSource.transaction()`. */
@@ -128,6 +130,7 @@ export class TransactionContext {
         options.isolation ?? options.isolationIfOpened,
         work,
         options.firstStatement,
+        options.signal,
       );
     }
     return scope.admit('call', {

@@ -46,7 +46,7 @@ export function lostWorkError(cause: unknown): TransactionNotCommittedError {
 
 export function swallowedError(cause?: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a database error inside the transaction was swallowed, so PostgreSQL rolls the work back and nothing was stored. Let database errors propagate, or catch them around a nested transaction. The error may come from work that was not awaited, such as an @OnEvent listener.',
+    'a database error inside the transaction was swallowed, so PostgreSQL rolls the work back and nothing was stored. Let database errors propagate, or catch them around a nested transaction: await dataSource.transaction(…).catch(…). To skip a duplicate row, insert it with orIgnore(). The error may come from work that was not awaited, such as an @OnEvent listener.',
     cause,
   );
 }
@@ -54,7 +54,7 @@ export function swallowedError(cause?: unknown): TransactionNotCommittedError {
 export function abortedError(cause: unknown): TransactionNotCommittedError {
   return asRefusal(
     new TransactionNotCommittedError(
-      'the statement was not run, because another statement of its transaction had failed. After an SQL error, PostgreSQL rejects all statements of a call until the failed part is rolled back. Catch the error around a nested transaction, and do not run other statements concurrently with it.',
+      'the statement was not run, because another statement of its transaction had failed. After an SQL error, PostgreSQL rejects all statements of a call until the failed part is rolled back. Catch the error around a nested transaction, and do not run other statements concurrently with it. To skip a duplicate row, insert it with orIgnore().',
       cause,
     ),
   );
@@ -62,7 +62,7 @@ export function abortedError(cause: unknown): TransactionNotCommittedError {
 
 export function partialWriteError(cause: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'save() or a similar operation failed after it had started to write, and the error was swallowed, so the call was rolled back. Let the error propagate, or catch it around a nested transaction.',
+    'save() or a similar operation failed after it had started to write, and the error was swallowed, so the call was rolled back. Let the error propagate, or catch it around a nested transaction. To skip a duplicate row, insert it with orIgnore().',
     cause,
   );
 }

@@ -1,6 +1,7 @@
 import { setImmediate as nextTurnOfEventLoop } from 'node:timers/promises';
 import { EntityManager, type QueryRunner } from 'typeorm';
 import { ConfigurationError, TransactionEndedError } from '../../core/support/errors.js';
+import { memoryTransaction } from '../../core/transaction/after-commit.js';
 import { TransactionLocal } from '../../core/transaction/ambient-context.js';
 import { logUnawaited, onUnhandled } from '../../core/transaction/scope/unhandled-rejections.js';
 import type { EmitClient } from '../../core/transaction/transaction-context.js';
@@ -9,6 +10,8 @@ import { rolledBackError } from '../../core/transaction/transaction-errors.js';
 interface Frame {
   readonly effects: (() => void)[];
   readonly undos: (() => void)[];
+  /** The callbacks of `afterCommit()`. All frames of a transaction share the list. */
+  readonly callbacks: (() => Promise<void>)[];
   readonly parent: Frame | undefined;
   /** Calls and emits that the frame waits for before it ends. */
   readonly pending: Promise<unknown>[];
@@ -78,9 +81,7 @@ export class MemoryTransactions {
   }
 
   rejectIfRolledBack(): void {
-    for (let frame = this.frames.getStore(); frame !== undefined; frame = frame.parent) {
-      if (frame.state === 'failed') throw rolledBackError();
-    }
+    if (isRolledBack(this.frames.getStore())) throw rolledBackError();
   }
 
   /** Any manager that a test passes counts as having a transaction. */
@@ -94,9 +95,21 @@ export class MemoryTransactions {
 
   private async runInFrame<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
     const parent = this.openFrame();
-    const frame: Frame = { effects: [], undos: [], parent, pending: [], state: 'open' };
+    const frame: Frame = {
+      effects: [],
+      undos: [],
+      callbacks: parent?.callbacks ?? [],
+      parent,
+      pending: [],
+      state: 'open',
+    };
     try {
-      const result = await this.frames.run(frame, () => work(this.manager));
+      const result = await this.frames.run(frame, () =>
+        memoryTransaction.run(
+          (callback) => this.postpone(callback),
+          () => work(this.manager),
+        ),
+      );
       while (frame.pending.length > 0) await finishPending(frame);
       this.rejectIfRolledBack();
       if (frame.failure !== undefined) throw frame.failure.error;
@@ -104,12 +117,20 @@ export class MemoryTransactions {
       if (parent === undefined) for (const effect of frame.effects) effect();
       parent?.effects.push(...frame.effects);
       parent?.undos.push(...frame.undos);
+      if (parent === undefined) for (const callback of frame.callbacks) await callback();
       return result;
     } catch (error) {
       frame.state = 'failed';
       for (const undo of frame.undos.toReversed()) undo();
       throw error;
     }
+  }
+
+  private postpone(callback: () => Promise<void>): boolean {
+    const frame = this.frames.getStore();
+    const open = this.openFrame();
+    open?.callbacks.push(async () => (isRolledBack(frame) ? undefined : callback()));
+    return open !== undefined || isRolledBack(frame);
   }
 
   private trackEmit<T>(emit: Promise<T>): Promise<T> {
@@ -142,6 +163,10 @@ export class MemoryTransactions {
     while (frame?.state === 'succeeded') frame = frame.parent;
     return frame?.state === 'open' ? frame : undefined;
   }
+}
+
+function isRolledBack(frame: Frame | undefined): boolean {
+  return frame !== undefined && (frame.state === 'failed' || isRolledBack(frame.parent));
 }
 
 async function finishPending(frame: Frame | undefined): Promise<void> {

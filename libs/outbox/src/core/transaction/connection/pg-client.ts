@@ -59,6 +59,12 @@ export function clientOf(runner: QueryRunner): PgClient | undefined {
   return (runner as unknown as { databaseConnection?: PgClient }).databaseConnection;
 }
 
+/** A proxy of a runner, or an object that is derived from it, has the same connection. */
+export function isSameRunner(connected: QueryRunner, other: QueryRunner | undefined): boolean {
+  const client = other && clientOf(other);
+  return connected === other || (client !== undefined && client === clientOf(connected) && !other?.isReleased);
+}
+
 /** The Query class of the copy of node-postgres that TypeORM loaded; undefined with pg-native. */
 export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
   const postgres = (dataSource.driver as { postgres?: { Query?: unknown } }).postgres;

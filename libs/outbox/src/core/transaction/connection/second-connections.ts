@@ -1,14 +1,15 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { type Around, wrapMethod } from '../../support/wrap-method.js';
-import { enclosingEntries } from '../ambient-context.js';
+import { ambient, enclosingEntries } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
 import { unfinishedRoot } from '../typeorm/runner-hooks.js';
+import { noteStatement } from '../watch/watched-calls.js';
 import { standstillOf, watchCheckOuts } from './check-out.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
-import { clientOf, hasState, poolOf } from './pg-client.js';
+import { clientOf, dataSourceOf, hasState, isSameRunner, poolOf } from './pg-client.js';
 
 const QUERY_CANCELED = '57014';
 
@@ -23,7 +24,10 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
   const watchQuery: Around<QueryRunner> = (query, runner, args) => {
     const statement = query.apply(runner, args);
     const holders = holdersBeside(dataSource, runner);
-    return holders.length === 0 ? statement : limitLockWait(dataSource, runner, String(args[0]), statement, holders);
+    if (holders.length === 0) return statement;
+    const sql = String(args[0]);
+    noteStatement(dataSourceOf(runner.manager ?? {}) ?? dataSource, runner, sql);
+    return limitLockWait(dataSource, runner, sql, statement, holders);
   };
   return [
     hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
@@ -133,15 +137,12 @@ async function cancelIfBlocked(
 
 /** The open transactions around the running code, including those it has left, except the one on `runner`. */
 function holdersBeside(dataSource: DataSource, runner: QueryRunner | undefined): TrackedTransaction[] {
+  // Every statement of the application comes through here.
+  if (ambient.getStore() === undefined) return [];
   return enclosingEntries().flatMap(({ dataSource: owner, openRunner }) => {
     const isBeside = owner === dataSource && openRunner !== undefined && !isSameRunner(openRunner, runner);
     return (isBeside ? unfinishedRoot(openRunner)?.transaction : undefined) ?? [];
   });
-}
-
-/** A proxy of a runner, or an object that is derived from it, has the same connection. */
-function isSameRunner(open: QueryRunner, other: QueryRunner | undefined): boolean {
-  return other !== undefined && (open === other || clientOf(open) === clientOf(other));
 }
 
 /** The holders that have stopped making progress. Empty if `work` ends first, or if they all have ended. */

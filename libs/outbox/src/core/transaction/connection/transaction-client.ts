@@ -174,7 +174,7 @@ function epochOf(client: PgClient, connection: EventEmitter): Epoch {
 
 function failedError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error propagate, and check work that was not awaited, such as an @OnEvent listener.',
+    'an earlier statement of this transaction failed, so PostgreSQL will roll it back and the event was not stored. Let the error propagate, and check work that was not awaited, such as an @OnEvent listener. To go on after an error, catch it around a nested transaction: await dataSource.transaction(…).catch(…). To skip a duplicate row, insert it with orIgnore().',
   );
 }
 

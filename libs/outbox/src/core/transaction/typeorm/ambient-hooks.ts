@@ -12,6 +12,7 @@ import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { committedError, rolledBackError } from '../transaction-errors.js';
+import { noteSaved, noteWrite } from '../watch/watched-calls.js';
 import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
 import { queryCacheHooks } from './query-cache-hooks.js';
@@ -133,6 +134,7 @@ function withoutAmbientRunner(method: Method<Manager>, manager: Manager, args: u
 function asOperation(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const scope = scopeOf(manager);
   if (scope === undefined) return method.apply(manager, args);
+  noteSaved(scope, args);
   const options = args.length < 2 ? {} : Object(args.at(-1));
   const isOnOwnRunner = manager[OWN_RUNNER] !== undefined;
   const isAtomic = !isOnOwnRunner && options.transaction !== false;
@@ -199,10 +201,19 @@ function entityManagerPrototype(manager: EntityManager): EntityManager {
   throw new ConfigurationError('dataSource.manager is not an EntityManager. Provide a TypeORM DataSource.');
 }
 
+/** The target of a query builder. */
+interface Alias {
+  readonly hasMetadata: boolean;
+  readonly metadata: { readonly tablePath: string };
+  readonly tablePath?: string;
+}
+
 /** A query builder that writes. TypeORM declares its runner as protected. */
 interface WritingBuilder {
   queryRunner?: QueryRunner | undefined;
-  readonly expressionMap: { readonly useTransaction: boolean };
+  readonly dataSource?: DataSource;
+  readonly connection: DataSource;
+  readonly expressionMap: { readonly useTransaction: boolean; readonly mainAlias?: Alias };
 }
 
 function writingBuilderPrototypes(dataSource: DataSource): WritingBuilder[] {
@@ -215,6 +226,7 @@ function writingBuilderPrototypes(dataSource: DataSource): WritingBuilder[] {
  * statement and what its subscribers write. The corresponding methods of managers and repositories use these builders.
  */
 function executeInScope(execute: Method<WritingBuilder>, builder: WritingBuilder, args: unknown[]): unknown {
+  if (currentScopes().length > 0) noteWriteElsewhere(builder);
   const scope = builder.queryRunner && scopeOn(builder.queryRunner);
   if (!scope) return execute.apply(builder, args);
   const work = (): Promise<unknown> => Promise.resolve(execute.apply(builder, args));
@@ -229,4 +241,13 @@ function executeInScope(execute: Method<WritingBuilder>, builder: WritingBuilder
       return executeInScope(execute, builder, args);
     },
   });
+}
+
+/** The statements of the call's own DataSource are seen at its query runners. Those of another one are seen only here. */
+function noteWriteElsewhere(builder: WritingBuilder): void {
+  const source = builder.dataSource ?? builder.connection;
+  const alias = builder.expressionMap.mainAlias;
+  const table = alias?.hasMetadata ? alias.metadata.tablePath : alias?.tablePath;
+  const isElsewhere = currentScopes().some(({ dataSource }) => !usesDriverOf(dataSource, source));
+  if (isElsewhere && table !== undefined) noteWrite(source, builder.queryRunner, table);
 }

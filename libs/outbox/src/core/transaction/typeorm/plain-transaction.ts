@@ -1,7 +1,7 @@
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { type Opener, runAfterRelease } from '../after-release.js';
 import { currentContext, runWith } from '../ambient-context.js';
-import { currentScopes } from '../scope/scope.js';
+import { currentScopes, type Scope } from '../scope/scope.js';
 import { leaveToNode } from '../scope/unhandled-rejections.js';
 
 /**
@@ -17,8 +17,14 @@ export class PlainTransaction implements Opener {
   private openManager: EntityManager | undefined;
   private rolledBackManager: WeakRef<EntityManager> | undefined;
   private readonly waiting: (() => void)[] = [];
+  private readonly enclosingScopes = currentScopes();
 
   constructor(readonly dataSource: DataSource) {}
+
+  /** True if it was started inside the scope, and false if the scope was started inside it. */
+  isInside(scope: Scope): boolean {
+    return this.enclosingScopes.includes(scope);
+  }
 
   get manager(): EntityManager | undefined {
     return this.openManager ?? this.rolledBackManager?.deref();
@@ -75,6 +81,11 @@ export class PlainTransaction implements Opener {
 /** The innermost plain transaction of this DataSource around the running code that has not committed. */
 export function enclosingPlainTransaction(dataSource: DataSource): PlainTransaction | undefined {
   return plainTransactions().find((plain) => plain.dataSource === dataSource && plain.state !== 'committed');
+}
+
+/** Like enclosingPlainTransaction, for any DataSource. */
+export function innermostPlainTransaction(): PlainTransaction | undefined {
+  return plainTransactions().find(({ state }) => state !== 'committed');
 }
 
 export function outermostPlainTransactionOn(runner: QueryRunner): PlainTransaction | undefined {

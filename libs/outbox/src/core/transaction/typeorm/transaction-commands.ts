@@ -40,3 +40,12 @@ export function isPlainRead(sql: string): boolean {
   if (!/^\s*select\b/i.test(sql) || LOCKS_OR_WRITES.test(sql)) return false;
   return [...sql.matchAll(BEFORE_PARENTHESIS)].every(([, word = '']) => WITHOUT_EFFECT.test(word));
 }
+
+const STRINGS_AND_COMMENTS = /'[^']*'|--.*|\/\*[\s\S]*?\*\//g;
+/** A write begins the text, follows another statement, or is in or behind a common table expression. */
+const WRITE = /(?:^|[;()])\s*(?:insert\s+into|update|delete\s+from|merge\s+into)\s+(?:only\s+)?((?:"[^"]+"|[\w$.])+)/i;
+
+/** The first table whose rows a statement visibly changes. Undefined for reads, locks, settings and function calls. */
+export function tableWrittenBy(sql: string): string | undefined {
+  return WRITE.exec(sql.replace(STRINGS_AND_COMMENTS, ' '))?.[1]?.replaceAll('"', '');
+}

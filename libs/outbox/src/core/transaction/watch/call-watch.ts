@@ -1,0 +1,120 @@
+import { Logger } from '@nestjs/common';
+import { type DataSource, getMetadataArgsStorage, type QueryRunner } from 'typeorm';
+import { poolOf } from '../connection/pg-client.js';
+import { entityWarning, type SeparateWrite, separateWriteWarning, type WatchedCall } from './warnings.js';
+
+/** Bounds the memory of an application that builds the names of its consumers from data. */
+const MAX_WARNINGS = 1000;
+/** Bounds the memory of a call that creates a query runner for each row. */
+const MAX_CONNECTIONS = 100;
+
+/** For each DataSource, what has had its warning. */
+const warned = new WeakMap<DataSource, Set<object | string>>();
+
+/** What a watch needs to know of the call's transaction. */
+interface Transaction {
+  readonly dataSource: DataSource;
+  readonly runner: QueryRunner;
+  readonly applicationWrites: number;
+}
+
+/**
+ * Observes one call, and warns when it ends if the call has done something that defeats its purpose. It sends no statement
+ * and changes no result. The hooks report to it through watched-calls.ts.
+ */
+export class CallWatch {
+  /** The first write of each connection beside the call's. A repository of another DataSource has no runner yet. */
+  private separateWrites: Map<QueryRunner | DataSource, SeparateWrite> | undefined;
+  private emittingRunners: Set<object> | undefined;
+  private saved: WeakSet<object> | undefined;
+  /** The class of the first event of the call. */
+  private event: string | undefined;
+  private readonly earlierWrites: number;
+  isOver = false;
+
+  constructor(
+    private readonly call: WatchedCall,
+    private readonly transaction: Transaction,
+  ) {
+    this.earlierWrites = transaction.applicationWrites;
+  }
+
+  noteWrite(source: DataSource, runner: QueryRunner | undefined, table: string): void {
+    const key = runner ?? source;
+    if (this.separateWrites?.has(key) || this.separateWrites?.size === MAX_CONNECTIONS) return;
+    this.separateWrites ??= new Map();
+    this.separateWrites.set(key, { table, through: this.routeOf(source, runner) });
+  }
+
+  noteRollback(runner: QueryRunner): void {
+    this.separateWrites?.delete(runner);
+  }
+
+  /** @param runner undefined for the call's own. */
+  noteEvent(event: string, runner = this.transaction.runner): void {
+    if (runner === this.transaction.runner) this.event ??= event;
+    else this.emittingRunners = (this.emittingRunners ?? new Set<object>()).add(runner);
+  }
+
+  /** `save()` returns the plain object that it was given, which cannot be recognized by its class. */
+  noteSaved(args: readonly unknown[]): void {
+    if (!this.call.storesResult) return;
+    this.saved ??= new WeakSet();
+    for (const value of args.flat()) if (typeof value === 'object' && value !== null) this.saved.add(value);
+  }
+
+  /** Warns if a result that becomes the payload of an event is an entity. */
+  checkPayload(result: unknown, event: string, declaration: object): void {
+    if (this.hasWarned(declaration)) return;
+    const entity: unknown = Array.isArray(result) ? result[0] : result;
+    if (typeof entity !== 'object' || entity === null || entity.constructor?.name === event) return;
+    const isEntity =
+      this.saved?.has(entity) || getMetadataArgsStorage().tables.some(({ target }) => target === entity.constructor);
+    if (!isEntity) return;
+    const fields = Object.entries(entity).flatMap(([name, value]) => (value === undefined ? [] : name));
+    this.warn(declaration, entityWarning(this.call, event, fields));
+  }
+
+  /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */
+  end(outcome: 'returned' | 'threw', enclosing: CallWatch | undefined): void {
+    this.isOver = true;
+    if (this.separateWrites === undefined) return;
+    const { call, event } = this;
+    const unpaired = [...this.separateWrites].filter(([key]) => !this.emittingRunners?.has(key));
+    this.separateWrites = undefined;
+    if (call.kind === 'transaction' && event === undefined) {
+      if (enclosing !== undefined)
+        enclosing.separateWrites = new Map([...(enclosing.separateWrites ?? []), ...unpaired]);
+      return;
+    }
+    // A call that has thrown may have been about to write in its own transaction.
+    const isOnlyElsewhere =
+      call.kind !== 'handler' &&
+      outcome === 'returned' &&
+      event !== undefined &&
+      this.transaction.applicationWrites === this.earlierWrites;
+    const [, write] = unpaired.find(([, { through }]) => through !== 'other DataSource' || isOnlyElsewhere) ?? [];
+    if (write === undefined) return;
+    // A callback has no name, so its event identifies it.
+    const key = call.method ?? (call.kind === 'transaction' ? `${call.name} ${event}` : call.name);
+    this.warn(key, separateWriteWarning(call, event, write));
+  }
+
+  private routeOf(source: DataSource, runner: QueryRunner | undefined): SeparateWrite['through'] {
+    const { dataSource } = this.transaction;
+    if (source.driver === dataSource.driver) return runner?.isTransactionActive ? 'transaction' : 'connection';
+    return poolOf(source) !== undefined && poolOf(source) === poolOf(dataSource) ? 'copy' : 'other DataSource';
+  }
+
+  private hasWarned(key: object | string): boolean {
+    const keys = warned.get(this.transaction.dataSource);
+    return keys !== undefined && (keys.has(key) || keys.size === MAX_WARNINGS);
+  }
+
+  private warn(key: object | string, warning: string): void {
+    if (this.hasWarned(key)) return;
+    const { dataSource } = this.transaction;
+    warned.set(dataSource, (warned.get(dataSource) ?? new Set()).add(key));
+    new Logger('Outbox').warn(warning);
+  }
+}

@@ -1,0 +1,51 @@
+/** The application's function that a call runs. */
+export interface WatchedCall {
+  /** A method with `@EmitsEvent`, a listener or inbox handler, or a callback of `outbox.transaction()`. */
+  readonly kind: 'method' | 'handler' | 'transaction';
+  readonly name: string;
+  /** Identifies the method, because two classes can have the same name. */
+  readonly method?: object;
+  /** The class of the event that the decorator declares. */
+  readonly event?: string;
+  /** The decorator has no mapping, so the method's result is the payload. */
+  readonly storesResult?: boolean;
+}
+
+/** A write that does not belong to the transaction of the call that made it. */
+export interface SeparateWrite {
+  readonly table: string;
+  /** A connection of the call's DataSource with or without a transaction, a copy with its own driver, or another one. */
+  readonly through: 'transaction' | 'connection' | 'copy' | 'other DataSource';
+}
+
+const ROUTES: Readonly<Record<SeparateWrite['through'], string>> = {
+  transaction: 'in the transaction of another query runner',
+  connection: 'on another query runner',
+  copy: 'through a copy of the DataSource that has its own driver',
+  'other DataSource': "in another DataSource, and nothing in the outbox's",
+};
+
+export function separateWriteWarning(call: WatchedCall, emitted: string | undefined, write: SeparateWrite): string {
+  const event = call.event ?? emitted;
+  const harm =
+    call.kind === 'handler' ? 'A retry can repeat this write' : `This write and ${event} do not commit together`;
+  return `${call.name} wrote to ${write.table} ${ROUTES[write.through]}. ${harm}. ${adviceOn(write, call, event)}. If the write is meant to be independent, run it in outsideTransaction(() => …).`;
+}
+
+function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: string | undefined): string {
+  if (through === 'copy') {
+    return "Set the tenant in the transaction, and use the original DataSource: await dataSource.query('select set_config($1, $2, true)', [setting, tenant])";
+  }
+  if (through === 'other DataSource') {
+    const use = kind === 'method' ? `@EmitsEvent(${event}, map, { dataSource: token })` : '@InjectOutbox(token)';
+    return `Give that DataSource an outbox with OutboxModule.forRoot({ dataSource: token, … }), and use it: ${use}`;
+  }
+  if (through === 'connection' || kind === 'handler') {
+    return 'Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … })';
+  }
+  return `Remove ${kind === 'method' ? '@EmitsEvent' : 'outbox.transaction()'}, and emit with the manager of that transaction before it commits: await outbox.emit(queryRunner.manager, createEvent(${event}, { … }))`;
+}
+
+export function entityWarning({ name }: WatchedCall, event: string, fields: readonly string[]): string {
+  return `${name} returns an entity, and its @EmitsEvent has no mapping. The event log therefore stores these fields: ${fields.join(', ')}. Choose the fields of the event: @EmitsEvent(${event}, (entity) => ({ ${fields.includes('id') ? 'id: entity.id' : '…'} })).`;
+}

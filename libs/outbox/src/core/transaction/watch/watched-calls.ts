@@ -1,0 +1,59 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { isSameRunner } from '../connection/pg-client.js';
+import { currentScopes, type Scope } from '../scope/scope.js';
+import { commandsIn, tableWrittenBy } from '../typeorm/transaction-commands.js';
+import { CallWatch } from './call-watch.js';
+import type { WatchedCall } from './warnings.js';
+
+// Passes what the hooks see to the CallWatch of the running code. Code in `outsideTransaction()`, or in a transaction that
+// another library has suspended, has no scope and therefore no watch.
+
+/** Watches `work`, which must be the function of the innermost call. In a unit test, there is no watch. */
+export async function watchCall<T>(call: WatchedCall, work: (watch: CallWatch | undefined) => Promise<T>): Promise<T> {
+  const [scope] = currentScopes();
+  if (scope === undefined || scope.watch !== undefined) return work(undefined);
+  const watch = new CallWatch(call, scope.transaction);
+  scope.watch = watch;
+  let outcome: 'returned' | 'threw' = 'threw';
+  try {
+    const result = await work(watch);
+    outcome = 'returned';
+    return result;
+  } finally {
+    watch.end(outcome, watchOf(scope.parent));
+  }
+}
+
+/** Notes a statement on a runner of the DataSource that does not belong to a call. */
+export function noteStatement(source: DataSource, runner: QueryRunner, sql: string): void {
+  const table = tableWrittenBy(sql);
+  if (table !== undefined) noteWrite(source, runner, table);
+  else if (commandsIn(sql).some(({ kind }) => kind === 'rollback')) {
+    for (const scope of currentScopes()) watchOf(scope)?.noteRollback(runner);
+  }
+}
+
+export function noteWrite(source: DataSource, runner: QueryRunner | undefined, table: string): void {
+  // A cached read writes to this table.
+  if (table === Object(source.queryResultCache).queryResultCacheTable) return;
+  const scopes = currentScopes();
+  const isInnermost = (scope: Scope): boolean => scope === scopes.find((one) => one.dataSource === scope.dataSource);
+  for (const scope of scopes.filter(isInnermost)) {
+    if (!isSameRunner(scope.transaction.runner, runner)) watchOf(scope)?.noteWrite(source, runner, table);
+  }
+}
+
+export function noteEvent(runner: QueryRunner, event: string): void {
+  for (const scope of currentScopes()) {
+    for (let inner: Scope | undefined = scope; inner; inner = inner.parent) inner.watch?.noteEvent(event, runner);
+  }
+}
+
+export function noteSaved(scope: Scope, args: readonly unknown[]): void {
+  for (let inner: Scope | undefined = scope; inner; inner = inner.parent) inner.watch?.noteSaved(args);
+}
+
+/** The watch of the innermost call that is still running. */
+function watchOf(scope: Scope | undefined): CallWatch | undefined {
+  return scope?.watch?.isOver === false ? scope.watch : scope && watchOf(scope.parent);
+}
