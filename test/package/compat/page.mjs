@@ -1,5 +1,33 @@
 const COLUMNS = ['row', 'Nest', 'TypeORM', 'module', 'TypeScript', 'HTTP', 'PostgreSQL', 'Node', 'tests'];
 
+const OTHER_PACKAGES = `## Other packages
+
+These packages also patch TypeORM or \`pg\`. The test suite runs them beside the library.
+
+${markdownTable(
+  ['Package', 'TypeORM', 'Result'],
+  [
+    [
+      'typeorm-transactional 0.5.0',
+      '0.3, 1',
+      'Works, and its [methods join a call](guides/existing-applications.md#typeorm-transactional-and-nestjs-cls)',
+    ],
+    ['nestjs-cls 6.3.1 with @nestjs-cls/transactional 3.3.0', '0.3, 1', 'The same'],
+    [
+      '@avallone-io/rls 2.0.4',
+      '0.3',
+      'Every statement keeps its tenant, but does not join a call, so its rows commit separately from an event',
+    ],
+    [
+      'pg-transactional-tests 1.2.2',
+      '0.3',
+      "The startup or a call throws `ConfigurationError` in a test's transaction. Use [`rollBackAfter()`](guides/testing.md#isolating-tests)",
+    ],
+    ['typeorm-transactional-tests 2.0.0', '0.3', 'A call that opens a transaction throws that error'],
+  ],
+)}
+`;
+
 /** The table of the terminal. The page has no outcomes, because it is written only if every row passes. */
 export function rowsTable(results) {
   const outcomeOf = ({ problem, found }) =>
@@ -42,7 +70,8 @@ ${markdownTable(COLUMNS, results.map(cellsOf))}
 - [Module formats](contributing/decisions/0010-module-formats.md) explains which files Node, bundlers and Jest load.
 
 [Dependencies](dependencies.md#size-and-import-time) gives the size of the package and the time to import it.
-`;
+
+${OTHER_PACKAGES}`;
 }
 
 function markdownTable(head, lines) {
