@@ -36,7 +36,7 @@ describe('the snippets and links of the documentation', () => {
     expect(quotations.length).toBeGreaterThan(0);
     for (const { note, text, place } of quotations) {
       const source = readFileSync(join(ROOT, note.slice('quote='.length)), 'utf8');
-      expect(source.includes(text), `${place} is not in ${note}`).toBe(true);
+      expect(unindented(source).includes(unindented(text)), `${place} is not in ${note}`).toBe(true);
     }
   });
 
@@ -131,4 +131,9 @@ function compile(): string {
 
 function trackedFiles(): string[] {
   return execFileSync('git', ['ls-files'], { cwd: ROOT, encoding: 'utf8' }).trim().split('\n');
+}
+
+/** A page quotes a method without the indentation of its class. */
+function unindented(code: string): string {
+  return code.replace(/^ +/gm, '');
 }
