@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import { InboxModule, InboxService, outsideTransaction } from 'nestjs-transactional-outbox';
@@ -110,6 +111,33 @@ describe.each([
       await change(id, 5);
     });
     expect(await read(id)).toBe(5);
+  });
+
+  it('gets no value that the call overwrites while it reads', async () => {
+    const id = await create();
+    await call(async () => {
+      await change(id, 999);
+      const sent = gate();
+      vi.spyOn(dataSource.logger, 'logQuery').mockImplementation((sql) => sql.includes('FROM "orders"') && sent.open());
+      const [seen] = await Promise.all([read(id), sent.opened.then(() => change(id, 5))]);
+      expect(seen).toBe(999);
+    });
+    expect(await read(id)).toBe(5);
+  });
+
+  it.each<['storeInCache' | 'remove', (id: string) => Promise<unknown> | undefined, string[]]>([
+    ['storeInCache', (id) => change(id, 5).then(() => read(id)), ['acme']],
+    ['remove', (id) => dataSource.queryResultCache?.remove([id]), ['acme', 'acme']],
+  ])("has its caller's async context in %s() after the commit", async (method, work, expected) => {
+    const id = await create();
+    const tenant = new AsyncLocalStorage<string>();
+    const tenants: unknown[] = [];
+    vi.spyOn(Object.getPrototypeOf(dataSource.queryResultCache), method).mockImplementation(async () => {
+      tenants.push(tenant.getStore());
+    });
+    await call(async () => tenant.run('acme', work, id));
+    await expect.poll(() => tenants).toEqual(expected);
+    tenant.disable();
   });
 
   it('gets no result that another request has invalidated during the call', async () => {

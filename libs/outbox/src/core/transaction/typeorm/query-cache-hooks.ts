@@ -1,8 +1,10 @@
+import { AsyncResource } from 'node:async_hooks';
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { describeError } from '../../support/log-text.js';
 import type { Method } from '../../support/wrap-method.js';
 import { afterCommitOf } from '../after-commit.js';
+import { outsideTransaction } from '../ambient-context.js';
 import { isReadOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, type Scope } from '../scope/scope.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
@@ -58,8 +60,11 @@ class QueryCacheHooks {
     const mayUseOtherTable = this.isTable && (!isOwned || transaction.hasChangedSettings);
     if (mayUseOtherTable || transaction.isOver) return Promise.resolve();
     const { invalidations } = this;
+    // A write that was sent behind the read has been counted already, but the result does not show it.
+    const isLastStatement = !transaction.order.isBusy;
     const isCommittedResult = (): boolean =>
-      hasOnlyCommittedRows || (transaction.applicationWrites === applicationWrites && !transaction.stack.hasRolledBack);
+      hasOnlyCommittedRows ||
+      (isLastStatement && transaction.applicationWrites === applicationWrites && !transaction.stack.hasRolledBack);
     this.postpone(scope, entry.identifier ?? entry.query, () =>
       this.invalidations === invalidations && isCommittedResult() ? store.call(cache, entry, previous) : undefined,
     );
@@ -75,11 +80,11 @@ class QueryCacheHooks {
     const scope = ambientScope(this.dataSource)?.activeOrOutcome();
     if (args[position] !== undefined || typeof scope !== 'object') return send(args);
     // Invalidate again after the commit, because until then other connections can cache the old value.
-    const onCommit = (): void => {
+    const onCommit = inCallerContext(() => {
       Promise.resolve(send(args)).catch((error: unknown) => {
         new Logger('Outbox').warn(`the query cache was not invalidated after the commit: ${describeError(error)}`);
       });
-    };
+    });
     scope.transaction.onOutcome(scope.currentSavepoint, { onCommit });
     return send(Object.assign([...args], { [position]: scope.transaction.runner }));
   }
@@ -99,6 +104,11 @@ class QueryCacheHooks {
       if (stores.size === MAX_POSTPONED) return;
       afterCommitOf(scope, 'storing a result in the query cache', () => stores.get(key)?.());
     }
-    stores.set(key, store);
+    stores.set(key, inCallerContext(store));
   }
+}
+
+/** Keeps the async context, apart from its transactions, because a cache may take the tenant of its keys from there. */
+function inCallerContext<T>(work: () => T): () => T {
+  return AsyncResource.bind(() => outsideTransaction(work));
 }
