@@ -60,6 +60,11 @@ describe.each(['before', 'after'])('if typeorm-transactional patches the DataSou
     expect(await amounts()).toEqual([]);
   });
 
+  it('a query builder with an undefined runner, as a lazy relation creates it, joins a call', async () => {
+    const count = () => dataSource.createQueryBuilder(undefined).select('one').from(Order, 'one').getCount();
+    expect(await app.outbox.transaction(() => insert().then(count))).toBe(1);
+  });
+
   it('a query builder joins a REQUIRES_NEW transaction inside a call', async () => {
     await app.outbox.transaction(async () => {
       await expect(runInTransaction(insertAndFail, { propagation: Propagation.REQUIRES_NEW })).rejects.toBe(failure);

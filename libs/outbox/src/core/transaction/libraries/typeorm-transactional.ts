@@ -25,9 +25,14 @@ interface Run {
 
 const connected = new WeakSet<DataSource>();
 
+/** True once `addTransactionalDataSource()` has run. It replaces methods of the DataSource without calling them. */
+export function hasTypeormTransactional(dataSource: DataSource): boolean {
+  return MARK in dataSource;
+}
+
 /** Does nothing unless the application has registered the DataSource with typeorm-transactional. */
 export function connectTypeormTransactional(dataSource: DataSource): void {
-  if (!(MARK in dataSource) || connected.has(dataSource)) return;
+  if (!hasTypeormTransactional(dataSource) || connected.has(dataSource)) return;
   connected.add(dataSource);
   const found = loadPackage();
   if (found === undefined) {

@@ -6,7 +6,7 @@ import { outsideTransaction } from '../ambient-context.js';
 import { hasSingleConnection } from '../connection/check-out.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { secondConnectionHooks } from '../connection/second-connections.js';
-import { connectTypeormTransactional } from '../libraries/typeorm-transactional.js';
+import { connectTypeormTransactional, hasTypeormTransactional } from '../libraries/typeorm-transactional.js';
 import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from '../process-state.js';
 import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
@@ -49,12 +49,15 @@ export function enlistDataSource(dataSource: DataSource): () => void {
     ...queryCacheHooks(dataSource),
     ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
   ];
+  let hadTransactional = hasTypeormTransactional(dataSource);
   function prepare(): void {
     rejectEarlierRelease(dataSource);
     // An earlier release that uses another DataSource in this process has an accessor of its own.
     const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
     if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
-    for (const { restore } of hooks) restore();
+    const wereReplaced = !hadTransactional && hasTypeormTransactional(dataSource);
+    hadTransactional ||= wereReplaced;
+    for (const { install, restore } of hooks) (wereReplaced ? install : restore)();
     connectTypeormTransactional(dataSource);
   }
   prepare();
