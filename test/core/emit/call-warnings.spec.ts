@@ -1,4 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { Controller, Injectable, Logger, Post, Res } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import {
@@ -20,6 +22,7 @@ import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, type MockInstance, vi } from 'vitest';
 import { attachOutbox } from '../../../libs/outbox/src/core/emit/emits-event.decorator.js';
 import type { TestDatabase } from '../../support/database.js';
+import { gate } from '../../support/gate.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
 import { noted, Order, OrderNoted, OrderStep, step } from '../../support/outbox-app.js';
 
@@ -211,6 +214,29 @@ describe('a write beside the transaction', () => {
       await statements(decorated(() => outsideTransaction(() => inRunnerTransaction(save)))),
     );
   });
+});
+
+it('does not keep the query runners of work that a call has left running', async () => {
+  setFlagsFromString('--expose-gc');
+  const collectGarbage = runInNewContext('gc');
+  const runners: WeakRef<object>[] = [];
+  const ended = gate();
+  const countRetained = () => {
+    collectGarbage();
+    return runners.filter((runner) => runner.deref() !== undefined).length;
+  };
+  async function emitRepeatedly(): Promise<void> {
+    while (runners.length < 20) {
+      await dataSource.transaction((manager) => {
+        runners.push(new WeakRef(manager.queryRunner as QueryRunner));
+        return outbox.emit(manager, noted(randomUUID()));
+      });
+    }
+    await expect.poll(countRetained).toBeLessThan(5);
+  }
+  const { running } = await outbox.transaction(async () => ({ running: ended.opened.then(emitRepeatedly) }));
+  ended.open();
+  await running;
 });
 
 describe('there is no warning for', () => {

@@ -25,7 +25,8 @@ interface Transaction {
 export class CallWatch {
   /** The first write of each connection beside the call's. A repository of another DataSource has no runner yet. */
   private separateWrites: Map<QueryRunner | DataSource, SeparateWrite> | undefined;
-  private emittingRunners: Set<object> | undefined;
+  /** Weak, because a timer that the call has started reports to this watch for as long as it runs. */
+  private emittingRunners: WeakSet<object> | undefined;
   private saved: WeakSet<object> | undefined;
   /** The class of the first event of the call. */
   private event: string | undefined;
@@ -53,7 +54,7 @@ export class CallWatch {
   /** @param runner undefined for the call's own. */
   noteEvent(event: string, runner = this.transaction.runner): void {
     if (runner === this.transaction.runner) this.event ??= event;
-    else this.emittingRunners = (this.emittingRunners ?? new Set<object>()).add(runner);
+    else this.emittingRunners = (this.emittingRunners ?? new WeakSet()).add(runner);
   }
 
   /** `save()` returns the plain object that it was given, which cannot be recognized by its class. */
