@@ -1,5 +1,11 @@
 import type { LookupFunction } from 'node:net';
-import { DeadLetterService, EventLogService, PartitionService, RetentionService } from 'nestjs-transactional-outbox';
+import {
+  DeadLetterService,
+  EventLogService,
+  OutboxService,
+  PartitionService,
+  RetentionService,
+} from 'nestjs-transactional-outbox';
 import { InvalidWebhookRequestError } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { expect, it } from 'vitest';
@@ -9,7 +15,7 @@ import { eventually } from '../support/eventually.js';
 import { gate } from '../support/gate.js';
 import { tableNames } from '../support/outbox-queue.js';
 import { explain } from '../support/query-plan.js';
-import { useEndpoint } from './webhook-app.js';
+import { InvoicePaid, useEndpoint } from './webhook-app.js';
 
 const endpointResponding = useEndpoint();
 const SLOW_RETRIES = { destination: { backoff: () => 3_600_000 } };
@@ -67,6 +73,20 @@ it('resend() repeats a delivered message, and the log keeps 20 attempts and by d
   const [{ attempts }] = await query(ATTEMPTS);
   expect(attempts).toHaveLength(20);
   expect(JSON.stringify(attempts)).not.toContain('private');
+});
+
+it('resend() of a type that the endpoint no longer receives causes no warning in a call that emits', async () => {
+  const scene = await endpointResponding(204);
+  const { app, acme, id, pay, logs } = scene;
+  await pay();
+  const message = await newest(scene);
+  await acme.update(id, { types: ['invoice.large'] });
+  const outbox = app.get(OutboxService);
+  await outbox.transaction(async () => {
+    expect(await acme.resend(id, message.id)).toBe(true);
+    await outbox.emit(Object.assign(new InvoicePaid(), { invoiceId: 'i-2', customerId: 'acme' }));
+  });
+  expect(JSON.stringify(logs)).not.toContain('query runner');
 });
 
 it.each([

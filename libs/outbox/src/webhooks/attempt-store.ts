@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
+import { outsideTransaction } from '../index.js';
 import type { WebhookAttempt } from './webhook-attempt.js';
 import type { WebhookTables } from './webhook-tables.js';
 
@@ -132,7 +133,7 @@ export class AttemptStore {
   private async query<Row>(sql: string, values: unknown[]): Promise<Row[]> {
     const runner = this.dataSource.createQueryRunner('master');
     try {
-      return await runner.query(sql, values);
+      return await outsideTransaction(() => runner.query(sql, values));
     } finally {
       await runner.release();
     }
