@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { sell, useApplications } from './listener-app.js';
-import { automatic, recordingListener } from './recording-listener.js';
+import { automatic, type RecordingListener, recordingListener } from './recording-listener.js';
 
 const MINUTE_MS = 60_000;
 const { start, logs } = useApplications();
@@ -128,19 +128,124 @@ describe('the retries of several events that have timed out', () => {
     const { app, query, provider, dispatch, retries, retryCalls } = await startRetries({ events: 5, timeouts: 3 });
     try {
       const waiting = "select from outbox_delivery where attempts = 3 and last_error like 'deferred%'";
-      await eventually(async () => expect(await query(waiting)).toHaveLength(9));
+      await eventually(async () => expect(await query(waiting)).toHaveLength(8));
       await sell(app);
       expect(await dispatch()).toMatchObject({ delivered: 2 });
     } finally {
       provider.open();
     }
-    expect(await retries).toMatchObject({ delivered: 1, deferred: 9 });
+    expect(await retries).toMatchObject({ delivered: 2, deferred: 8 });
     await eventually(async () => {
       await makeRetriesDue(app);
       await dispatch();
       expect(await query('select from outbox_delivery')).toEqual([]);
     });
     expect(retryCalls()).toHaveLength(10);
+  });
+});
+
+describe('the turns of events that have timed out three times', () => {
+  const HISTORY = JSON.stringify(Array(3).fill({ at: new Date(), error: 'no response within 60000 ms' }));
+
+  async function startWith(...listeners: RecordingListener[]) {
+    const app = await start({ outbox: automatic(), providers: listeners.map(({ provider }) => provider) });
+    const query = (sql: string, ...values: unknown[]) => app.get(DataSource).query(sql, values);
+    return {
+      app,
+      query,
+      async queue(count: number) {
+        await sell(app, count);
+        await query('update outbox_delivery set attempts = 3, history = $1 where attempts = 0', HISTORY);
+      },
+      dispatch: () => app.get(OutboxDispatcher).dispatchOnce(),
+      untilDeferred: (count: number) =>
+        eventually(async () =>
+          expect(await query("select from outbox_delivery where last_error like 'deferred%'")).toHaveLength(count),
+        ),
+    };
+  }
+
+  it('end for a listener that has recovered, while an event of another listener hangs', async () => {
+    const [mail, importer] = [recordingListener('mail', { transaction: false }), recordingListener('import')];
+    const { app, query, queue, dispatch, untilDeferred } = await startWith(mail, importer);
+    const finishImport = importer.block();
+    await queue(1);
+    await query("delete from outbox_delivery where destination = 'mail'");
+    const hanging = dispatch();
+    await eventually(() => expect(importer.running).toBe(1));
+
+    const recover = mail.block();
+    await queue(6);
+    await query("delete from outbox_delivery where destination = 'import' and lease_until is null");
+    const first = dispatch();
+    await untilDeferred(5);
+    recover();
+    expect(await first).toMatchObject({ delivered: 1 });
+
+    const finish = mail.block();
+    await makeRetriesDue(app);
+    const rest = dispatch();
+    await eventually(() => expect(mail.running).toBe(5)).finally(finish);
+    expect(await rest).toMatchObject({ delivered: 5, deferred: 0 });
+    finishImport();
+    expect(await hanging).toMatchObject({ delivered: 1 });
+  });
+
+  it.each<[string, (started: Awaited<ReturnType<typeof startWith>>, mail: RecordingListener) => Promise<void>]>([
+    [
+      'a success of another event',
+      async ({ app, dispatch }) => {
+        await sell(app);
+        expect(await dispatch()).toMatchObject({ delivered: 1 });
+      },
+    ],
+    [
+      'a failure of the event that has the turn',
+      async ({ query, queue, dispatch }, mail) => {
+        mail.work = () => Promise.reject(new Error('reset'));
+        await queue(1);
+        expect(await dispatch()).toMatchObject({ retried: 1 });
+        await query('delete from outbox_delivery');
+      },
+    ],
+    [
+      'a recovery that is followed by another timeout',
+      async ({ app, query, queue, dispatch }, mail) => {
+        await queue(1);
+        expect(await dispatch()).toMatchObject({ delivered: 1 });
+        const finish = mail.block();
+        await sell(app);
+        vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+        const hanging = dispatch();
+        await eventually(() => expect(mail.running).toBe(1));
+        vi.advanceTimersByTime(MINUTE_MS);
+        expect(await hanging).toMatchObject({ retried: 1 });
+        vi.useRealTimers();
+        finish();
+        await query('delete from outbox_delivery');
+      },
+    ],
+  ])('continue after %s', async (_, before) => {
+    const mail = recordingListener('mail', { transaction: false });
+    const started = await startWith(mail);
+    await before(started, mail);
+    const finish = mail.block();
+    await started.queue(4);
+    const retries = started.dispatch();
+    await started.untilDeferred(3).finally(finish);
+    expect(await retries).toMatchObject({ delivered: 1, deferred: 3 });
+  });
+
+  it('leave the application a connection if more listeners hang than the pool has connections', async () => {
+    const listeners = Array.from({ length: 12 }, (_, index) => recordingListener(`import-${index}`));
+    const { query, queue, dispatch } = await startWith(...listeners);
+    const finishes = listeners.map((listener) => listener.block());
+    await queue(1);
+    const retries = dispatch();
+    await eventually(() => expect(listeners.filter(({ running }) => running > 0)).toHaveLength(9));
+    expect(await query('select 1 as one')).toEqual([{ one: 1 }]);
+    for (const finish of finishes) finish();
+    expect(await retries).toMatchObject({ delivered: 12 });
   });
 });
 

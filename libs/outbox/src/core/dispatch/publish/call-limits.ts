@@ -27,7 +27,7 @@ export interface CallLimits {
   /** Whether the application has stated how long the call may take, with `timeoutMs`. */
   readonly isStated?: boolean;
   /** Must be called when the call has ended. */
-  readonly leave?: () => void;
+  readonly leave?: (outcome: PublishOutcome | undefined) => void;
 }
 
 /**
@@ -35,33 +35,53 @@ export interface CallLimits {
  *
  * A listener that is slow cannot be told from one that hangs. Unless the application has chosen a timeout, the hard limit
  * of an event grows each time that it is reached. Slow work finishes in the end, and after a short outage the calls that
- * hang soon free their locks. Calls with the longest limit take turns, so that they hold at most one connection.
+ * hang soon free their locks.
+ *
+ * A listener's calls with the longest limit take turns, so that they hold one connection. The turns end when the call
+ * that has the turn succeeds, and begin again with the listener's next timeout. Other successes prove nothing, because
+ * only some events may hang. ListenerSlots limits the connections of all listeners together.
  */
 export class CallLimiter {
-  private isTurnTaken = false;
+  /** The listeners that have a call in its turn. */
+  private readonly turns = new Set<string>();
+  /** The listeners whose turns have ended. */
+  private readonly recovered = new Set<string>();
 
   /** Returns the limits of the delivery's call, or a deferral if it has to wait for its turn. */
   enter(destination: ResolvedDestination, delivery: ClaimedDelivery, random: Random): CallLimits | PublishOutcome {
-    const { timeouts = 0 } = delivery;
     if (destination.timeoutMs !== undefined) return statedLimits(destination, destination.timeoutMs);
-    const usual = usualLimits(destination);
-    if (timeouts === 0 || !hasGrowingLimit(destination)) return usual;
+    if (!hasGrowingLimit(destination)) return usualLimits(destination);
 
-    const ms = LONGER_LIMITS_MS[timeouts - 1] ?? LONGEST_LIMIT_MS;
-    const origin = `, the default limit of this retry${ADVICE}`;
-    const limits = { ...usual, hardLimit: limitOf(ms, origin) };
+    const { name, maxDeferAgeMs } = destination;
+    const limits = grownLimits(destination, delivery);
     // An event of this age does not wait for its turn, because a deferral would make it a dead letter.
-    if (ms < LONGEST_LIMIT_MS || waitedMs(delivery) >= destination.maxDeferAgeMs) return limits;
-    if (this.isTurnTaken) {
+    if (limits.hardLimit.ms < LONGEST_LIMIT_MS || this.recovered.has(name) || waitedMs(delivery) >= maxDeferAgeMs) {
+      return { ...limits, leave: (outcome) => this.noteTimeout(name, outcome) };
+    }
+    if (this.turns.has(name)) {
       const reason = 'events that keep timing out take turns. Set timeoutMs to allow more time from the start';
       return { kind: 'defer', reason, delayMs: halfJitterMs(TURN_DELAY_MS, random) };
     }
-    this.isTurnTaken = true;
-    const leave = (): void => {
-      this.isTurnTaken = false;
-    };
-    return { ...limits, leave };
+    this.turns.add(name);
+    return { ...limits, leave: (outcome) => this.leaveTurn(name, outcome) };
   }
+
+  private leaveTurn(listener: string, outcome: PublishOutcome | undefined): void {
+    this.turns.delete(listener);
+    // The listener is not called for a duplicate.
+    if (outcome?.kind === 'delivered' && !outcome.duplicate) this.recovered.add(listener);
+  }
+
+  private noteTimeout(listener: string, outcome: PublishOutcome | undefined): void {
+    if (outcome?.kind === 'retry' && outcome.error.startsWith(TIMEOUT_PHRASE)) this.recovered.delete(listener);
+  }
+}
+
+function grownLimits(destination: ResolvedDestination, { timeouts = 0 }: ClaimedDelivery): CallLimits {
+  const usual = usualLimits(destination);
+  if (timeouts === 0) return usual;
+  const ms = LONGER_LIMITS_MS[timeouts - 1] ?? LONGEST_LIMIT_MS;
+  return { ...usual, hardLimit: limitOf(ms, `, the default limit of this retry${ADVICE}`) };
 }
 
 function statedLimits(destination: ResolvedDestination, timeoutMs: number): CallLimits {

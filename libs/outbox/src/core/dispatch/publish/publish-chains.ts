@@ -5,7 +5,7 @@ import { abandon, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
-import { waitFor, whenSettled, within } from '../../support/timing.js';
+import { waitFor, within } from '../../support/timing.js';
 import { held, outcomeOfThrown, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import type { OutgoingEvent, Transport } from '../../transport/transport.js';
 import type { NextClaim } from '../claim/claim-state.js';
@@ -179,11 +179,14 @@ async function call(
     if (limits.kind !== 'admitted') return { callOutcomes: sameForAll(events, limits, false) };
     const running = telemetry.publishing(sendables, () => callTransport(parts, events, limits, { lease, cutOff }));
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
-    const onEnd = (): void => {
+    let callOutcomes: readonly CallOutcome[] = [];
+    try {
+      callOutcomes = await running;
+      return { callOutcomes };
+    } finally {
       calls.delete(id);
-      limits.leave?.();
-    };
-    return { callOutcomes: await whenSettled(running, onEnd) };
+      limits.leave?.(callOutcomes[0]?.outcome);
+    }
   } finally {
     release?.();
   }
