@@ -14,11 +14,16 @@ import {
   LISTENER_INBOX_OPTIONS,
   type ListenerInboxOptions,
 } from './core/listeners/listener-inbox-options.js';
+import { resolveInboxNames } from './core/schema/inbox-schema.js';
 import { ConfigurationError } from './core/support/errors.js';
 import { ShutdownOrder } from './core/support/shutdown.js';
 import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
 import { createInternals, createListeners, createService, type Internals, prepareTables } from './inbox.module.js';
-import { InboxRetentionService } from './operations/retention/inbox-retention.service.js';
+import {
+  InboxRetentionService,
+  inboxRetentionTurns,
+  listenerRecordRetention,
+} from './operations/retention/inbox-retention.service.js';
 import { inboxRetentionLoop } from './operations/retention/retention-loop.js';
 
 /** The inbox that `listeners: true` includes, unless the DataSource has an InboxModule. It serves only listeners. */
@@ -89,14 +94,15 @@ export function listenerInboxProviders(dataSource: InjectionToken): Provider[] {
     provide('ListenerInbox:handlers', ({ handlers }) => handlers),
     provide('ListenerInbox:telemetry', ({ internals }) => internals.services.telemetry),
     provide('ListenerInbox:shutdown', ({ internals }) => internals.services.shutdown),
-    provide('ListenerInbox:retention', ({ internals: { database, options, order } }) =>
-      inboxRetentionLoop(
-        new InboxRetentionService(database.retention, options.dedupeWindowMs),
-        options.retention,
-        order,
-      ),
-    ),
+    provide('ListenerInbox:retention', createRetentionLoop),
   ];
+}
+
+function createRetentionLoop({ internals: { dataSource, options, order }, handlers }: ListenerInbox): object {
+  const names = resolveInboxNames(options.tables);
+  const consumers = (): string[] => handlers.all.map(({ handler }) => handler.consumer);
+  const retention = listenerRecordRetention(inboxRetentionTurns(dataSource, names), names, consumers);
+  return inboxRetentionLoop(new InboxRetentionService(retention, options.dedupeWindowMs), options.retention, order);
 }
 
 function createListenerInbox(

@@ -180,6 +180,20 @@ describe('OutboxModule with listeners: true', () => {
     await eventually(async () => expect(await database.query('select from shop.processed_events')).toHaveLength(1));
   });
 
+  it('prunes only the records of its own listeners, in several batches', async () => {
+    await start([outbox({ retention: { deliveredForMs: 30 * DAY_MS, everyMs: 100, batchSize: 2 } })]);
+    await database.query(`insert into processed_events_failed (consumer_name, message_id, last_error, failed_at)
+      values ('api', '1', 'failed', now() - interval '40 days');
+      insert into processed_events (consumer_name, event_id, event_type, content_digest, processed_at)
+      select consumer, n::text, 't', '', now() - interval '40 days' - n % 2 * interval '1 day'
+      from unnest(array['api', 'mail']) consumer, generate_series(1, 7) n`);
+    const countOf = async (consumer: string) =>
+      (await database.query('select from processed_events where consumer_name = $1', [consumer])).length;
+    await eventually(async () => expect(await countOf('mail')).toBe(0));
+    expect(await countOf('api')).toBe(7);
+    expect(await database.query('select from processed_events_failed')).toHaveLength(1);
+  });
+
   it('refuses an InboxModule that would move the inbox to another schema', async () => {
     await expect(start([outbox({ schema: 'shop' }), InboxModule.forRoot({})])).rejects.toThrow(
       "Set schema: 'shop' in InboxModule",

@@ -2,7 +2,6 @@ import type { DataSource } from 'typeorm';
 import { FailedMessageStore } from '../brokers/shared/parking/failed-message-store.js';
 import { DataSourceClient } from '../core/database/application-clients.js';
 import { withQuestionMarks } from '../core/database/sql.js';
-import { Turns } from '../core/database/turns.js';
 import type { InboxStore } from '../core/inbox/store/inbox-store.js';
 import { PostgresInboxStore } from '../core/inbox/store/postgres-inbox-store.js';
 import { SqliteInboxStore } from '../core/inbox/store/sqlite-inbox-store.js';
@@ -19,6 +18,7 @@ import { MessageErasure } from './erasure/message-erasure.js';
 import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './health/inbox-health.service.js';
 import { inboxTables, TableRecovery } from './recovery/table-recovery.js';
 import {
+  inboxRetentionTurns,
   type ProcessedEventRetention,
   postgresProcessedEventRetention,
   sqliteProcessedEventRetention,
@@ -53,7 +53,7 @@ export function inboxDatabaseOf(
     return {
       store: new PostgresInboxStore(names, statements),
       component: inboxComponent(names),
-      retention: postgresProcessedEventRetention(new Turns(dataSource, `retention of ${names.processed}`), names),
+      retention: postgresProcessedEventRetention(inboxRetentionTurns(dataSource, names), names),
       failed: FailedMessageStore.onPostgres(client, names),
       audit: new InboxAuditLog(client, names),
       erasure: new MessageErasure(names, 'postgres'),

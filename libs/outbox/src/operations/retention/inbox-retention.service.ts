@@ -1,10 +1,11 @@
+import type { DataSource } from 'typeorm';
 import { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { InboxNames } from '../../core/database/table-names.js';
-import type { Turn, Turns } from '../../core/database/turns.js';
+import { type Turn, Turns } from '../../core/database/turns.js';
 import { wholeNumber } from '../../core/support/options.js';
 import type { PruneRequest } from './retention.service.js';
-import { pruneProcessedEventsOnSqliteSql, pruneProcessedEventsSql } from './retention.sql.js';
+import { pruneConsumersSql, pruneProcessedEventsOnSqliteSql, pruneProcessedEventsSql } from './retention.sql.js';
 
 /** What pruning the inbox removed. */
 export interface InboxPrunedRows {
@@ -45,11 +46,13 @@ export class InboxRetentionService {
       lockTimeoutMs: wholeNumber('lockTimeoutMs', options.lockTimeoutMs, 200, 1, 60_000),
     };
     let total: InboxPrunedRows = { records: 0, failures: 0, yielded: false };
+    let place: string | undefined;
     while (!signal?.aborted) {
-      const turn = await this.retention.prune(request);
+      const turn = await this.retention.prune(request, place);
       if (!turn.isOurs) return { ...total, yielded: true };
       const { records, failures } = turn.result;
       if (records === 0 && failures === 0) break;
+      place = turn.result.place;
       total = { records: total.records + records, failures: total.failures + failures, yielded: false };
     }
     return total;
@@ -60,6 +63,8 @@ interface PrunedInboxBatch {
   readonly records: number;
   /** Counts of failures of messages that were not parked. */
   readonly failures: number;
+  /** Where the next batch of this run can start. */
+  readonly place?: string;
 }
 
 /**
@@ -67,7 +72,7 @@ interface PrunedInboxBatch {
  * first, and does nothing while another process is pruning the same tables.
  */
 export interface ProcessedEventRetention {
-  prune(request: PruneRequest): Promise<Turn<PrunedInboxBatch>>;
+  prune(request: PruneRequest, place?: string): Promise<Turn<PrunedInboxBatch>>;
 }
 
 export function postgresProcessedEventRetention(turns: Turns, names: InboxNames): ProcessedEventRetention {
@@ -80,6 +85,30 @@ export function postgresProcessedEventRetention(turns: Turns, names: InboxNames)
       });
     },
   };
+}
+
+/**
+ * Prunes only the records of these consumers, because another process may need the others for longer. Listeners have no
+ * failure counters.
+ */
+export function listenerRecordRetention(
+  turns: Turns,
+  names: InboxNames,
+  consumers: () => readonly string[],
+): ProcessedEventRetention {
+  return {
+    prune({ olderThanMs, batchSize, lockTimeoutMs }, place = '-infinity') {
+      return turns.take(lockTimeoutMs, async (client) => {
+        const { rows } = await client.query(pruneConsumersSql(names), [olderThanMs, batchSize, consumers(), place]);
+        return { records: Number(rows[0]?.pruned), failures: 0, place: String(rows[0]?.place ?? place) };
+      });
+    },
+  };
+}
+
+/** The lock that lets one process at a time prune an inbox on PostgreSQL. */
+export function inboxRetentionTurns(dataSource: DataSource, names: InboxNames): Turns {
+  return new Turns(dataSource, `retention of ${names.processed}`);
 }
 
 /** SQLite lets one process write at a time, and its own busy timeout bounds the wait. */

@@ -78,6 +78,24 @@ export function pruneProcessedEventsSql(names: InboxNames): string {
 select pruned from pruned`;
 }
 
+/**
+ * `pruneProcessedEventsSql` for the consumers $3. It starts at the time $4, so that a batch does not read the old records of
+ * other consumers again. One row; `place` is the time of the last deleted record, or null if there is none.
+ */
+export function pruneConsumersSql(names: InboxNames): string {
+  return `with old as (
+  select p.consumer_name, p.event_id from ${names.processed} p
+  where p.processed_at < now() - $1 * interval '1 millisecond' and p.processed_at >= $4::timestamptz
+    and p.consumer_name = any ($3::text[])
+  order by p.processed_at limit $2 for update skip locked
+), pruned as (
+  delete from ${names.processed} p using old
+  where p.consumer_name = old.consumer_name and p.event_id = old.event_id
+  returning p.processed_at
+)
+select count(*)::int as pruned, to_json(max(processed_at)) #>> '{}' as place from pruned`;
+}
+
 /** `pruneProcessedEventsSql` for SQLite: ?1 the age as a time modifier, ?2 the maximum number of records. */
 export function pruneProcessedEventsOnSqliteSql(names: InboxNames): string {
   return `delete from ${names.processed} where (consumer_name, event_id) in (
