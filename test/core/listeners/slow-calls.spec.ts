@@ -9,6 +9,7 @@ import {
   OutboxDispatcher,
   OutboxEvent,
   OutboxService,
+  RetryLaterError,
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
@@ -69,6 +70,26 @@ describe('a listener that outlasts its timeout', () => {
       expect(mail.calls.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
     );
   });
+
+  it.each([
+    ['its delay', true, 3_600_000, 60],
+    ['its delay', false, 3_600_000, 60],
+    ['the backoff', false, 1, 10],
+  ])(
+    'spends an attempt for a RetryLaterError, and waits for %s (transaction: %s)',
+    async (_, transaction, delayMs, minutes) => {
+      const { app, mail } = await startMail({ transaction, publishTimeoutMs: 1000, backoff: () => 600_000 });
+      mail.work = async (call) => {
+        await untilAborted(call);
+        throw new RetryLaterError('quota exceeded', delayMs);
+      };
+      await sell(app);
+      expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ retried: 1 });
+      const waitSql =
+        'select attempts, ceil(extract(epoch from available_at - now()) / 60)::int as minutes from outbox_delivery';
+      expect(await query(app, waitSql)).toEqual([{ attempts: 1, minutes }]);
+    },
+  );
 
   it('opens the circuit breaker, and onCircuitClosed is called only after a successful delivery', async () => {
     const hooks = { onCircuitOpened: vi.fn(), onCircuitClosed: vi.fn() };

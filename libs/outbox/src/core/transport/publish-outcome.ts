@@ -95,6 +95,11 @@ export function outcomeOfThrown(error: unknown, description: string): PublishOut
   return withCause(classify(error, `${description}: ${describeError(error)}`), error);
 }
 
+/** The outcome of a call that failed after its signal aborted. It may have had an effect, so even a deferral spends an attempt. */
+export function lateRetry(chosen: PublishOutcome, error: string): Retry {
+  return { kind: 'retry', error, ...(chosen.kind === 'defer' && { retryAfterMs: chosen.delayMs }) };
+}
+
 /** Whether the error chooses an outcome other than a retry. */
 export function isRetryControl(error: unknown): boolean {
   return classify(error, '').kind !== 'retry';

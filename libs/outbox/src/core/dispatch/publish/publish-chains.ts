@@ -6,7 +6,7 @@ import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import { waitFor, within } from '../../support/timing.js';
-import { held, outcomeOfThrown, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
+import { held, lateRetry, outcomeOfThrown, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import type { OutgoingEvent, Transport } from '../../transport/transport.js';
 import type { NextClaim } from '../claim/claim-state.js';
 import { type Chain, type HeldClaim, LeaseLost } from '../claim/held-claim.js';
@@ -290,11 +290,13 @@ async function publish(
     const error = `the transport returned ${outcomes.length} outcomes for ${events.length} events`;
     return sameForAll(events, { kind: 'retry', error }, true);
   } catch (error) {
-    // A rejection is expected after an abort, so it does not count as unclassified.
-    if (signal.aborted) return sameForAll(events, { kind: 'retry', error: describeReason(signal.reason) }, false);
     const chosen = outcomeOfThrown(error, 'the publish failed');
     // With several events, the error cannot be attributed to one of them.
-    if (events.length === 1 && chosen.kind !== 'retry') return sameForAll(events, chosen, false);
+    const isAttributable = events.length === 1 && chosen.kind !== 'retry';
+    // A rejection is expected after an abort, so it does not count as unclassified.
+    if (signal.aborted)
+      return sameForAll(events, lateRetry(isAttributable ? chosen : held, describeReason(signal.reason)), false);
+    if (isAttributable) return sameForAll(events, chosen, false);
     return sameForAll(events, { kind: 'retry', error: describeError(error), cause: error }, true);
   }
 }

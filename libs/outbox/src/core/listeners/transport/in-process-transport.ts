@@ -10,7 +10,7 @@ import {
 } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
-import { delivered, held, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
+import { delivered, held, lateRetry, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import {
   type OutgoingEvent,
   requireSource,
@@ -111,8 +111,7 @@ export class InProcessTransport implements Transport {
     } catch (error) {
       const outcome = toPublishOutcome({ error });
       if (!signal.aborted || outcome.kind === 'dead') return outcome;
-      // Spend an attempt: the listener may have done its work, even if it reports the abort as an outage.
-      return withCause({ kind: 'retry', error: `the listener did not finish in time: ${describeError(error)}` }, error);
+      return withCause(lateRetry(outcome, `the listener did not finish in time: ${describeError(error)}`), error);
     }
   }
 }
