@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import type { DestinationOptions } from 'nestjs-transactional-outbox';
+import type { DestinationOptions, OutboxHooks } from 'nestjs-transactional-outbox';
 import { resolveDestination } from '../../libs/outbox/src/core/config/resolve-destination.js';
 import { MemoryBudget } from '../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
 import { DestinationDispatch } from '../../libs/outbox/src/core/dispatch/destination-dispatch.js';
@@ -37,6 +37,7 @@ export class RecordingLogger extends Logger {
 export interface BareDispatcherOptions extends DestinationOptions {
   readonly store: QueueStore;
   readonly owner?: string;
+  readonly hooks?: OutboxHooks;
   readonly onDead?: OnDead | ((type: string | undefined) => OnDead);
 }
 
@@ -47,12 +48,13 @@ export class BareDispatcher {
   private readonly cutOff = new AbortController();
   private readonly dispatch: DestinationDispatch;
 
-  constructor({ store, owner = 'bare', onDead = 'block', ...options }: BareDispatcherOptions) {
+  constructor({ store, hooks, owner = 'bare', onDead = 'block', ...options }: BareDispatcherOptions) {
     const destination = resolveDestination(DESTINATION, options);
     const log = new DispatchLog(this.logger, DESTINATION);
     this.dispatch = new DestinationDispatch({
       destination,
       store,
+      hooks,
       owner,
       receivers: store.breakers,
       memory: new MemoryBudget(),

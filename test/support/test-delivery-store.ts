@@ -14,7 +14,7 @@ export class TestDeliveryStore extends PostgresDeliveryStore implements Delivery
   }
 
   async finalize(claim: Claim, outcomes: Finalization): Promise<number> {
-    return (await this.finalizeMany([{ claim, outcomes }], undefined)).missed[0] ?? 0;
+    return (await this.finalizeMany([{ claim, outcomes }], undefined)).missed.flat().length;
   }
 
   async finalizeAndClaim(
@@ -24,6 +24,6 @@ export class TestDeliveryStore extends PostgresDeliveryStore implements Delivery
   ): Promise<{ missed: number; answer: ClaimAnswer }> {
     const { missed, answer } = await this.finalizeMany([{ claim, outcomes }], request);
     if (answer === undefined) throw new Error('finalizeMany() ignored the claim request');
-    return { missed: missed[0] ?? 0, answer };
+    return { missed: missed.flat().length, answer };
   }
 }

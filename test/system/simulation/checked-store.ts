@@ -6,6 +6,7 @@ import type {
   Finalized,
   WindowRequest,
 } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import { deliveryIdsOf } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type {
   FailureNote,
   FailureStreak,
@@ -67,14 +68,14 @@ export class CheckedStore
       watched: this.watch(() => this.store.finalize(group.claim, group.outcomes)),
     }));
     const claiming = request && this.watch(() => this.store.claim(request));
-    const missed: number[] = [];
+    const missed: string[][] = [];
     for (const { claim, outcomes, watched } of finalizing) {
       const { answer, effect } = await watched;
       const applied = checkFinalize(this.ledger, claim, outcomes, answer, effect);
       const isApplied = ({ id }: { id: string }) => applied.includes(id);
       const written = { rescheduled: outcomes.rescheduled.filter(isApplied), dead: outcomes.dead.filter(isApplied) };
       checkOutageCharges(this.ledger, this.scenario, claim, written, this.complain);
-      missed.push(answer);
+      missed.push(deliveryIdsOf(outcomes).filter((id) => !applied.includes(id)));
     }
     return { missed, answer: request && claiming && this.checkedClaim(request, await claiming) };
   }

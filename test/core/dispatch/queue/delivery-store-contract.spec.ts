@@ -54,6 +54,6 @@ it('finalizeMany() checks the fencing token of each claim, and reclaims released
   ];
   const { missed, answer } = await store.deliveries.finalizeMany(groups, claimRequest());
 
-  expect(missed).toEqual([2, 0]);
+  expect(missed).toEqual([ids, []]);
   expect(answer && idsOf(claimIn(answer))).toEqual(ids);
 });

@@ -4,6 +4,7 @@ import type {
   EarlyRetries,
   WindowRequest,
 } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import { deliveryIdsOf } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type {
   FailureNote,
   ReceiverStore,
@@ -33,10 +34,11 @@ export class WeekStore extends InMemoryDeliveryStore implements DispatchStore, R
   }
 
   async finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined) {
-    const missed: number[] = [];
+    const missed: string[][] = [];
     for (const { claim, outcomes } of groups) {
       const before = outcomes.rescheduled.map(({ id }) => ({ ...this.rows.deliveries.get(id) }));
-      missed.push(await this.finalize(claim, outcomes));
+      missed.push(deliveryIdsOf(outcomes).filter((id) => this.rows.deliveries.get(id)?.token !== Number(claim.token)));
+      await this.finalize(claim, outcomes);
       for (const { id } of claim.deliveries) this.postponed.get(this.receivers.get(id) ?? '')?.delete(id);
       for (const [index, { id, receiver, isPostponed }] of outcomes.rescheduled.entries()) {
         this.receivers.set(id, receiver);

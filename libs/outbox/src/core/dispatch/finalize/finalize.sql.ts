@@ -61,7 +61,7 @@ const FOR_EARLY_RETRIES = `'retryAfterMs', o."retryAfterMs",
  * write does not refund an attempt twice. A retry or a release also gets back the attempts of its expired leases, because
  * it did not stop its process. A dead letter keeps them in its count.
  *
- * Uses the primary key. Returns one row, `changed`: how many deliveries carried the token.
+ * Uses the primary key. Returns one row for each delivery that carried the token.
  */
 export function finalizeUndeliveredSql(names: OutboxNames): string {
   const p = FINALIZE_UNDELIVERED.placeholders;
@@ -93,7 +93,20 @@ export function finalizeUndeliveredSql(names: OutboxNames): string {
   where d.id = any (${p.releasedIds}) and ${isOurs}
   returning d.id
 )
-select ((select count(*) from rescheduled) + (select count(*) from dead) + (select count(*) from released))::int as changed`;
+select id from rescheduled union all select id from dead union all select id from released`;
+}
+
+export const FIND_DEAD_LETTERED = namedParameters({ token: 'bigint', dead: 'json' });
+
+/**
+ * Finds the dead letters that this claim has stored. A reaped delivery also keeps the token, but has another error.
+ * Uses the primary key and locks nothing.
+ */
+export function findDeadLetteredSql(names: OutboxNames): string {
+  const p = FIND_DEAD_LETTERED.placeholders;
+  return `select d.id from json_to_recordset(${p.dead}) as o(id bigint, error text)
+join ${names.delivery} d on d.id = o.id
+where d.lease_version = ${p.token} and d.status = ${DEAD} and d.last_error = o.error`;
 }
 
 export const REFUND_FOLLOWERS = namedParameters({ destination: 'text', keys: 'bigint[]' });

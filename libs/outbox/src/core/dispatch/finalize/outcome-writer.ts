@@ -5,13 +5,14 @@ import { fullJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
 import type { HeldClaim } from '../claim/held-claim.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from '../dispatch-summary.js';
-import type {
-  Claim,
-  ClaimAnswer,
-  ClaimedDelivery,
-  ClaimOutcomes,
-  Finalization,
-  WindowRequest,
+import {
+  type Claim,
+  type ClaimAnswer,
+  type ClaimedDelivery,
+  type ClaimOutcomes,
+  deliveryIdsOf,
+  type Finalization,
+  type WindowRequest,
 } from '../queue/delivery-store.js';
 import type { RunParts } from '../run-parts.js';
 import { deliveryReport, failureReport, type Published, settleOutcomes } from './settle-outcomes.js';
@@ -27,6 +28,14 @@ const RETRY_CAP_MS = 2000;
 export interface Group extends ClaimOutcomes {
   readonly held: HeldClaim;
   readonly results: readonly Published[];
+}
+
+/** The deliveries of a group whose outcome was not stored, by id. */
+interface Unstored {
+  /** They were no longer held. */
+  readonly missed: readonly string[];
+  /** The database has rejected their outcome, or that of an earlier event of their aggregate. */
+  readonly rejected?: readonly string[];
 }
 
 /**
@@ -89,7 +98,7 @@ export class OutcomeWriter {
       this.unwritten -= results.length;
       const group = { held, results, claim: held.lease.claim, outcomes: settleOutcomes(results, this.parts) };
       if (held.state === 'abandoned') {
-        this.close(group, results.length);
+        this.close(group, { missed: deliveryIdsOf(group.outcomes) });
         continue;
       }
       held.state = 'writing';
@@ -110,7 +119,7 @@ export class OutcomeWriter {
         .withAvailability('finalize', () => store.finalizeMany(groups, request))
         .catch(() => undefined);
       if (written === undefined) await Promise.all(groups.map((group) => this.retry(group)));
-      else for (const [index, group] of groups.entries()) this.close(group, written.missed[index] ?? 0);
+      else for (const [index, group] of groups.entries()) this.close(group, { missed: written.missed[index] ?? [] });
       return written?.answer;
     } finally {
       this.writes -= 1;
@@ -132,65 +141,97 @@ export class OutcomeWriter {
   private async retry(group: Group): Promise<void> {
     const { log, random } = this.parts;
     const { lease } = group.held;
-    let isWritten = false;
+    let unstored: Unstored | undefined;
     this.retries += 1;
-    for (let attempt = 0; !isWritten && lease.isHeld(); attempt += 1) {
+    for (let attempt = 0; unstored === undefined && lease.isHeld(); attempt += 1) {
       await waitFor(fullJitterMs(attempt, RETRY_BASE_MS, RETRY_CAP_MS, random), lease.signal);
-      isWritten = await log
-        .withAvailability('finalize', () => this.writeSeparately(group))
-        .then(
-          () => true,
-          () => false,
-        );
+      unstored = await log.withAvailability('finalize', () => this.writeSeparately(group)).catch(() => undefined);
     }
     this.retries -= 1;
-    if (!isWritten) group.held.state = 'abandoned';
-    this.close(group, isWritten ? 0 : group.results.length);
+    if (unstored === undefined) group.held.state = 'abandoned';
+    this.close(group, unstored ?? { missed: deliveryIdsOf(group.outcomes) });
   }
 
   /** If the database rejects an outcome's data, writes the others one by one, except later ones of its aggregate. */
-  private async writeSeparately(group: Group): Promise<void> {
-    const { store, log } = this.parts;
-    const rejection = (outcomes: Finalization): Promise<unknown> =>
-      store.finalizeMany([{ claim: group.claim, outcomes }], undefined).then(
-        () => undefined,
-        (error: unknown) => (isRejectedData(error) ? error : Promise.reject(error)),
-      );
-    if ((await rejection(group.outcomes)) === undefined) return;
+  private async writeSeparately(group: Group): Promise<Unstored> {
+    try {
+      return { missed: await this.writeAgain(group, group.outcomes) };
+    } catch (error) {
+      if (!isRejectedData(error)) throw error;
+    }
+    const missed: string[] = [];
+    const rejected: string[] = [];
     const stopped = new Set<string | undefined>();
     for (const { delivery } of group.results) {
-      if (stopped.has(delivery.orderingKey)) continue;
-      const error = await rejection(outcomeOf(delivery.id, group.outcomes));
-      if (error === undefined) continue;
-      log.outcomeRejected(delivery.envelope?.id, error);
-      if (delivery.orderingKey !== undefined) stopped.add(delivery.orderingKey);
+      if (stopped.has(delivery.orderingKey)) {
+        rejected.push(delivery.id);
+        continue;
+      }
+      try {
+        missed.push(
+          ...(await this.writeAgain(
+            group,
+            only(group.outcomes, (id) => id === delivery.id),
+          )),
+        );
+      } catch (error) {
+        if (!isRejectedData(error)) throw error;
+        rejected.push(delivery.id);
+        this.parts.log.outcomeRejected(delivery.envelope?.id, error);
+        if (delivery.orderingKey !== undefined) stopped.add(delivery.orderingKey);
+      }
     }
+    return { missed, rejected };
   }
 
-  private close({ held, results, outcomes, claim }: Group, missed: number): void {
+  /**
+   * Returns the ids that neither this write nor an earlier one has stored. Only a dead letter keeps evidence of an earlier
+   * write. For the others the lease decides: while it lasts, no other dispatcher can have changed the delivery.
+   */
+  private async writeAgain({ claim, held, results }: Group, outcomes: Finalization): Promise<readonly string[]> {
+    const { missed } = await this.parts.store.finalizeMany([{ claim, outcomes, isRepeated: true }], undefined);
+    const leased = new Set(results.flatMap(({ delivery }) => (held.lease.covers(delivery) ? delivery.id : [])));
+    for (const { id } of outcomes.dead) leased.delete(id);
+    return missed.flat().filter((id) => !leased.has(id));
+  }
+
+  private close(group: Group, unstored: Unstored): void {
+    const { held, results, outcomes, claim } = group;
+    const leaseLost = unstored.missed.length;
     const deliveries = results.map(({ delivery }) => delivery);
     this.parts.memory.add(this.parts.destination, 'held', -bytesOf(deliveries));
     if (held.state === 'writing') held.state = 'open';
-    held.lease.resumeWithout(deliveries, missed);
+    held.lease.resumeWithout(deliveries, leaseLost);
     if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
     this.parts.crashTurns?.leave(deliveries);
     this.parts.planner.finalized(deliveries, outcomes);
     for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
-    if (missed === 0 && isListener(this.parts.destination)) logRetries(this.parts, deliveries, outcomes);
-    this.onWritten(reportOutcomes(this.parts, { claim, outcomes }, results, missed));
+    const stored = storedPart(group, unstored);
+    if (isListener(this.parts.destination)) logRetries(this.parts, deliveries, stored.outcomes);
+    if (leaseLost > 0) this.parts.log.leaseLost(claim, leaseLost);
+    this.parts.telemetry.leaseLost(leaseLost);
+    reportOutcomes(this.parts, stored);
+    this.onWritten(summarize(group, stored.outcomes, leaseLost));
   }
+}
+
+function storedPart(group: Group, { missed, rejected = [] }: Unstored): Group {
+  if (missed.length + rejected.length === 0) return group;
+  const unstored = new Set([...missed, ...rejected]);
+  const results = group.results.filter(({ delivery }) => !unstored.has(delivery.id));
+  return { ...group, results, outcomes: only(group.outcomes, (id) => !unstored.has(id)) };
 }
 
 function bytesOf(deliveries: readonly ClaimedDelivery[]): number {
   return deliveries.reduce((sum, { payloadBytes = 0 }) => sum + payloadBytes, 0);
 }
 
-function outcomeOf(id: string, { delivered, rescheduled, dead, released }: Finalization): Finalization {
+function only({ delivered, rescheduled, dead, released }: Finalization, isKept: (id: string) => boolean): Finalization {
   return {
-    delivered: delivered.filter((one) => one === id),
-    rescheduled: rescheduled.filter((one) => one.id === id),
-    dead: dead.filter((one) => one.id === id),
-    released: released.filter((one) => one === id),
+    delivered: delivered.filter(isKept),
+    rescheduled: rescheduled.filter(({ id }) => isKept(id)),
+    dead: dead.filter(({ id }) => isKept(id)),
+    released: released.filter(isKept),
   };
 }
 
@@ -207,16 +248,12 @@ function logRetries(
   }
 }
 
-/** Logs and counts outcomes after their write. */
+/** Logs and counts outcomes that were stored, and calls their hooks. */
 function reportOutcomes(
   { hooks, log, telemetry, onDelivered }: DispatchParts,
-  { claim, outcomes: { delivered, rescheduled, dead, released } }: ClaimOutcomes,
-  results: readonly Published[],
-  leaseLost: number,
-): DispatchSummary {
-  if (leaseLost > 0) log.leaseLost(claim, leaseLost);
+  { claim, results, outcomes: { delivered, dead } }: Group,
+): void {
   const deadErrors = new Map(dead.map(({ id, error }) => [id, error]));
-  let duplicates = 0;
   let unclassified = 0;
   for (const result of results) {
     const { delivery, outcome, isUnclassified, retry } = result;
@@ -225,15 +262,10 @@ function reportOutcomes(
     if (deadError !== undefined) log.dead(eventId, delivery.attempts, deadError, delivery.envelope);
     else if (outcome.kind === 'defer') telemetry.attempted('defer', 1);
     else if ('error' in outcome) telemetry.attempted(retry?.spendsAttempt ? 'retry' : 'unreachable', 1);
-    if (outcome.kind === 'delivered' && outcome.duplicate === true) {
-      duplicates += 1;
-      log.duplicate(eventId);
-    }
-    if (leaseLost < results.length) {
-      if (deadError !== undefined) hooks?.onDeadLettered?.(failureReport(claim.destination, result, deadError));
-      else if (outcome.kind === 'delivered') hooks?.onDelivered?.(deliveryReport(claim.destination, result));
-      else if ('error' in outcome) hooks?.onFailed?.(failureReport(claim.destination, result, outcome.error));
-    }
+    if (isDuplicate(result)) log.duplicate(eventId);
+    if (deadError !== undefined) hooks?.onDeadLettered?.(failureReport(claim.destination, result, deadError));
+    else if (outcome.kind === 'delivered') hooks?.onDelivered?.(deliveryReport(claim.destination, result));
+    else if ('error' in outcome) hooks?.onFailed?.(failureReport(claim.destination, result, outcome.error));
     if (isUnclassified) {
       unclassified += 1;
       log.unclassified(eventId ?? '', delivery.attempts, 'error' in outcome ? outcome.error : outcome.kind);
@@ -241,21 +273,32 @@ function reportOutcomes(
   }
   telemetry.attempted('delivered', delivered.length);
   telemetry.attempted('dead', dead.length);
-  telemetry.leaseLost(leaseLost);
   telemetry.unclassified(unclassified);
   onDelivered(delivered.length);
+}
+
+function isDuplicate({ outcome }: Published): boolean {
+  return outcome.kind === 'delivered' && outcome.duplicate === true;
+}
+
+/** An acknowledged event counts as delivered even if that was not stored. The other outcomes exist only in the queue. */
+function summarize(
+  { results, outcomes }: Group,
+  { rescheduled, dead, released }: Finalization,
+  leaseLost: number,
+): DispatchSummary {
   const refunded = rescheduled.filter(({ refundAttempt }) => refundAttempt).length;
   const postponed = rescheduled.filter(({ isPostponed }) => isPostponed).length;
   return {
     claimed: results.length,
-    delivered: delivered.length,
-    duplicates,
+    delivered: outcomes.delivered.length,
+    duplicates: results.filter(isDuplicate).length,
     retried: rescheduled.length - refunded,
     deferred: refunded - postponed,
     dead: dead.length,
     released: released.length + postponed,
     leaseLost,
-    unclassified,
+    unclassified: results.filter(({ isUnclassified }) => isUnclassified).length,
   };
 }
 

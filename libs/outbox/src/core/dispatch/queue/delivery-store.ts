@@ -200,11 +200,17 @@ export interface WaitingRetries {
 export interface ClaimOutcomes {
   readonly claim: Claim;
   readonly outcomes: Finalization;
+  /** An earlier write may have committed without a response. The dead letters that it stored do not count as missed. */
+  readonly isRepeated?: boolean;
+}
+
+export function deliveryIdsOf({ delivered, rescheduled, dead, released }: Finalization): string[] {
+  return [...delivered, ...rescheduled.map(({ id }) => id), ...dead.map(({ id }) => id), ...released];
 }
 
 export interface Finalized {
-  /** For each group, how many deliveries were no longer held. */
-  readonly missed: readonly number[];
+  /** For each group, the ids of the deliveries that were no longer held. */
+  readonly missed: readonly (readonly string[])[];
   /** The result of the claim; undefined if no claim was requested. */
   readonly answer: ClaimAnswer | undefined;
 }

@@ -24,16 +24,16 @@ import { NarrowClaims } from '../claim/narrow-claims.js';
 import { SET_ASIDE, setAsideSql } from '../claim/set-aside.sql.js';
 import * as finalizeSql from '../finalize/finalize.sql.js';
 import * as earlySql from '../retry/early-retries.sql.js';
-import type {
-  Claim,
-  ClaimAnswer,
-  ClaimOutcomes,
-  DispatchStore,
-  EarlyRetries,
-  Finalization,
-  Finalized,
-  WaitingRetries,
-  WindowRequest,
+import {
+  type Claim,
+  type ClaimAnswer,
+  type ClaimOutcomes,
+  type DispatchStore,
+  deliveryIdsOf,
+  type EarlyRetries,
+  type Finalized,
+  type WaitingRetries,
+  type WindowRequest,
 } from './delivery-store.js';
 import { findBusySql, prepareDestinationSql, refundRateSql } from './destinations.sql.js';
 import * as waitingSql from './waiting-deliveries.sql.js';
@@ -57,6 +57,7 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     delivered: statement('delivered', finalizeSql.finalizeDeliveredSql(names, completion)),
     withoutHistory: statement('without-history', finalizeSql.finalizeWithoutHistorySql(names)),
     undelivered: statement('undelivered', finalizeSql.finalizeUndeliveredSql(names)),
+    findDeadLettered: statement('find-dead-lettered', finalizeSql.findDeadLetteredSql(names)),
     refundFollowers: statement('refund-followers', finalizeSql.refundFollowersSql(names)),
     findUntried: statement('find-untried', waitingSql.findUntriedSql(names)),
     retryEarly: statement('retry-early', earlySql.retryEarlySql(names)),
@@ -122,13 +123,11 @@ export class PostgresDeliveryStore implements DispatchStore {
         request === undefined
           ? { results: await this.client.execute(writes), answer: undefined }
           : await this.claimAfter(writes, request);
-      const changedBy = (step: Step): number => {
-        const result = results[writes.indexOf(step)];
-        return Number((step.statement === this.sql.undelivered ? result?.rows[0]?.[0] : result?.count) ?? 0);
-      };
-      const missed = groups.map(({ outcomes }, index) =>
-        (stepsOfGroups[index] ?? []).reduce((left, step) => left - changedBy(step), countOf(outcomes)),
-      );
+      const idsFrom = (step: Step) => results[writes.indexOf(step)]?.rows.map(([id]) => id) ?? [];
+      const missed = groups.map(({ outcomes }, index) => {
+        const stored = new Set(stepsOfGroups[index]?.flatMap(idsFrom));
+        return deliveryIdsOf(outcomes).filter((id) => !stored.has(id));
+      });
       return { missed, answer };
     });
   }
@@ -261,16 +260,19 @@ export class PostgresDeliveryStore implements DispatchStore {
     return narrowing;
   }
 
-  private finalizeSteps({ claim: { token }, outcomes }: ClaimOutcomes, encode: (text: string) => string): Step[] {
+  private finalizeSteps(
+    { claim: { token }, outcomes, isRepeated }: ClaimOutcomes,
+    encode: (text: string) => string,
+  ): Step[] {
     const { delivered, rescheduled, dead, released } = outcomes;
     const steps: Step[] = [];
     if (delivered.length > 0) {
       const values = finalizeSql.FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
       steps.push({ statement: this.keepsHistory ? this.sql.delivered : this.sql.withoutHistory, values });
     }
-    if (countOf(outcomes) > delivered.length) {
-      const toJson = (list: readonly object[]): string =>
-        JSON.stringify(list, (_, value) => (typeof value === 'string' ? encode(value) : value));
+    const toJson = (list: readonly object[]): string =>
+      JSON.stringify(list, (_, value) => (typeof value === 'string' ? encode(value) : value));
+    if (rescheduled.length + dead.length + released.length > 0) {
       const values = finalizeSql.FINALIZE_UNDELIVERED.values({
         token,
         rescheduledIds: bigints(rescheduled.map(({ id }) => id)),
@@ -281,10 +283,10 @@ export class PostgresDeliveryStore implements DispatchStore {
       });
       steps.push({ statement: this.sql.undelivered, values });
     }
+    if (isRepeated && dead.length > 0) {
+      const values = finalizeSql.FIND_DEAD_LETTERED.values({ token, dead: toJson(dead) });
+      steps.push({ statement: this.sql.findDeadLettered, values });
+    }
     return steps;
   }
-}
-
-function countOf({ delivered, rescheduled, dead, released }: Finalization): number {
-  return delivered.length + rescheduled.length + dead.length + released.length;
 }
