@@ -213,7 +213,7 @@ export function createInternals(
   host: HttpAdapterHost,
 ) {
   const database = inboxDatabaseOf(dataSource, options.tables, options);
-  const shutdown = new InboxShutdown(options);
+  const shutdown = new InboxShutdown(options, dataSource);
   order.stopFirst(() => shutdown.stop());
   const health = new ConsumerHealth(options.stalledAfterMs);
   telemetry.observeIgnored(() => health.ignored);

@@ -2,6 +2,7 @@ import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown, type O
 import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
+import { finishCancelRequests } from '../database/finish-cancel-requests.js';
 import type { OutboxNames } from '../database/table-names.js';
 import type { EventRelay, RunningRelay } from '../emit/store/event-relay.js';
 import { SCHEDULED_WAKE_UP } from '../emit/store/event-store.js';
@@ -169,6 +170,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     this.hasHandedOver = true;
     const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
+    await finishCancelRequests(this.parts.dataSource, Math.max(deadlineMs - monotonicMs(), 0));
   }
 
   private isTicking = false;

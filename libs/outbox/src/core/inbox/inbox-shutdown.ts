@@ -1,9 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import { type BeforeApplicationShutdown, HttpException, Logger, type OnApplicationShutdown } from '@nestjs/common';
+import type { DataSource } from 'typeorm';
+import { finishCancelRequests } from '../database/finish-cancel-requests.js';
 import { UnfinishedWork } from '../support/background.js';
 import { InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
-import { waitFor } from '../support/timing.js';
+import { monotonicMs, waitFor } from '../support/timing.js';
 import type { HandlerFailure } from './failure.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
 
@@ -24,7 +26,10 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
   private readonly modulesDestroyed = new AbortController();
   private readonly combinedSignals = new WeakMap<AbortSignal, AbortSignal>();
 
-  constructor(private readonly options: Pick<ResolvedInboxOptions, 'shutdownGraceMs' | 'retryAfterSeconds'>) {
+  constructor(
+    private readonly options: Pick<ResolvedInboxOptions, 'shutdownGraceMs' | 'retryAfterSeconds'>,
+    private readonly dataSource?: DataSource,
+  ) {
     setMaxListeners(0, this.stopping.signal, this.modulesDestroyed.signal);
   }
 
@@ -45,11 +50,13 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
     return combined;
   }
 
-  /** Begins the shutdown, and waits up to `shutdownGraceMs` for running handlers and hooks. */
+  /** Begins the shutdown, and waits up to `shutdownGraceMs` for running handlers, hooks and cancel requests. */
   async stop(): Promise<void> {
     this.stopping.abort();
+    const deadlineMs = monotonicMs() + this.options.shutdownGraceMs;
     const count = await this.unfinished.finish(this.options.shutdownGraceMs);
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished handlers or hooks', { count }));
+    if (this.dataSource) await finishCancelRequests(this.dataSource, Math.max(deadlineMs - monotonicMs(), 0));
   }
 
   beforeApplicationShutdown(): void {

@@ -1,9 +1,12 @@
+import { UnfinishedWork } from '../../support/background.js';
 import { resolvesWithin } from '../../support/timing.js';
 import { clientBeside, type PgClient, type PgPool } from './pg-client.js';
 
 const LONGEST_WAIT_MS = 5000;
-/** The server should be the one to close the connection. PgBouncer 1.18 can crash if the client does so first. */
+/** The server should be the one to close the connection. PgBouncer before 1.19.1 can crash if the client does so first. */
 const CLOSE_AFTER_MS = 120_000;
+
+const openRequests = new WeakMap<PgPool, UnfinishedWork>();
 
 /**
  * Sends the protocol's cancel request for the client's statement. It carries the client's secret key, so a pooler can find
@@ -17,10 +20,19 @@ export async function requestCancel(pool: PgPool, client: PgClient): Promise<voi
     // Send it in place of the startup message, because `Client.cancel()` does not negotiate TLS.
     connection.startup = () => connection.cancel?.(client.processID, client.secretKey);
     connection.stream?.unref?.();
-    await resolvesWithin(LONGEST_WAIT_MS, sender.connect());
+    const request = sender.connect();
+    openCancelRequests(pool).add(request);
+    await resolvesWithin(LONGEST_WAIT_MS, request);
   } catch {
     // connect() rejects on success too, because the server closes the connection without a response.
   }
+}
+
+/** The pool's cancel requests that the server has not closed yet. */
+export function openCancelRequests(pool: PgPool): UnfinishedWork {
+  const requests = openRequests.get(pool) ?? new UnfinishedWork();
+  openRequests.set(pool, requests);
+  return requests;
 }
 
 /**
