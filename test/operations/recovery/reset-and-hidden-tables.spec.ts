@@ -347,6 +347,54 @@ describe('row-level security on all tables', () => {
       await expect(app.outbox.erase(request)).rejects.toThrow(/row-level security.*"outbox_event"/);
     });
 
+    it.each(['outbox_delivery', 'outbox_event', 'outbox_destination', 'outbox_lane'])(
+      'on %s makes health of a dispatching process down',
+      async (table) => {
+        const app = await startWithPolicies(table, []);
+        expect(await healthOf(app)).toMatchObject({ status: 'down', database: expect.stringContaining(`"${table}"`) });
+      },
+    );
+
+    it.each([
+      ['outbox_delivery', ['for select using (true)']],
+      ['outbox_event_scheduled', []],
+    ])('on %s, beside %j, makes health of a dispatching process degraded', async (table, rules) => {
+      expect(await healthOf(await startWithPolicies(table, rules))).toMatchObject({ status: 'degraded' });
+    });
+
+    it('on every table is reported by status, doctor and repair, but not by a process that only emits', async () => {
+      await enable();
+      await onEveryTable((table) => `create policy appends on ${table} with check (true)`);
+      const emitter = await start({ database: asRole, outbox: { migrate: 'verify', dispatcher: { enabled: false } } });
+      expect(await healthOf(emitter)).toMatchObject({ status: 'up' });
+      const out = expect.stringContaining('hides every row');
+      expect(await outboxHere(['status', '--url', asRole.url])).toMatchObject({ code: 1, out });
+      expect(await outboxHere(['doctor', '--url', asRole.url])).toMatchObject({ out });
+      expect(await outboxHere(['repair', '--yes', '--url', asRole.url])).toMatchObject({ code: 1 });
+      const log = recordLog();
+      await start({ database: asRole, outbox: { migrate: 'verify' } });
+      expect(log).not.toContainEqual(expect.stringMatching(REFUSED));
+    });
+
+    it.each(['outbox_event', 'outbox_event_scheduled', 'outbox_delivery'])(
+      'on %s refuses an erasure and its dry run, which would miss rows',
+      async (table) => {
+        const app = await startWithPolicies(table, []);
+        for (const dryRun of [true, false])
+          await expect(app.outbox.erase({ ...request, dryRun })).rejects.toThrow(`"${table}"`);
+      },
+    );
+
+    it.each([
+      ['processed_events', []],
+      ['processed_events_failed', []],
+      ['processed_events_failed', ['for select using (true)']],
+      ['outbox_event', []],
+    ])('on %s, beside %j, refuses an erasure in the inbox', async (table, rules) => {
+      const app = await startWithPolicies(table, rules);
+      await expect(app.module.get(InboxService).erase(request)).rejects.toThrow(`"${table}"`);
+    });
+
     it('on an append-only event log leaves health, a dry run and an erasure in the inbox working', async () => {
       const app = await startWithPolicies('outbox_event', ['for select using (true)']);
       expect(await healthOf(app)).toMatchObject({ status: 'up' });

@@ -62,7 +62,7 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
     laggingAfterMs: options.maxAge ?? DEFAULT_THRESHOLDS.laggingAfterMs,
     stalledAfterMs: options.stalledAfter ?? Math.max(options.maxAge ?? 0, DEFAULT_THRESHOLDS.stalledAfterMs),
   };
-  const obstacles = obstaclesOf(await recovery.read());
+  const obstacles = obstaclesOf(await recovery.read(), { readsQueue: true });
   if (worstOf(obstacles) === 'down') return databaseProblem(obstacles.map(describeObstacle).join(' '));
   const queues = await backlog.read();
   const states = await destinations.list();

@@ -9,7 +9,7 @@ import type { CheckedErasure, ErasedMessages, EraseFromInbox } from '../../core/
 import { operationValues } from '../../core/manual-changes/manual-change.js';
 import type { RawMessage } from '../../formats/message.js';
 import { peekMessage } from '../../formats/read-message.js';
-import { inboxTables, requireVisibleRows } from '../recovery/table-recovery.js';
+import { inboxTables, requireUsingPolicy, requireVisibleRows } from '../recovery/table-recovery.js';
 import * as queries from './erase-messages.sql.js';
 
 /** Erases an aggregate from the tables of an inbox, and from the outboxes in which its background routes store events. */
@@ -41,7 +41,7 @@ export class MessageErasure {
 
   /** @param read finds the aggregate of a message that was parked without a digest, as earlier releases did. */
   async erase(manager: EntityManager, request: CheckedErasure, read: ReadMessage): Promise<ErasedMessages> {
-    if (this.database === 'postgres') await requireVisibleRows(manager, inboxTables(this.names));
+    if (this.database === 'postgres') await this.requireAccess(manager, request);
     const query = this.queryIn(manager);
     const digest = aggregateDigest(request);
     const { own, unknown } = await readUnattributed(query, request, read);
@@ -66,6 +66,15 @@ export class MessageErasure {
     const entry = operationValues(request, { aggregateType: request.aggregateType, ...erased });
     await query(queries.recordInboxErasureSql, ...entry, erased.parked + erased.results);
     return erased;
+  }
+
+  private async requireAccess(manager: EntityManager, { dryRun }: CheckedErasure): Promise<void> {
+    const { processed, failed } = this.names;
+    await requireVisibleRows(manager, inboxTables(this.names));
+    await requireUsingPolicy(manager, 'select', [processed, failed]);
+    if (dryRun) return;
+    await requireUsingPolicy(manager, 'update', [processed, failed]);
+    await requireUsingPolicy(manager, 'delete', [failed]);
   }
 
   private queryIn(manager: EntityManager): Query {

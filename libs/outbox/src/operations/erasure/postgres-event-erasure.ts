@@ -9,7 +9,7 @@ import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
 import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
 import { auditValues } from '../audit/record-operation.js';
-import { outboxTables, requireDeletableRows, requireVisibleRows } from '../recovery/table-recovery.js';
+import { outboxTables, requireUsingPolicy, requireVisibleRows } from '../recovery/table-recovery.js';
 import { eraseWebhookAttempts } from '../webhook-attempts.js';
 import * as queries from './erase-events.sql.js';
 
@@ -36,10 +36,13 @@ export class PostgresEventErasure implements EventErasure {
     const { aggregateType, aggregateId } = request;
     const isEmitted = origin === 'emitted';
     await requireVisibleRows(manager, outboxTables(this.names));
+    const searched = isEmitted ? [this.names.event, this.names.scheduled] : [this.names.event];
+    await requireUsingPolicy(manager, 'select', searched);
     const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
     // Skip the audit entry: the inbox records its own erasure, and most inboxes store no events in the outbox.
     if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
-    if (!request.dryRun) await requireDeletableRows(manager, this.names.event);
+    await requireUsingPolicy(manager, 'select', [this.names.delivery]);
+    if (!request.dryRun) await requireUsingPolicy(manager, 'delete', searched);
 
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
     const scheduledSql = request.dryRun ? queries.findScheduledSql : queries.eraseScheduledSql;

@@ -29,15 +29,25 @@ const LOST_RELAY_MODE: Obstacle = {
  *
  * @param dispatches whether this connection is a dispatcher's; undefined if that is not known. Rows that are hidden
  * from a process without a dispatcher may still be visible to the dispatcher's role.
+ * @param readsQueue whether the caller needs to see the rows. Otherwise the role may be one that only inserts.
  */
 export function obstaclesOf(
   { role, isReadOnly, hasLostRelayMode, tables }: TablesState,
-  { dispatches }: { readonly dispatches?: boolean | undefined } = {},
+  {
+    dispatches,
+    readsQueue = dispatches,
+  }: { readonly dispatches?: boolean | undefined; readonly readsQueue?: boolean | undefined } = {},
 ): Obstacle[] {
   const allowRole = `For each table, run: create policy outbox on <table> to ${role} using (true), or disable row-level security on it.`;
   const missing = tables.filter(({ isMissing }) => isMissing);
   const hidden = tables.filter(({ hiddenRows }) => hiddenRows === 'all');
-  const filtered = tables.filter(({ hiddenRows }) => hiddenRows === 'some');
+  const onlyChecked = tables.filter(
+    ({ hiddenRows, withoutUsing }) => readsQueue !== false && hiddenRows !== 'all' && withoutUsing.length > 0,
+  );
+  const unreadable = onlyChecked.filter(({ withoutUsing }) => withoutUsing.includes('select'));
+  const filtered = tables.filter(
+    (table) => !unreadable.includes(table) && (table.hiddenRows === 'some' || onlyChecked.includes(table)),
+  );
   const behind = tables.filter(({ isBehind }) => isBehind);
   const denied = tables.filter(({ isDenied }) => dispatches && isDenied);
   const hiddenStatus = dispatches === false ? 'degraded' : undefined;
@@ -51,6 +61,12 @@ export function obstaclesOf(
     ),
     ...ofTables(missing, 'tables are missing', 'Run the migrations, or restore the tables from a backup.'),
     ...ofTables(hidden, `row-level security hides every row from role ${role}`, allowRole, hiddenStatus),
+    ...ofTables(
+      unreadable,
+      `row-level security without a USING policy hides every row from role ${role}, so it can only emit`,
+      allowRole,
+      readsQueue ? undefined : 'degraded',
+    ),
     ...ofTables(filtered, `a row-level security policy may hide rows from role ${role}`, allowRole, 'degraded'),
     ...ofTables(
       behind,

@@ -17,12 +17,19 @@ const HIDDEN = `(select max(case
     from (values ('r', 'select'), ('a', 'insert'), ('w', 'update'), ('d', 'delete')) as command(code, privilege)
     where has_table_privilege(c.oid, command.privilege))`;
 
+/** The granted commands that find no row, because none of their policies has a USING clause. That suits a role that only inserts. */
+const WITHOUT_USING = `array(select command.privilege
+    from (values ('r', 'select'), ('w', 'update'), ('d', 'delete')) as command(code, privilege)
+    where row_security_active(c.oid) and has_table_privilege(c.oid, command.privilege)
+      and not exists (select from pg_policy p where p.polpermissive and p.polqual is not null and ${APPLIES}))`;
+
 /**
  * One row for each existing table of $1: what row-level security hides from this role, its identity column, and
  * whether this role may read the table and that column's sequence. Reads only the catalog.
  */
 export const READ_TABLE_STATES_SQL = `select t.name, quote_ident(current_user) as role,
   case when row_security_active(c.oid) then coalesce(${HIDDEN}, 0) else 0 end as hidden,
+  ${WITHOUT_USING} as without_using,
   a.attname::text as identity_column,
   has_sequence_privilege(s.oid, 'select, usage') as is_sequence_readable,
   has_table_privilege(c.oid, 'select') as is_readable,
@@ -33,14 +40,6 @@ from unnest($1::text[]) as t(name)
 join pg_class c on c.oid = to_regclass(t.name)
 left join pg_attribute a on a.attrelid = c.oid and a.attidentity <> '' and not a.attisdropped
 left join pg_class s on s.oid = to_regclass(pg_get_serial_sequence(t.name, a.attname))`;
-
-/**
- * Returns a row if this role cannot delete any row of table $1, because no policy has a USING clause for the select or the
- * delete. Health accepts such policies, because they suit a role that only inserts.
- */
-export const FIND_MISSING_USING_SQL = `select from pg_class c, (values ('r'), ('d')) as command(code)
-where c.oid = to_regclass($1) and row_security_active(c.oid) and has_table_privilege(c.oid, 'delete')
-  and not exists (select from pg_policy p where p.polqual is not null and ${APPLIES})`;
 
 /**
  * Returns a row if the tables were copied from a server with a WAL relay, but the relay mode sequence was not. Emits

@@ -12,10 +12,15 @@ const LOCK_TIMEOUT_MS = 3000;
 const TURN_RETRY_MS = 100;
 const HIDDEN_ROWS = ['none', 'some', 'all'] as const;
 
+/** A command that works on existing rows. */
+type RowCommand = 'select' | 'update' | 'delete';
+
 export interface TableState extends StateTable {
   readonly isMissing: boolean;
   /** The rows that row-level security hides from this role; `some` if a policy has a condition. */
   readonly hiddenRows: (typeof HIDDEN_ROWS)[number];
+  /** The commands of `dispatcherRuns` that find no row, because their policies only check new rows. */
+  readonly withoutUsing: readonly RowCommand[];
   /** Whether the table's identity sequence is behind the ids in its rows. */
   readonly isBehind: boolean;
   /** This role lacks the privilege `dispatcherNeeds`. */
@@ -46,6 +51,7 @@ interface StateRow {
   readonly name: string;
   readonly role: string;
   readonly hidden: 0 | 1 | 2;
+  readonly without_using: readonly RowCommand[];
   readonly identity_column: string | null;
   readonly is_sequence_readable: boolean | null;
   readonly is_readable: boolean;
@@ -73,7 +79,9 @@ export class TableRecovery {
       const row = rows.find(({ name }) => name === table.name);
       const isBehind = behind.some((identity) => identity.table === table.name);
       const isDenied = row?.denied.some((privilege) => privilege === table.dispatcherNeeds) ?? false;
-      return { ...table, isMissing: row === undefined, hiddenRows: HIDDEN_ROWS[row?.hidden ?? 0], isBehind, isDenied };
+      const hiddenRows = HIDDEN_ROWS[row?.hidden ?? 0];
+      const withoutUsing = table.dispatcherRuns?.filter((command) => row?.without_using.includes(command)) ?? [];
+      return { ...table, isMissing: row === undefined, hiddenRows, withoutUsing, isBehind, isDenied };
     });
     const hasLostRelayMode = await this.hasLostRelayMode(rows);
     return { role: rows[0]?.role ?? '', isReadOnly: rows[0]?.is_read_only ?? false, hasLostRelayMode, tables };
@@ -81,8 +89,11 @@ export class TableRecovery {
 
   /** The tables whose sequence this role cannot check, because it cannot read the sequence or all of the rows. */
   async findUnexaminable(): Promise<string[]> {
+    const dispatched = new Set(this.set.tables.flatMap(({ name, dispatcherRuns }) => (dispatcherRuns ? name : [])));
+    const isVisible = (row: StateRow): boolean =>
+      HIDDEN_ROWS[row.hidden] === 'none' && !(dispatched.has(row.name) && row.without_using.includes('select'));
     const isExaminable = (row: StateRow): boolean =>
-      row.is_readable && row.is_sequence_readable === true && HIDDEN_ROWS[row.hidden] === 'none';
+      row.is_readable && row.is_sequence_readable === true && isVisible(row);
     const rows = await this.readCatalog();
     return rows.filter((row) => row.identity_column !== null && !isExaminable(row)).map(({ name }) => name);
   }
@@ -221,6 +232,8 @@ export interface StateTable {
   readonly archive?: string;
   /** A privilege without which a dispatcher delivers nothing, although health can still read the queue. */
   readonly dispatcherNeeds?: 'select' | 'update';
+  /** The commands that a dispatcher runs on the table's existing rows. */
+  readonly dispatcherRuns?: readonly RowCommand[];
 }
 
 export interface TableSet {
@@ -236,11 +249,18 @@ export function outboxTables(names: OutboxNames): TableSet {
   return {
     outbox: names,
     tables: [
-      { ...essential(names.delivery), archive: names.archive, dispatcherNeeds: 'update' },
-      { ...essential(names.event), dispatcherNeeds: 'select' },
-      { ...essential(names.destination), dispatcherNeeds: 'update' },
-      essential(names.lane),
-      ...[names.scheduled, names.aggregate, names.dedupe, names.receiver].map(other),
+      {
+        ...essential(names.delivery),
+        archive: names.archive,
+        dispatcherNeeds: 'update',
+        dispatcherRuns: ['select', 'update', 'delete'],
+      },
+      { ...essential(names.event), dispatcherNeeds: 'select', dispatcherRuns: ['select'] },
+      { ...essential(names.destination), dispatcherNeeds: 'update', dispatcherRuns: ['select', 'update'] },
+      { ...essential(names.lane), dispatcherRuns: ['select', 'update'] },
+      { ...other(names.scheduled), dispatcherRuns: ['select', 'update', 'delete'] },
+      ...[names.aggregate, names.dedupe].map(other),
+      { ...other(names.receiver), dispatcherRuns: ['select', 'update'] },
       ...[names.archive, names.operation, names.relay].map(other),
     ],
   };
@@ -262,11 +282,18 @@ export async function requireVisibleRows(manager: EntityManager, { tables }: Tab
   );
 }
 
-/** @throws ConfigurationError if row-level security would make an erasure silently delete nothing from the table. */
-export async function requireDeletableRows(manager: EntityManager, table: string): Promise<void> {
-  const missing: unknown[] = await manager.query(queries.FIND_MISSING_USING_SQL, [table]);
-  if (missing.length === 0) return;
+/** @throws ConfigurationError if row-level security would make this command of an erasure silently find no row. */
+export async function requireUsingPolicy(
+  manager: EntityManager,
+  command: RowCommand,
+  tables: readonly string[],
+): Promise<void> {
+  const lacking: { name: string }[] = await manager.query(
+    `select name from (${queries.READ_TABLE_STATES_SQL}) states where $2 = any (without_using)`,
+    [tables, command],
+  );
+  if (lacking.length === 0) return;
   throw new ConfigurationError(
-    `row-level security lets this role delete no rows of ${table}, so the erasure was refused. Erase as the owner of the table, or add a policy with "using (true)".`,
+    `row-level security lets this role ${command} no rows of ${lacking.map(({ name }) => name).join(', ')}, so the erasure was refused. Erase as the owner of the tables, or add a policy with "using (true)".`,
   );
 }
