@@ -29,6 +29,13 @@ it('the commands that `failures` prints need only a confirmation', async () => {
   expect(out).toContain('needs "app" in the configuration');
 });
 
+it('`failures` prints an example of a cause whose pattern hides part of the error', async () => {
+  await app.database.query("update outbox_delivery set last_error = '550 5.1.1 rejected by S3' where event_id = $1", [
+    app.ids.retrying,
+  ]);
+  expect((await app.cli('failures')).out).toContain('  550 *.*.* rejected by *\n  Example: 550 5.1.1 rejected by S3\n');
+});
+
 it('a printed command selects the same database, and omits its password', async () => {
   const url = new URL(app.database.url);
   url.password ||= 'not-checked';

@@ -44,6 +44,7 @@ function groupText(group: FailureGroup | ParkedGroup, connection: ConnectionOpti
   return [
     `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${formatTime(group.oldest)}`,
     `  ${group.pattern || 'No error was kept.'}`,
+    ...(group.example && group.example !== group.pattern ? [`  Example: ${group.example}`] : []),
     `  ${commandLine(COMMANDS[group.state], flags, connection)}`,
   ]
     .map(printable)
