@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { DestinationService, OperationLogService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../../cli/outbox-cli.js';
 import { byHand } from '../../support/by-hand.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, OrderNoted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
@@ -106,4 +107,18 @@ describe('a destination that gets events', () => {
       await app.close();
     }
   });
+});
+
+it.each([
+  ['queued', {}],
+  ['scheduled', { delayMs: 3_600_000 }],
+])('the CLI pauses and resumes a destination that has only %s events, and was never served', async (_, options) => {
+  const app = await startOutboxApp({ outbox: { dispatcher: { enabled: false } } });
+  onTestFinished(() => app.close());
+  await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID()), options));
+  const run = (command: string) =>
+    outboxHere([command, 'memory', '--reason', 'test', '--yes', '--url', app.database.url]);
+  expect(await run('resume')).toMatchObject({ code: 0, out: expect.stringContaining('was not paused') });
+  expect(await run('pause')).toMatchObject({ code: 0, out: expect.stringContaining('memory is paused') });
+  expect(await app.module.get(DestinationService).list()).toMatchObject([{ pause: { reason: 'test' } }]);
 });
