@@ -1,3 +1,4 @@
+import type { BlockedKey } from '../operations/dead-letters/blocked-key.service.js';
 import type { DestinationState } from '../operations/destinations/destination.service.js';
 import type { DestinationBacklog } from '../operations/health/backlog.service.js';
 import type { DestinationHealth } from '../operations/health/health.service.js';
@@ -94,6 +95,20 @@ type DestinationStatus = (typeof LABELS)[number] | 'degraded' | 'healthy';
 function statusOf(health: DestinationHealth | undefined): DestinationStatus {
   if (health === undefined || health.status === 'up') return 'healthy';
   return LABELS.find((label) => health.conditions?.includes(label)) ?? 'degraded';
+}
+
+/** Adds to each lagging destination the oldest aggregate that waits behind a dead letter, if there is one. */
+export function withBlockedKeys(
+  { blockedKeys }: Pick<DashboardServices, 'blockedKeys'>,
+  destinations: readonly DestinationFigures[],
+): Promise<(DestinationFigures & { readonly blockedKey?: BlockedKey | undefined })[]> {
+  return Promise.all(
+    destinations.map(async (figures) => {
+      if (figures.status !== 'lagging' || figures.dead === 0) return figures;
+      // The overview must also work for a role that may not read the event log.
+      return { ...figures, blockedKey: await blockedKeys.findHeldByDeadLetter(figures.name).catch(() => undefined) };
+    }),
+  );
 }
 
 /** The totals of the overview. A total that cannot be read is undefined. */

@@ -2,7 +2,7 @@ import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nest
 import { wallClockMs } from '../../core/support/timing.js';
 import { mergeOperations } from '../../operations/audit/operation-log.service.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
-import { DashboardFigures, readCounts } from '../dashboard-figures.js';
+import { DashboardFigures, readCounts, withBlockedKeys } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
@@ -32,7 +32,7 @@ export class OverviewController {
       operator: this.operator.nameOf(request),
       hasInbox: this.services.inbox !== undefined,
       replay: this.replay.current(),
-      destinations,
+      destinations: await withBlockedKeys(this.services, destinations),
       counts: await readCounts(this.services, destinations),
       database,
       relay: relay.slot === undefined ? undefined : relayHealthOf(relay),

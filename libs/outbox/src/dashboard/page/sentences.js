@@ -59,11 +59,17 @@ function cause(destination) {
     case 'stopped':
       return `${several(pending + expiredLeases, 'event')} to deliver, but none is being claimed; ${last}. Check that a dispatcher is running.`;
     case 'lagging':
+      if (destination.blockedKey !== undefined) return blockage(destination.blockedKey);
       return `Events arrive faster than they are delivered, or are waiting for a retry; ${last}.`;
     default:
       if (pending + processing === 0) return `The queue is empty; ${last}.`;
       return `${several(pending + processing, 'event')} to deliver; ${last}.`;
   }
+}
+
+function blockage({ heldBy, followers, aggregateType, aggregateId }) {
+  const aggregate = aggregateId === undefined ? 'its aggregate' : `${aggregateType} ${aggregateId}`;
+  return `Dead letter ${heldBy.eventId} blocks ${several(followers, 'later event')} of ${aggregate}. Redrive or discard it, or release the aggregate.`;
 }
 
 /** Whether the WAL is read, by whom, and what that holds back. */

@@ -66,6 +66,11 @@ export class BlockedKeyService {
     return (await this.read(filter, { status: PENDING, limit: 1 }))[0];
   }
 
+  /** @internal The oldest aggregate that has events waiting behind a dead letter. */
+  async findHeldByDeadLetter(destination: string): Promise<BlockedKey | undefined> {
+    return (await this.read({ destination }, { status: DEAD, needsFollowers: true, limit: 1 }))[0];
+  }
+
   /**
    * Lets later events pass a dead letter, in order. The dead letter is kept, and arrives out of order if it is
    * redriven. To preserve the order, redrive or discard it with `DeadLetterService` instead.
@@ -90,9 +95,10 @@ export class BlockedKeyService {
 
   private async read(
     filter: BlockedKeyFilter,
-    { status, limit }: { readonly status?: number; readonly limit?: number },
+    options: { readonly status?: number; readonly needsFollowers?: boolean; readonly limit?: number },
   ): Promise<readonly BlockedKey[]> {
-    const values = LIST_BLOCKED.values(filter, { status, limit });
+    const { status, needsFollowers, limit } = options;
+    const values = LIST_BLOCKED.values(filter, { status, needsFollowers, limit });
     return (await queryRows<BlockedKeyRow>(this.client, listBlockedKeysSql(this.names), values)).map(toBlockedKey);
   }
 }

@@ -5,7 +5,11 @@ import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
 
-export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, { status: 'int', limit: 'bigint' });
+export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, {
+  status: 'int',
+  needsFollowers: 'boolean',
+  limit: 'bigint',
+});
 export const RELEASE = filterParameters(BLOCKED_KEY_FILTER, { ...AUDIT_TYPES, confirmedIds: 'bigint[]' });
 
 const SELECTED = `d.holds_key and ${LIST_BLOCKED.matches()}`;
@@ -24,6 +28,8 @@ from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}
   and coalesce(d.status = ${p.status},
     d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and d.available_at > clock_timestamp()))
+  and (${p.needsFollowers} is not true or exists (
+    select ${ofAggregate(names, 'd.ordering_key', 'd.destination')} and k.status = ${PENDING} and k.id > d.id))
 order by d.id limit ${p.limit}`;
 }
 
