@@ -151,6 +151,13 @@ export { enableInboxRoutes } from './http/routes/enable-inbox-routes.js';
 export { InboxModule, type InboxOptionsFactory, InjectInbox } from './inbox.module.js';
 export { type Operation, OperationLogService } from './operations/audit/operation-log.service.js';
 export {
+  type BackfillFilter,
+  type BackfillOptions,
+  type BackfillPreview,
+  type BackfillResult,
+  BackfillService,
+} from './operations/backfill/backfill.service.js';
+export {
   type BlockedKey,
   type BlockedKeyFilter,
   BlockedKeyService,
@@ -168,6 +175,7 @@ export {
   type DestinationState,
   type FailingEndpoint,
 } from './operations/destinations/destination.service.js';
+export type { RetirementPreview, RetirementResult } from './operations/destinations/retirement.js';
 export { BacklogService, type DestinationBacklog } from './operations/health/backlog.service.js';
 export {
   type DestinationCondition,

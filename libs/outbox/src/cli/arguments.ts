@@ -18,8 +18,9 @@ export function strayCharacterWarnings(options: object): string[] {
     .filter(([name]) =>
       ['aggregateId', 'aggregateType', 'type', 'endpoint', 'consumer', 'correlationId', 'causationId'].includes(name),
     )
-    .filter(([, value]) => /^$|^[\s"'“‘]|[\s"'”’]$|\p{Cf}/u.test(String(value)))
-    .map(([, value]) => `Warning: ${JSON.stringify(value)} is matched exactly, including any quotes and whitespace.`);
+    .flatMap(([, value]) => value)
+    .filter((value) => /^$|^[\s"'“‘]|[\s"'”’]$|\p{Cf}/u.test(String(value)))
+    .map((value) => `Warning: ${JSON.stringify(value)} is matched exactly, including any quotes and whitespace.`);
 }
 
 /** Commander prints the message with the flag and its value; the exit code is 2. */
@@ -33,14 +34,20 @@ function optionParser<Value>(parse: (text: string) => Value): (text: string) => 
   };
 }
 
-export function withRecordedChange(command: Command): Command {
-  return withChange(command)
+interface ChangeFlags {
+  /** Conditions for which the command collects several values. */
+  readonly repeatable?: readonly string[];
+}
+
+export function withRecordedChange(command: Command, flags?: ChangeFlags): Command {
+  return withChange(command, flags)
     .option('--reason <text>', 'reason for the audit log')
     .option('--by <name>', 'operator for the audit log (default: user@host)');
 }
 
-export function withChange(command: Command): Command {
-  for (const key of Object.keys(CONDITIONS)) rejectSecondValue(command, key.replaceAll(/[A-Z]/g, '-$&').toLowerCase());
+export function withChange(command: Command, { repeatable = [] }: ChangeFlags = {}): Command {
+  const single = Object.keys(CONDITIONS).filter((key) => !repeatable.includes(key));
+  for (const key of single) rejectSecondValue(command, key.replaceAll(/[A-Z]/g, '-$&').toLowerCase());
   return command.option('--yes', 'skip the confirmation').option('--dry-run', 'preview the change');
 }
 

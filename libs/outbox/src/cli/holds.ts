@@ -1,4 +1,5 @@
 import { describeError } from '../core/support/log-text.js';
+import { RETIRE_REASON } from '../operations/destinations/retirement.js';
 import type { RetryFilter } from '../operations/search/event-views.js';
 import type { Hold } from '../operations/search/held-deliveries.sql.js';
 import type { Invocation } from './command.js';
@@ -28,7 +29,7 @@ export function describeHold({ destination, reason: cause }: Hold, options: Chan
     case 'paused':
       return `${name} is paused, so nothing is sent until you run:\n  ${commandLine(['resume', destination], { reason }, options)}`;
     case 'unconfigured':
-      return `No dispatcher is known to have the destination ${name}, so nothing is sent until one starts.`;
+      return `No dispatcher is known to have the destination ${name}, so nothing is sent until one starts. If it is gone for good, run:\n  ${commandLine(['retire', destination], { reason: RETIRE_REASON }, options)}`;
     case 'breaker':
       return `Events for ${name} wait for an open circuit breaker. To try the receiver now, run:\n  ${commandLine(['events', 'retry'], { destination, reason }, options)}`;
   }

@@ -4,6 +4,7 @@ import { ConfigurationError, OutboxError } from '../core/support/errors.js';
 import { describeError } from '../core/support/log-text.js';
 import { addRelay } from '../wal/cli/relay.js';
 import type { CommandContext } from './command.js';
+import { addBackfill } from './commands/backfill.js';
 import { addDeadLetters } from './commands/dead-letters.js';
 import { addEndpoints, addPauseAndResume } from './commands/destinations.js';
 import { addDoctor } from './commands/doctor.js';
@@ -16,6 +17,7 @@ import { addKeys } from './commands/keys.js';
 import { addRepair, addRetention } from './commands/maintenance.js';
 import { addOperations } from './commands/operations.js';
 import { addReplay } from './commands/replay.js';
+import { addRetire } from './commands/retire.js';
 import { addMigrate, addSql } from './commands/schema.js';
 import { addStatus } from './commands/status.js';
 import { CliError, type Terminal } from './terminal.js';
@@ -61,7 +63,9 @@ const COMMANDS: readonly ((cli: CommandContext) => void)[] = [
   addDeadLetters,
   addKeys,
   addReplay,
+  addBackfill,
   addPauseAndResume,
+  addRetire,
   addRelay,
   addOperations,
   addInbox,

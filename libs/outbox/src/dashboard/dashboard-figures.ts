@@ -15,6 +15,8 @@ export interface DestinationFigures {
   readonly reasons: readonly string[];
   /** The entry of `reasons` that names the destination's failing endpoints and hosts, if any. */
   readonly endpointsReason: string | undefined;
+  /** The entry of `reasons` that says that no dispatcher has the destination, and how to retire it. */
+  readonly unconfiguredReason: string | undefined;
   readonly lastError: string | undefined;
   readonly oldestUndeliveredMs: number | undefined;
   readonly pending: number;
@@ -73,6 +75,7 @@ export class DashboardFigures {
       status: statusOf(health),
       reasons: health?.reasons ?? [],
       endpointsReason: health?.reasons.find((_, index) => health.conditions?.[index] === 'endpoints'),
+      unconfiguredReason: health?.reasons.find((_, index) => health.conditions?.[index] === 'unconfigured'),
       lastError: health?.lastError,
       oldestUndeliveredMs: backlog?.oldestUndeliveredMs,
       pending,

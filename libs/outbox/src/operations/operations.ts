@@ -6,6 +6,8 @@ import type { Signal } from '../core/support/background.js';
 import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
 import { RelayService } from '../wal/relay.service.js';
 import { OperationLogService } from './audit/operation-log.service.js';
+import { BackfillService } from './backfill/backfill.service.js';
+import { LogScanClient } from './backfill/log-scan-client.js';
 import { BlockedKeyService } from './dead-letters/blocked-key.service.js';
 import { DeadLetterService, PostgresDeadLetterStore } from './dead-letters/dead-letter.service.js';
 import { DestinationService } from './destinations/destination.service.js';
@@ -23,6 +25,7 @@ import { SearchIndex } from './search/search-index.js';
 
 /** The operator services. The module derives its providers from this map, and the dashboard its injections. */
 export const OPERATOR_SERVICES = {
+  backfills: BackfillService,
   backlog: BacklogService,
   blockedKeys: BlockedKeyService,
   deadLetters: DeadLetterService,
@@ -65,9 +68,13 @@ export function createOutboxOperations(
   const relay = new PostgresRelayControl(dataSource, names);
   // No timeout, because a concurrent index build waits for every open transaction. It blocks no writer meanwhile.
   const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
-  const retentionTurns = new Turns(dataSource, `retention of ${names.event}`);
+  const retentionLock = `retention of ${names.event}`;
+  const retentionTurns = new Turns(dataSource, retentionLock);
+  // A backfill starts with the oldest events, which retention could otherwise delete while they are being queued.
+  const writer = new BetweenErasuresClient(dataSource, names, [retentionLock]);
   const recovery = new TableRecovery(dataSource, outboxTables(names));
   return {
+    backfills: new BackfillService({ names, reader: new LogScanClient(dataSource), writer }, destinations, emitted),
     backlog: new BacklogService(client, names),
     blockedKeys: new BlockedKeyService(client, names, emitted),
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),

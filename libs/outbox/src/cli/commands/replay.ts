@@ -2,6 +2,7 @@ import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/fil
 import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
 import { wholeNumber, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
 import {
@@ -14,7 +15,17 @@ import {
   withFilter,
   withSelection,
 } from '../selection.js';
-import { Failure, formatTime, type ProgressOptions, pluralize, progressReporter, table } from '../terminal.js';
+import {
+  Failure,
+  formatTime,
+  type ProgressOptions,
+  pluralize,
+  printable,
+  progressReporter,
+  table,
+} from '../terminal.js';
+
+const MOST_SUGGESTED = 5;
 
 interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, ProgressOptions, DedupeWindowOptions {
   readonly all?: boolean;
@@ -42,6 +53,7 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
   const filter = { ...selection, ...(options.includeDiscarded && { includeDiscarded: true }) };
   const preview = await services.replays.preview(filter);
   const total = preview.reduce((sum, { count }) => sum + count, 0);
+  await suggestBackfill({ session, options, terminal }, selection, total);
   if (total === 0) throw new Failure('no delivered event matches. Nothing was changed.');
   warnAboutAge(
     { session, options, terminal },
@@ -65,6 +77,23 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
       hasProblem: isStopped,
     };
   });
+}
+
+/** Most destinations take only some types, so other types are named only if the replay has nothing to send. */
+async function suggestBackfill(
+  { session, options, terminal }: Omit<Invocation<ReplayCommandOptions>, 'args'>,
+  filter: ReplayFilter,
+  replayed: number,
+): Promise<void> {
+  const { destination = '', emittedAfter, emittedBefore } = filter;
+  const found = await (await session.outbox()).replays.findNeverHad(filter);
+  const missed = found.filter(({ hasOthers }) => hasOthers || replayed === 0);
+  const period = { 'emitted-after': emittedAfter?.toISOString(), 'emitted-before': emittedBefore?.toISOString() };
+  for (const { type, count } of missed.slice(0, MOST_SUGGESTED)) {
+    const command = commandLine(['backfill', destination, '--dry-run'], { type, ...period }, options);
+    const fact = `${destination} never had ${pluralize(count, 'selected event')} of type ${type}, which a replay does not send.`;
+    terminal.log(`${printable(fact)} To preview a backfill, run:\n  ${command}`);
+  }
 }
 
 function previewTable(preview: readonly ReplayPreview[]): string {

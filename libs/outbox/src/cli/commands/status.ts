@@ -1,4 +1,5 @@
 import type { DestinationState } from '../../operations/destinations/destination.service.js';
+import { RETIRE_REASON, retireCommand } from '../../operations/destinations/retirement.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import type { DestinationBacklog } from '../../operations/health/backlog.service.js';
 import {
@@ -177,7 +178,10 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   }
   if (refusedEvent) remarks.push(`${destination}: ${describeRefusedEvent(refusedEvent)}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
-  if (unconfigured) remarks.push(`${destination}: ${unconfigured}`);
+  if (unconfigured) {
+    const retire = commandLine(['retire', destination], { reason: RETIRE_REASON }, connection);
+    remarks.push(`${destination}: ${unconfigured.replace(retireCommand(destination), () => retire)}`);
+  }
   if (endpoints)
     remarks.push(`${destination}: ${endpoints}. Run "${commandLine(['endpoints'], {}, connection)}" to list them.`);
   if (lastError !== undefined && !failing) remarks.push(`Last error of ${destination}: ${lastError}`);

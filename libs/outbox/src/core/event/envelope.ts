@@ -46,7 +46,7 @@ export interface ReceivedEvent {
   /** Position among the ordered events of its aggregate, from 1 without gaps. */
   readonly sequence: bigint | undefined;
   readonly createdAt: Date | undefined;
-  /** Set only for a listener, if a replay or a redrive has queued the event again. */
+  /** Set only for a listener, if a replay, a redrive or a backfill has queued the event. */
   readonly isResent?: boolean;
 }
 

@@ -111,6 +111,7 @@ const CONDITION_TYPES: Readonly<Record<ConditionType, ValueType>> = {
 const TYPES: Readonly<Record<string, ValueType>> = {
   ...Object.fromEntries(Object.entries(CONDITIONS).map(([key, { type }]) => [key, CONDITION_TYPES[type]])),
   limit: { description: 'a number', read: (value) => (typeof value === 'number' ? value : undefined) },
+  types: { description: 'an array of event types', read: (value) => idsOf(value, /./su) },
   includeDiscarded: FLAG,
   includeCaused: FLAG,
   dryRun: FLAG,

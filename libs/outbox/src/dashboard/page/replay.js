@@ -94,7 +94,12 @@ export class Replay {
       const { destinations } = await post('replay/preview', filter);
       this.#found.replaceChildren(
         ...(destinations.length === 0
-          ? [nothing('Nothing matches', 'No delivered event matches the filter.')]
+          ? [
+              nothing(
+                'Nothing matches',
+                'No delivered event matches the filter. To send a destination events that it never had, run "outbox backfill".',
+              ),
+            ]
           : this.#offer(filter, destinations)),
       );
     } catch (error) {

@@ -34,11 +34,13 @@ export function headline(destinations, relay) {
 
 /** Why a destination is in its state, and what to do. */
 export function because(destination) {
-  const { status, endpointsReason, lastError } = destination;
+  const { status, endpointsReason, unconfiguredReason, lastError } = destination;
   const text = cause(destination);
-  const showsEndpoints = endpointsReason !== undefined && !text.includes(endpointsReason);
+  const added = [endpointsReason, unconfiguredReason].filter(
+    (reason) => reason !== undefined && !text.includes(reason),
+  );
   const showsError = lastError !== undefined && status !== 'unreachable' && status !== 'undecided';
-  return `${text}${showsEndpoints ? ` ${endpointsReason}.` : ''}${showsError ? ` Last error: ${lastError}` : ''}`;
+  return `${text}${added.map((reason) => ` ${reason}.`).join('')}${showsError ? ` Last error: ${lastError}` : ''}`;
 }
 
 function cause(destination) {

@@ -9,6 +9,8 @@ import { auditValues } from '../audit/record-operation.js';
 import { queuedDestinationsSql } from '../doctor/inspection.sql.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './destinations.sql.js';
+import { requireDestination } from './known-destinations.js';
+import { Retirement, type RetirementPreview, type RetirementResult } from './retirement.js';
 
 /** The state of a destination, shared by all dispatchers. */
 export interface DestinationState {
@@ -47,7 +49,7 @@ export interface FailingEndpoint {
   readonly hasPending: boolean;
 }
 
-/** Reports the circuit breaker state and progress of destinations, and pauses or resumes them in all dispatchers. */
+/** Reports the circuit breaker state and progress of destinations, and pauses, resumes or retires them. */
 export class DestinationService {
   constructor(
     private readonly client: SqlClient,
@@ -98,6 +100,32 @@ export class DestinationService {
     const isResumed = await this.apply(sql.resumeDestinationSql(this.names), destination, change);
     this.emitted.announce(destination);
     return isResumed;
+  }
+
+  /**
+   * Returns what `retire` would remove, without changing anything.
+   *
+   * @throws ConfigurationError for an unknown destination, or a role that may not change scheduled events.
+   */
+  async previewRetirement(destination: string): Promise<RetirementPreview> {
+    return (await this.retirementOf('previewRetirement', destination)).preview();
+  }
+
+  /**
+   * Discards the destination's queued events and dead letters, and takes it out of scheduled events. A scheduled event that
+   * no other destination awaits is canceled. Deliveries in flight stay. Routes do not change, so remove them first.
+   * If nothing remains and no running dispatcher has the destination, it is no longer listed.
+   *
+   * @throws ConfigurationError as `previewRetirement` does, or for a change without a name or a reason.
+   */
+  async retire(destination: string, change: ManualChange): Promise<RetirementResult> {
+    checkChange('retire', change);
+    return (await this.retirementOf('retire', destination)).retire(change);
+  }
+
+  private async retirementOf(action: string, destination: string): Promise<Retirement> {
+    await requireDestination(this.client, this.names, { action, destination, configured: this.configured });
+    return new Retirement(this.client, this.names, destination);
   }
 
   private async apply(statement: string, destination: string, change: ManualChange): Promise<boolean> {

@@ -1,6 +1,7 @@
 import { type ResolvedDestination, retryScheduleMs } from '../../core/config/resolve-destination.js';
 import { groupBy } from '../../core/support/group-by.js';
 import { DAY_MS } from '../../core/support/timing.js';
+import { retireCommand } from '../destinations/retirement.js';
 import { type Check, ok, problem, warning } from './finding.js';
 import { durationInWords, namesInWords } from './in-words.js';
 
@@ -114,7 +115,7 @@ export const orphansCheck: Check = {
     const owner = options === undefined ? 'no running dispatcher has' : 'this configuration does not define';
     return report(
       `events are queued or scheduled for ${namesInWords(unknown)}, which ${owner}`,
-      'Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. Dead letters can be discarded, and scheduled events canceled.',
+      `Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. To discard them, run: ${unknown.map(retireCommand).join('; ')}`,
     );
   },
 };

@@ -6,6 +6,7 @@ import { UNTRACED } from '../../core/event/origin.js';
 import { MARKS_HEADER, ORIGIN_MARK } from '../../core/event/sensitive.js';
 import { ERASED } from '../../core/manual-changes/erasure.js';
 import { AUDIT_TYPES } from '../audit/record-operation.js';
+import { allDestinations } from '../backfill/backfill-records.js';
 
 // Results are text, because the caller's connection may have custom type parsers.
 
@@ -96,7 +97,7 @@ export function eraseLoggedSql(names: OutboxNames): string {
   returning id
 )
 select json_build_object('count', (select count(*) from erased), 'fences', array(select id::text from fenced),
-  'destinations', array(select distinct unnest(destinations) from erased))::text as result`;
+  'destinations', array(select distinct unnest(${allDestinations(names, 'e')}) from erased e))::text as result`;
 }
 
 /**
@@ -165,7 +166,8 @@ where ${hasError} and (destination, receiver) not in (select destination, receiv
  * events of a batch share one error text. A string stays if the other event's payload contains it too. Reads the queue
  * and the archive, and locks the rows that it changes. Returns no rows.
  */
-export function eraseQuotesSql({ event, delivery, archive }: OutboxNames): string {
+export function eraseQuotesSql(names: OutboxNames): string {
+  const { event, delivery, archive } = names;
   const asPattern = String.raw`regexp_replace(q.value, '[][$^(){}.*+?|\\]', '\\\&', 'g')`;
   const history = `(select jsonb_agg(jsonb_set_lax(entry, '{error}', c.texts -> (entry ->> 'error'), false, 'return_target') order by place)
     from jsonb_array_elements(d.history) with ordinality as h(entry, place))`;
@@ -175,7 +177,7 @@ export function eraseQuotesSql({ event, delivery, archive }: OutboxNames): strin
     union all select id, event_id, destination, history, null from ${archive}) d,
     lateral (select d.last_error union select jsonb_array_elements(d.history) ->> 'error') t(error)
   where (d.history is not null or d.last_error is not null) and d.event_id <> all ($1::uuid[])
-    and d.destination in (select unnest(destinations) from ${event} where id = any ($1))
+    and d.destination in (select unnest(${allDestinations(names, 'e')}) from ${event} e where e.id = any ($1))
 ), strings as materialized (
   select distinct s #>> '{}' as value from ${event} e, jsonb_path_query(e.payload, 'strict $.** ? (@.type() == "string")') s
   where e.id = any ($1) and length(s #>> '{}') >= 3 and exists (select from errors)

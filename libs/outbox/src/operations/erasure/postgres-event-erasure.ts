@@ -144,14 +144,14 @@ export async function withCaused(
   return includeCaused ? { ids: [...found], counts: { caused: count } } : { ids: own, counts: { causedLeft: count } };
 }
 
-// One advisory lock for each event log keeps a replay from queuing an event that is being erased. Locking the events
-// would need the UPDATE privilege, which a role with an append-only log lacks.
+// One advisory lock for each event log keeps a replay or a backfill from queuing an event that is being erased. Locking the
+// events would need the UPDATE privilege, which a role with an append-only log lacks.
 
-/** Takes the lock $1 until the transaction ends. Erasures share it, and wait only for a replay. */
+/** Takes the lock $1 until the transaction ends. Erasures share it, and wait only for a replay or a backfill. */
 const SHARE_ERASURE_LOCK_SQL = 'select from pg_advisory_xact_lock_shared(hashtextextended($1, 0))';
 
-/** Waits until no erasure is open. If the process then stops, the server frees the lock after ten seconds. */
-const EXCLUDE_ERASURES_SQL = `select set_config('idle_in_transaction_session_timeout', '10s', true)
+/** Waits until nobody holds the lock $1. If the process then stops, the server frees the lock after ten seconds. */
+const EXCLUSIVE_LOCK_SQL = `select set_config('idle_in_transaction_session_timeout', '10s', true)
 from pg_advisory_xact_lock(hashtextextended($1, 0))`;
 
 function erasureLockOf(names: OutboxNames): string {
@@ -163,12 +163,15 @@ export class BetweenErasuresClient implements SqlClient {
   constructor(
     private readonly dataSource: DataSource,
     private readonly names: OutboxNames,
+    /** The names of further advisory locks that each statement waits for and holds. */
+    private readonly otherLocks: readonly string[] = [],
   ) {}
 
   query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
     return outsideTransaction(() =>
       runOwnTransaction(this.dataSource, 'READ COMMITTED', async (manager) => {
-        await manager.query(EXCLUDE_ERASURES_SQL, [erasureLockOf(this.names)]);
+        for (const lock of [erasureLockOf(this.names), ...this.otherLocks])
+          await manager.query(EXCLUSIVE_LOCK_SQL, [lock]);
         return { rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))) };
       }),
     );

@@ -4,13 +4,11 @@ import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
 import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
+import { retireCommand } from '../destinations/retirement.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
 import type { DestinationBacklog } from './backlog.service.js';
 import { FAILING_AFTER, MOST_ENDPOINTS_COUNTED } from './health.sql.js';
 import { readVitalSigns, type VitalSigns } from './vital-signs.js';
-
-const UNCONFIGURED_REASON =
-  'events are scheduled for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or cancel them';
 
 /** Thresholds at which a destination is reported as unhealthy. */
 export interface HealthThresholds {
@@ -33,7 +31,7 @@ export type HealthStatus = 'up' | 'degraded' | 'down';
  * `undecided`: refusals such as 503, which spend no attempts.
  * `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
  * failing endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
- * scheduled for a destination that no running dispatcher has.
+ * scheduled, overdue or dead for a destination that no running dispatcher has.
  */
 export type DestinationCondition =
   | 'database'
@@ -111,10 +109,11 @@ export function assessDestination(
       found.set('failing', `an event has failed ${mostAttempts} attempts, and is still retried: ${error}`);
     if (isStalled) found.set('stopped', stoppedReason(signs, idleMs));
   }
-  if (isOrphaned(signs, stalledAfterMs)) found.set('unconfigured', UNCONFIGURED_REASON);
+  const isLagging = (oldestMs ?? 0) > laggingAfterMs;
+  const hasLeftovers = signs.hasScheduledOrphans || isStalled || isLagging || dead > 0;
+  if (hasLeftovers && isUnconfigured(signs, stalledAfterMs)) found.set('unconfigured', unconfiguredReason(signs));
   if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
-  if ((oldestMs ?? 0) > laggingAfterMs)
-    found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
+  if (isLagging) found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
   if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
@@ -141,8 +140,12 @@ function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): b
 }
 
 /** A recent delivery shows that the destination is served, even by a dispatcher of an earlier release. */
-function isOrphaned(signs: VitalSigns, stalledAfterMs: number): boolean {
-  return signs.hasScheduledOrphans && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
+function isUnconfigured(signs: VitalSigns, stalledAfterMs: number): boolean {
+  return signs.isUnconfigured === true && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
+}
+
+function unconfiguredReason({ destination, hasScheduledOrphans }: VitalSigns): string {
+  return `events are ${hasScheduledOrphans ? 'scheduled' : 'left'} for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or discard them with: ${retireCommand(destination)}`;
 }
 
 function isFailing({ failedAttempts, progressMs = Number.POSITIVE_INFINITY }: VitalSigns): boolean {

@@ -36,6 +36,8 @@ export interface VitalSigns {
   /** The number of expired leases among the sampled deliveries; a lower bound. */
   readonly expiredLeases: number;
   readonly isPaused: boolean;
+  /** Whether no known dispatcher configures the destination any more. */
+  readonly isUnconfigured?: boolean;
   /** Whether events are scheduled for the destination although no known dispatcher configures it any more. */
   readonly hasScheduledOrphans: boolean;
   /** Milliseconds since the last delivery; undefined if nothing was ever delivered. */
@@ -72,11 +74,11 @@ export async function readVitalSigns(
   const overdue = await readOverdue(client, names);
   const rows = await queryRows<VitalSignsRow>(client, readVitalSignsSql(names), [[...destinations, ...overdue.keys()]]);
   const scheduled = rows.some((row) => row.isUnconfigured) ? await scheduledDestinations(client, names) : [];
-  return rows.map(({ isUnconfigured, endpointCount, endpointNames, ...signs }) => ({
+  return rows.map(({ endpointCount, endpointNames, ...signs }) => ({
     ...signs,
     refusedEvent: signs.refusedEvent && JSON.parse(signs.refusedEvent),
     failingEndpoints: { count: endpointCount, names: JSON.parse(endpointNames) },
-    hasScheduledOrphans: isUnconfigured && scheduled.includes(signs.destination),
+    hasScheduledOrphans: signs.isUnconfigured && scheduled.includes(signs.destination),
     dueMs: longerOf(signs.dueMs, overdue.get(signs.destination)),
   }));
 }

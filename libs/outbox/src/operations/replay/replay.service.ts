@@ -7,6 +7,7 @@ import type { Signal } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
+import { WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './replay.sql.js';
 
@@ -37,6 +38,14 @@ export interface ReplayPreview {
   readonly newest: Date;
 }
 
+/** Selected events of one type that a destination never had. */
+interface NeverHad {
+  readonly type: string;
+  readonly count: number;
+  /** Whether it had other selected events of the type. */
+  readonly hasOthers: boolean;
+}
+
 interface ReplayedDelivery {
   readonly eventId: string;
   readonly destination: string;
@@ -62,7 +71,8 @@ export interface ReplayOptions {
 
 /**
  * Sends delivered events from the event log again. They keep their ids, so an inbox skips those within its dedupe
- * window. An aggregate's events are queued in order, behind its undelivered events.
+ * window. An aggregate's events are queued in order, behind its undelivered events. For events that a destination never
+ * had, use BackfillService.
  */
 export class ReplayService {
   constructor(
@@ -83,6 +93,12 @@ export class ReplayService {
     const checked = checkFilter('preview', filter, FILTER);
     const values = sql.PREVIEW_REPLAY.values(checked, { includeDiscarded: checked.includeDiscarded === true });
     return queryRows(this.client, sql.previewReplaySql(this.names), values);
+  }
+
+  /** @internal The selected events that only a backfill can give to the filter's destination, most frequent type first. */
+  async findNeverHad(filter: ReplayFilter): Promise<readonly NeverHad[]> {
+    if (filter.destination === undefined || WEBHOOK_DESTINATIONS.includes(filter.destination)) return [];
+    return queryRows(this.client, sql.countNeverHadSql(this.names), sql.COUNT_NEVER_HAD.values(filter, {}));
   }
 
   /**

@@ -4,9 +4,12 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
+import { IS_APPLICATION_EVENT } from '../backfill/backfill.sql.js';
+import { allDestinations, isArchivedDelivery, wasGiven } from '../backfill/backfill-records.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const PREVIEW_REPLAY = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean' });
+export const COUNT_NEVER_HAD = filterParameters(REPLAY_FILTER, {});
 export const SELECT_REPLAYED = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean', limit: 'bigint' });
 export const QUEUE_REPLAYED = namedParameters({
   eventIds: 'uuid[]',
@@ -21,12 +24,12 @@ export const QUEUE_REPLAYED = namedParameters({
  * that may be unread in the WAL. A discarded dead letter is selected only by its event id, or with `includeDiscarded`.
  */
 function delivered(names: OutboxNames, { placeholders: p, matches }: typeof PREVIEW_REPLAY): string {
-  return `from ${names.event} e cross join lateral unnest(e.destinations) as t(destination)
+  return `from ${names.event} e cross join lateral unnest(${allDestinations(names, 'e')}) as t(destination)
 where ${matches({ destination: `t.destination = ${p.destination}` })}
   and not exists (select from ${names.delivery} d
     where d.event_id = e.id and d.destination = t.destination and d.status <> ${DONE})
   and (${p.includeDiscarded} or ${p.eventIds} is not null or not exists (select from ${names.archive} a
-    where a.event_id = e.id and a.destination = t.destination and a.outcome = 'discarded'))
+    where a.event_id = e.id and a.destination = t.destination and a.outcome = 'discarded' and ${isArchivedDelivery('a')}))
   and not ${isUnread(names, 'e')}`;
 }
 
@@ -35,6 +38,15 @@ export function previewReplaySql(names: OutboxNames): string {
   return `select t.destination, count(*)::int as count, min(e.created_at) as oldest, max(e.created_at) as newest
 ${delivered(names, PREVIEW_REPLAY)}
 group by t.destination order by t.destination`;
+}
+
+/** For each type, the matching events that the filter's destination never had. Locks nothing; reads as the preview does. */
+export function countNeverHadSql(names: OutboxNames): string {
+  const { placeholders: p, matches } = COUNT_NEVER_HAD;
+  return `select type, count(*) filter (where not was_given)::int as count, bool_or(was_given) as has_others
+from (select e.type, ${wasGiven(names, 'e', p.destination)} as was_given from ${names.event} e
+  where ${matches({ destination: null })} and ${IS_APPLICATION_EVENT} offset 0) matching
+group by type having not bool_and(was_given) order by count desc, type`;
 }
 
 /**
@@ -81,7 +93,8 @@ export function queueReplayedSql(names: OutboxNames): string {
     as a(event_id, destination, ordering_key, place)
   join ${names.event} e on e.id = a.event_id
 ), unarchived as (
-  delete from ${names.archive} r using asked a where r.event_id = a.event_id and r.destination = a.destination
+  delete from ${names.archive} r using asked a
+  where r.event_id = a.event_id and r.destination = a.destination and ${isArchivedDelivery('r')}
 ), queued as (
   ${insert}
   from asked a order by a.place

@@ -8,6 +8,7 @@ import { DAY_MS, monotonicMs, wallClockMs } from '../../core/support/timing.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
 import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
+import { findBackfillSql, WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
 import { type EventFilter, type EventPage, FoundEvent } from './event-views.js';
 import { InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
 import { readRecentStartSql, SEARCH_EVENTS, SearchStart, searchEventsSql } from './search-events.sql.js';
@@ -29,6 +30,7 @@ interface SearchRequest {
   /** The candidates for the state `parked`. */
   readonly parkedIds?: readonly string[];
   readonly includeInFlight?: boolean;
+  readonly hasBackfill?: boolean;
   readonly timeoutMs?: number;
 }
 
@@ -68,7 +70,7 @@ export class EventSearch {
 
     // The schedule is read before the log, so that an event that becomes due meanwhile is still found.
     const scheduled = await this.scheduled(filter, request);
-    const logged = await this.logged(filter, request, timeBudgetMs);
+    const logged = await this.logged(filter, { ...request, hasBackfill: await this.hasBackfill(filter) }, timeBudgetMs);
     const isFound = filter.eventId !== undefined && scheduled.rows.length + logged.rows.length > 0;
     const canceled = isFound ? { rows: [] } : await this.canceled(filter, request, timeBudgetMs);
 
@@ -115,7 +117,7 @@ export class EventSearch {
     const start = startOf(filter);
     if (start === 'scheduled' || start === 'canceled') return { rows: [] };
     if (start === 'queue') return { rows: await this.queued(filter, request) };
-    const isScan = start === 'log' && filter.eventId === undefined && !(await this.isIndexed(filter));
+    const isScan = start === 'log' && filter.eventId === undefined && !(await this.isIndexed(filter, request));
     if (!isScan || timeBudgetMs === undefined) return { rows: await this.read(start, filter, request) };
 
     const ends = [filter.emittedBefore, request.after === undefined ? undefined : timeOfCursor(request.after)];
@@ -133,10 +135,21 @@ export class EventSearch {
     });
   }
 
-  private async isIndexed(filter: EventFilter): Promise<boolean> {
+  private async hasBackfill({ destination }: EventFilter): Promise<boolean> {
+    if (destination === undefined || WEBHOOK_DESTINATIONS.includes(destination)) return false;
+    try {
+      return (await withoutJit(this.dataSource).query(findBackfillSql(this.names), [destination])).rows.length > 0;
+    } catch (error) {
+      // A role that cannot read the audit log gets the search that is correct either way.
+      if (isInaccessible(error)) return true;
+      throw error;
+    }
+  }
+
+  private async isIndexed(filter: EventFilter, { hasBackfill }: SearchRequest): Promise<boolean> {
     const { destination, correlationId } = filter;
-    if (typeof destination === 'string' && correlationId !== undefined && (await this.index.exists(destination)))
-      return true;
+    const fitsOwnIndex = typeof destination === 'string' && correlationId !== undefined && !hasBackfill;
+    if (fitsOwnIndex && (await this.index.exists(destination))) return true;
     return hasKey(filter) && this.index.exists();
   }
 
@@ -149,11 +162,11 @@ export class EventSearch {
   }
 
   private async read(start: SearchStart, filter: EventFilter, request: SearchRequest): Promise<FoundRow[]> {
-    const { limit, after, from, parkedIds, includeInFlight, timeoutMs } = request;
+    const { limit, after, from, parkedIds, includeInFlight, hasBackfill, timeoutMs } = request;
     const [afterTime, afterId] = after?.split('_') ?? [];
     const rootEventId = filter.correlationId?.match(EVENT_ID)?.[0];
     const page = { afterTime, afterId, from, limit };
-    const values = SEARCH_EVENTS.values(filter, { ...page, rootEventId, parkedIds, includeInFlight });
+    const values = SEARCH_EVENTS.values(filter, { ...page, rootEventId, parkedIds, includeInFlight, hasBackfill });
     // The index of a destination has no statistics, so the planner would read a million events of one correlation id.
     const join = filter.destination !== undefined && filter.correlationId !== undefined ? 'by-id' : 'planned';
     const { rows } = await withoutJit(this.dataSource, timeoutMs).query(

@@ -10,6 +10,7 @@ import {
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 import { EVENT_FILTER } from '../../core/manual-changes/filters.js';
+import { allDestinations, isArchivedDelivery, wasBackfilled } from '../backfill/backfill-records.js';
 import { filterParameters } from '../filter-parameters.js';
 import { headerKey, queueState } from './expressions.js';
 
@@ -32,6 +33,8 @@ export const SEARCH_EVENTS = filterParameters(EVENT_FILTER, {
   parkedIds: 'uuid[]',
   limit: 'bigint',
   includeInFlight: 'boolean',
+  /** Only then are the records of backfills read, because that keeps the planner from using a destination's index. */
+  hasBackfill: 'boolean',
 });
 
 const p = SEARCH_EVENTS.placeholders;
@@ -39,9 +42,9 @@ const p = SEARCH_EVENTS.placeholders;
 const IS_IN_CHAIN = hasHeader('correlation-id', p.correlationId);
 const IS_ROOT = `e.id = ${p.rootEventId}`;
 
-function selected(hasCorrelationId: string): string {
+function selected(names: OutboxNames, hasCorrelationId = `${IS_IN_CHAIN} or ${IS_ROOT}`): string {
   const matchesFilter = SEARCH_EVENTS.matches({
-    destination: `${p.destination} = any (e.destinations)`,
+    destination: `${p.destination} = any (e.destinations) or ${p.hasBackfill} is true and ${wasBackfilled(names, 'e', p.destination)}`,
     correlationId: hasCorrelationId,
     causationId: hasHeader('causation-id', p.causationId),
     state: null,
@@ -52,8 +55,6 @@ function selected(hasCorrelationId: string): string {
   and (${p.afterTime} is null or e.created_at <= ${p.afterTime} and (e.created_at < ${p.afterTime} or e.id < ${p.afterId}))
   and (${p.from} is null or e.created_at >= ${p.from}) and (${p.parkedIds} is null or e.id = any (${p.parkedIds}))`;
 }
-
-const SELECTED = selected(`${IS_IN_CHAIN} or ${IS_ROOT}`);
 
 const COLUMNS = `e.id, e.type, e.aggregatetype, e.aggregateid, e.created_at, e.destinations,
   e.headers ->> 'correlation-id' as correlation_id, e.headers ->> 'causation-id' as causation_id`;
@@ -96,10 +97,10 @@ export function readPayloadSql(names: OutboxNames, table = names.event): string 
 
 function matches(names: OutboxNames, start: SearchStart, join: Join): string {
   const query = `${candidates(names, start, join)} and ${start === 'queue' ? 'true' : IGNORES_QUEUE}`;
-  if (start !== 'log') return `${query} and ${SELECTED}`;
+  if (start !== 'log') return `${query} and ${selected(names)}`;
   // The first event of a chain is read separately, so that an index can return the others in order.
-  return `(${query} and ${selected(IS_IN_CHAIN)} ${NEWEST})
-  union all (${query} and ${IS_ROOT} and ${selected(`(${IS_IN_CHAIN}) is not true`)})`;
+  return `(${query} and ${selected(names, IS_IN_CHAIN)} ${NEWEST})
+  union all (${query} and ${IS_ROOT} and ${selected(names, `(${IS_IN_CHAIN}) is not true`)})`;
 }
 
 /** A query of events `e` that ends with a condition. */
@@ -112,7 +113,8 @@ function candidates(names: OutboxNames, start: SearchStart, join: Join): string 
     where (${p.destination} is null or t.destination = ${p.destination}) and ${state(names)} = ${p.state}))`;
   return {
     log: `${logged} where ${inState}`,
-    archive: `${logged} where e.id in (select event_id from ${names.archive} where outcome = 'discarded') and ${inState}`,
+    archive: `${logged} where e.id in (select event_id from ${names.archive} a
+      where outcome = 'discarded' and ${isArchivedDelivery('a')}) and ${inState}`,
     queue: `${logged} where ${isAmong(`select d.event_id from ${names.delivery} d
       where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
         and (${p.state} is distinct from 'dead' or d.status = ${DEAD})
@@ -124,7 +126,7 @@ function candidates(names: OutboxNames, start: SearchStart, join: Join): string 
       where coalesce(${p.state}, 'scheduled') = 'scheduled'`,
     // Select the audit entries first, so that the event columns are built for one page only.
     canceled: `${unlogged}, null::timestamptz as due_at, e.cancellation from (${canceledEvents(names)}) e
-      where e.entry_id = any (array(select e.entry_id from (${canceledEvents(names)}) e where ${SELECTED} ${NEWEST}))
+      where e.entry_id = any (array(select e.entry_id from (${canceledEvents(names)}) e where ${selected(names)} ${NEWEST}))
         and coalesce(${p.state}, 'canceled') = 'canceled'`,
   }[start];
 }
@@ -144,10 +146,11 @@ function canceledEvents(names: OutboxNames): string {
 
 /** Joins event `e` to its queued or archived deliveries. `limit 1` forces index lookups, whatever the statistics. */
 function deliveries(names: OutboxNames): string {
-  return `from unnest(e.destinations) as t(destination)
+  return `from unnest(${allDestinations(names, 'e')}) as t(destination)
     left join lateral (select * from ${names.delivery} where event_id = e.id and destination = t.destination limit 1) d on true
-    left join lateral (select attempts, history, done_at, outcome from ${names.archive}
-      where event_id = e.id and destination = t.destination and d.id is null order by done_at desc limit 1) a on true`;
+    left join lateral (select attempts, history, done_at, outcome from ${names.archive} r
+      where event_id = e.id and destination = t.destination and d.id is null and ${isArchivedDelivery('r')}
+      order by done_at desc limit 1) a on true`;
 }
 
 function state(names: OutboxNames): string {

@@ -1,0 +1,116 @@
+import {
+  type BackfillPreview,
+  type BackfillResult,
+  refuseWebhookDestination,
+} from '../../operations/backfill/backfill.service.js';
+import { withRate, withRecordedChange } from '../arguments.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { explainHolds } from '../holds.js';
+import { requireKnownDestination, withFilter } from '../selection.js';
+import {
+  Failure,
+  formatTime,
+  type ProgressOptions,
+  pluralize,
+  progressReporter,
+  table,
+  UsageError,
+} from '../terminal.js';
+
+interface BackfillCommandOptions extends RecordedChangeOptions, ProgressOptions {
+  readonly type?: readonly string[];
+  readonly emittedBefore?: Date;
+  readonly emittedAfter?: Date;
+  readonly allowOutOfOrder?: boolean;
+  readonly perSecond?: number;
+}
+
+export function addBackfill(cli: CommandContext): void {
+  const description = 'send a destination the stored events that it never had';
+  const command = addCommand(cli, cli.program, 'backfill <destination>', description, backfill);
+  command.option('--type <type>', 'event type; required, and can be repeated', (type, earlier: string[] = []) => [
+    ...earlier,
+    type,
+  ]);
+  withRate(withRecordedChange(withFilter(command, ['emittedBefore', 'emittedAfter']), { repeatable: ['type'] }))
+    .option('--allow-out-of-order', 'also send ordered events that follow a newer one of their aggregate')
+    .option('--progress', 'show progress');
+}
+
+async function backfill(call: Invocation<BackfillCommandOptions>): Promise<CommandResult> {
+  const { session, options, args, terminal } = call;
+  const { type: types, emittedAfter, emittedBefore, allowOutOfOrder = false, perSecond } = options;
+  const [destination = ''] = args;
+  if (types === undefined) throw new UsageError('--type is missing: name the events to send. Nothing was changed.');
+  const change = manualChangeOf(options);
+  refuseWebhookDestination(destination);
+  const { backfills } = await session.outbox();
+  await requireKnownDestination(destination, session);
+  const filter = { destination, types, emittedAfter, emittedBefore };
+  const preview = await backfills.preview(filter);
+  if (preview.count === 0) {
+    throw new Failure(`no event matches that ${destination} never had. ${reachOf(preview)} Nothing was changed.`);
+  }
+  const total = allowOutOfOrder ? preview.count : preview.count - preview.outOfOrder;
+  if (total === 0) throw new Failure(`${leftOut(preview.outOfOrder)} Nothing was changed.`);
+  const summary = `Send ${pluralize(total, 'event')} to ${destination}.`;
+  const details = describePreview(destination, preview, options);
+  return runConfirmed({ summary, details, data: { preview } }, options, terminal, async () => {
+    const progress = progressReporter(terminal, options);
+    const result = await backfills.backfill(filter, change, {
+      allowOutOfOrder,
+      perSecond,
+      signal: terminal.signal,
+      onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
+    });
+    progress.end();
+    await explainHolds(call, { destination });
+    return report({ ...result, isStopped: terminal.signal.aborted });
+  });
+}
+
+function describePreview(
+  destination: string,
+  preview: BackfillPreview,
+  { allowOutOfOrder }: BackfillCommandOptions,
+): string {
+  const selected = table(
+    [preview],
+    [
+      ['destination', () => destination],
+      ['events', ({ count }) => count],
+      ['oldest', ({ oldest }) => formatTime(oldest)],
+      ['newest', ({ newest }) => formatTime(newest)],
+    ],
+  );
+  const order = allowOutOfOrder
+    ? `${pluralize(preview.outOfOrder, 'ordered event')} will follow a newer one of the same aggregate.`
+    : leftOut(preview.outOfOrder);
+  return [
+    `${selected}\n`,
+    reachOf(preview),
+    `A route's "when" is not applied: the destination gets every selected event.`,
+    'A renamed listener repeats the work that it did under its old name.',
+    ...(preview.outOfOrder > 0 ? [order] : []),
+  ].join('\n');
+}
+
+function reachOf({ logStartsAt }: BackfillPreview): string {
+  return logStartsAt ? `The event log reaches back to ${formatTime(logStartsAt)}.` : 'The event log is empty.';
+}
+
+function leftOut(count: number): string {
+  return `Left out: ${pluralize(count, 'ordered event')} that would follow a newer one of the same aggregate. To accept that, pass --allow-out-of-order.`;
+}
+
+function report(data: BackfillResult & { readonly isStopped: boolean }): CommandResult {
+  const { queued, outOfOrder, unsettled, isStopped } = data;
+  const changing = `Left out: ${pluralize(unsettled, 'ordered event')} of aggregates with events on their way. Repeat the command.`;
+  const lines = [
+    `${queued} queued${isStopped ? ', then stopped. Repeat the command to continue' : ''}.`,
+    ...(outOfOrder > 0 ? [leftOut(outOfOrder)] : []),
+    ...(unsettled > 0 ? [changing] : []),
+  ];
+  return { data, text: lines.join('\n'), hasProblem: isStopped || outOfOrder + unsettled > 0 };
+}

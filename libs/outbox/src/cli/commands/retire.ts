@@ -1,0 +1,62 @@
+import type { RetirementPreview } from '../../operations/destinations/retirement.js';
+import { withRecordedChange } from '../arguments.js';
+import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { commandLine } from '../command-line.js';
+import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
+import { requireKnownDestination } from '../selection.js';
+import { pluralize, printable, table } from '../terminal.js';
+
+export function addRetire(cli: CommandContext): void {
+  const description = "discard a destination's queue, dead letters and share of scheduled events";
+  withRecordedChange(addCommand(cli, cli.program, 'retire <destination>', description, retire));
+}
+
+async function retire({ session, options, args, terminal }: Invocation<RecordedChangeOptions>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
+  const [destination = ''] = args;
+  const name = printable(destination);
+  const { destinations } = await session.outbox();
+  await requireKnownDestination(destination, session);
+  const preview = await destinations.previewRetirement(destination);
+  if (preview.mayBeServed) {
+    terminal.log(
+      `Warning: a running dispatcher may still have ${name}. It then stays listed, and receives new events.`,
+    );
+  }
+  const summary = `Retire ${name}, and discard ${inWords(preview)}.`;
+  return runConfirmed(
+    { summary, details: describePreview(preview), data: { preview } },
+    options,
+    terminal,
+    async () => {
+      const result = await destinations.retire(destination, change);
+      const again = commandLine(['retire', destination], { reason: options.reason }, options);
+      const left = `\nNot discarded: ${pluralize(result.remaining, 'event')} in flight, locked or still arriving. Run again:\n  ${again}`;
+      const hasProblem = result.remaining > 0;
+      return {
+        data: { destination, ...result },
+        text: `Discarded ${inWords(result)}.${hasProblem ? left : ''}`,
+        hasProblem,
+      };
+    },
+  );
+}
+
+function inWords({ pending, dead, scheduled }: Pick<RetirementPreview, 'pending' | 'dead' | 'scheduled'>): string {
+  return `${pluralize(pending, 'queued event')}, ${pluralize(dead, 'dead letter')} and its share of ${pluralize(scheduled, 'scheduled event')}`;
+}
+
+function describePreview({ pending, dead, scheduled, shared, inFlight, unread }: RetirementPreview): string {
+  const rows = [
+    { what: 'queued', count: pending, outcome: 'discarded' },
+    { what: 'dead letters', count: dead, outcome: 'discarded' },
+    { what: 'scheduled only for it', count: scheduled - shared, outcome: 'canceled' },
+    { what: 'scheduled for others too', count: shared, outcome: 'kept for the others' },
+    { what: 'in flight or unread', count: inFlight + unread, outcome: 'left for a repetition' },
+  ];
+  return table(rows, [
+    ['events', ({ what }) => what],
+    ['count', ({ count }) => count],
+    ['outcome', ({ outcome }) => outcome],
+  ]);
+}

@@ -1,0 +1,180 @@
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { newEventIdAt, orderingKey } from '../../core/event/envelope.js';
+import { monotonicMs, waitFor, wallClockMs } from '../../core/support/timing.js';
+import { queryRows } from '../query-rows.js';
+import * as sql from './backfill.sql.js';
+
+const QUEUED_AT_ONCE = 500;
+const UNORDERED_PAGE = 5000;
+/** This bounds the memory. It is large because each page of ordered events reads the log. */
+const ORDERED_PAGE = 50_000;
+/** Passes over the ordered events. Each later one picks up the aggregates that were unsettled. */
+const MOST_PASSES = 3;
+const PAUSE_BETWEEN_PASSES_MS = 500;
+/** An event that commits after a page was read is looked for among the ids from this long before. */
+const RECENT_MS = 60_000;
+
+export type Selection = Parameters<typeof sql.PREVIEW_BACKFILL.values>[0];
+
+export interface BackfillStore {
+  readonly names: OutboxNames;
+  readonly reader: SqlClient;
+  /** Runs a statement while no erasure, retention batch or other backfill is open. */
+  readonly writer: SqlClient;
+}
+
+interface RunSettings {
+  readonly selection: Selection;
+  /** The id of the audit entry. */
+  readonly operation: number;
+  /** Zero for no limit. */
+  readonly perSecond: number;
+  readonly allowOutOfOrder: boolean;
+  readonly onBatch: (queued: number) => void;
+  readonly signal: AbortSignal;
+}
+
+interface OrderedEvent {
+  readonly id: string;
+  readonly aggregateType: string;
+  readonly aggregateId: string;
+  readonly sequence: string;
+  /** The aggregate's last sequence when the page was read. */
+  readonly counter: string;
+  readonly state: 'ready' | 'given' | 'overtaken' | 'unread';
+}
+
+/** What lets a batch find out whether the destination was given newer events after its page was read. */
+interface PageMark {
+  readonly recentId: string;
+  readonly queuedByOthers: unknown;
+}
+
+/**
+ * Queues the selected events page by page. It holds no transaction or snapshot between statements, and keeps no position in the
+ * database: each batch commits with its records, so a repetition after a crash finds exactly what is missing.
+ */
+export class BackfillRun {
+  readonly result = { queued: 0, outOfOrder: 0, unsettled: 0 };
+  private readonly batchSize: number;
+  private nextBatchAtMs = 0;
+  /** The ordering key of an aggregate whose remaining events must wait for the next pass, because an earlier one does. */
+  private heldKey: string | undefined;
+
+  constructor(
+    private readonly store: BackfillStore,
+    private readonly settings: RunSettings,
+  ) {
+    this.batchSize = Math.min(QUEUED_AT_ONCE, settings.perSecond || QUEUED_AT_ONCE);
+  }
+
+  async queueAll(): Promise<void> {
+    const { signal } = this.settings;
+    await this.queueUnordered();
+    for (let pass = 1; !signal.aborted; pass += 1) {
+      await this.passOverOrdered();
+      if (this.result.unsettled === 0 || pass === MOST_PASSES) return;
+      await waitFor(PAUSE_BETWEEN_PASSES_MS, signal);
+    }
+  }
+
+  private async queueUnordered(): Promise<void> {
+    const { reader, names } = this.store;
+    const { selection, signal } = this.settings;
+    for (let afterId: string | undefined; !signal.aborted; ) {
+      const values = sql.READ_UNORDERED.values({ ...selection, limit: UNORDERED_PAGE, afterId });
+      const ids = (await reader.query(sql.readUnorderedSql(names), values)).rows.map(({ id }) => String(id));
+      for await (const batch of this.paced(ids)) await this.queueBatch(batch);
+      if (ids.length < UNORDERED_PAGE) return;
+      afterId = ids.at(-1);
+    }
+  }
+
+  private async passOverOrdered(): Promise<void> {
+    const { allowOutOfOrder, signal } = this.settings;
+    Object.assign(this.result, { outOfOrder: 0, unsettled: 0 });
+    this.heldKey = undefined;
+    for (let last: OrderedEvent | undefined; !signal.aborted; ) {
+      const mark = await this.markPage();
+      const page = await this.readOrdered(last);
+      const wanted = page.filter(({ state }) => (allowOutOfOrder ? state !== 'given' : state === 'ready'));
+      if (!allowOutOfOrder) {
+        this.result.outOfOrder += page.filter(({ state }) => state === 'overtaken').length;
+        this.result.unsettled += page.filter(({ state }) => state === 'unread').length;
+      }
+      for await (const batch of this.paced(wanted)) await this.queueOrdered(batch, mark);
+      if (page.length < ORDERED_PAGE) return;
+      last = page.at(-1);
+    }
+  }
+
+  private async markPage(): Promise<PageMark> {
+    const { reader, names } = this.store;
+    const { selection, operation } = this.settings;
+    const { rows } = await reader.query(sql.countQueuedByOthersSql(names), [selection.destination, operation]);
+    return { recentId: newEventIdAt(wallClockMs() - RECENT_MS), queuedByOthers: rows[0]?.count };
+  }
+
+  private readOrdered(after: OrderedEvent | undefined): Promise<OrderedEvent[]> {
+    const values = sql.READ_ORDERED.values({
+      ...this.settings.selection,
+      limit: ORDERED_PAGE,
+      afterId: after?.id,
+      afterType: after?.aggregateType,
+      afterAggregate: after?.aggregateId,
+      afterSequence: after?.sequence,
+    });
+    return queryRows(this.store.reader, sql.readOrderedSql(this.store.names), values);
+  }
+
+  private async queueOrdered(batch: readonly OrderedEvent[], mark: PageMark): Promise<void> {
+    const events = batch
+      .map((event) => ({ ...event, key: orderingKey(event.aggregateType, event.aggregateId) }))
+      .filter(({ key }) => key !== this.heldKey);
+    const guarded = new Map(
+      events.map(({ key, aggregateType: type, aggregateId: id, counter }) => [key, { key, type, id, counter }]),
+    );
+    const orderingKeys = events.map(({ key }) => key);
+    const unsettled = await this.queueBatch(
+      events.map(({ id }) => id),
+      { ...mark, orderingKeys, aggregates: JSON.stringify(this.settings.allowOutOfOrder ? [] : [...guarded.values()]) },
+    );
+    const skippedKeys = orderingKeys.filter((key) => unsettled.has(key));
+    this.result.unsettled += batch.length - events.length + skippedKeys.length;
+    // Events are sorted by aggregate, so only the last one can continue in the next batch.
+    this.heldKey = skippedKeys.at(-1) ?? this.heldKey;
+  }
+
+  /** @returns the ordering keys of the aggregates that got nothing. */
+  private async queueBatch(
+    eventIds: readonly string[],
+    order?: PageMark & { readonly orderingKeys: readonly string[]; readonly aggregates: string },
+  ): Promise<ReadonlySet<string>> {
+    const { selection, operation, onBatch } = this.settings;
+    const unordered = { orderingKeys: [], aggregates: '[]', recentId: null, queuedByOthers: null };
+    const values = sql.QUEUE_BACKFILLED.values({
+      destination: selection.destination,
+      operation,
+      eventIds,
+      ...(order ?? unordered),
+    });
+    const [row] = (await this.store.writer.query(sql.queueBackfilledSql(this.store.names), values)).rows;
+    this.result.queued += Number(row?.queued);
+    onBatch(this.result.queued);
+    return new Set(row?.unsettled as string[]); // a text[]
+  }
+
+  /** Yields batches no faster than `perSecond` allows, and ends when the run is stopped. */
+  private async *paced<Item>(items: readonly Item[]): AsyncIterable<readonly Item[]> {
+    const { perSecond, signal } = this.settings;
+    for (let from = 0; from < items.length; from += this.batchSize) {
+      const waitMs = this.nextBatchAtMs - monotonicMs();
+      if (waitMs > 0) await waitFor(waitMs, signal);
+      if (signal.aborted) return;
+      const batch = items.slice(from, from + this.batchSize);
+      yield batch;
+      if (perSecond > 0) this.nextBatchAtMs = monotonicMs() + (batch.length / perSecond) * 1000;
+    }
+  }
+}

@@ -1,0 +1,148 @@
+import { checkFilter } from '../../core/manual-changes/filters.js';
+import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
+import type { Signal } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { wholeNumber } from '../../core/support/options.js';
+import { requireDestination } from '../destinations/known-destinations.js';
+import { queryRows } from '../query-rows.js';
+import * as sql from './backfill.sql.js';
+import { BackfillRun, type BackfillStore, type Selection } from './backfill-run.js';
+
+const FILTER = ['destination', 'types', 'emittedBefore', 'emittedAfter'] as const;
+
+/** Selects the stored events that a destination never had. */
+export interface BackfillFilter {
+  readonly destination: string;
+  /** At least one event type. Name ordered types of one aggregate together, so that they keep their order. */
+  readonly types: readonly string[];
+  /** Compared with the time at which the event was emitted. */
+  readonly emittedBefore?: Date;
+  readonly emittedAfter?: Date;
+}
+
+/** What a backfill would send. */
+export interface BackfillPreview {
+  /** The selected events, including those of `outOfOrder`. */
+  readonly count: number;
+  /** Ordered events that would follow a newer one of their aggregate, and are sent only with `allowOutOfOrder`. */
+  readonly outOfOrder: number;
+  /** Undefined if nothing is selected. */
+  readonly oldest: Date | undefined;
+  readonly newest: Date | undefined;
+  /** The emit time of the oldest stored event of any type; undefined if the log is empty. */
+  readonly logStartsAt: Date | undefined;
+}
+
+/** Controls the order and the rate of a backfill. */
+export interface BackfillOptions {
+  /** Also sends an ordered event if the destination already has a newer one of its aggregate; default false. */
+  readonly allowOutOfOrder?: boolean;
+  /** Deliveries queued per second; 1 to 10,000, default unlimited. */
+  readonly perSecond?: number;
+  /** Called after each batch with the queued and total counts. */
+  readonly onProgress?: (queued: number, total: number) => void;
+  /** Stops after the current batch. Deliveries that are already queued are still sent. */
+  readonly signal?: AbortSignal;
+}
+
+/** What a backfill has queued and left out. After a stop, the counts cover only the events that it has read. */
+export interface BackfillResult {
+  readonly queued: number;
+  /** Ordered events that were left out, because the destination already has a newer one of their aggregate. */
+  readonly outOfOrder: number;
+  /** Ordered events that were left out, because their aggregate kept changing. Repeat the backfill for them. */
+  readonly unsettled: number;
+}
+
+/**
+ * Gives one destination the events of the event log that it never had, each at most once. It does not change the log or apply
+ * a route's `when`. Stored webhook messages and requests to background routes are never selected.
+ */
+export class BackfillService {
+  constructor(
+    private readonly store: BackfillStore,
+    /** The destinations that this application configures. */
+    private readonly configured: readonly string[],
+    /** Raised with the name of a destination that has new work. */
+    private readonly emitted: Signal<string>,
+  ) {}
+
+  /**
+   * Returns what a backfill would send, without changing anything. It reads the whole event log.
+   *
+   * @throws ConfigurationError for an invalid filter, an unknown destination or one of WebhooksModule.
+   */
+  async preview(filter: BackfillFilter): Promise<BackfillPreview> {
+    return this.count(selectionOf(await this.check('preview', filter)));
+  }
+
+  /**
+   * Queues the selected events that were stored before the call. It can be repeated at any time, also after a crash, and
+   * then queues only what is missing. Its memory does not grow with the number of events.
+   *
+   * @throws ConfigurationError before queuing anything, as `preview` does, or for a change without a name or a reason.
+   */
+  async backfill(filter: BackfillFilter, change: ManualChange, options: BackfillOptions = {}): Promise<BackfillResult> {
+    checkChange('backfill', change);
+    const { allowOutOfOrder = false, onProgress, signal = new AbortController().signal } = options;
+    const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
+    if (typeof allowOutOfOrder !== 'boolean') throw refusal('backfill', 'needs "allowOutOfOrder" as true or false');
+    const checked = await this.check('backfill', filter);
+    const selection = await this.untilNow(checked);
+    const { count, outOfOrder } = await this.count(selection);
+    const total = allowOutOfOrder ? count : count - outOfOrder;
+    if (total === 0) return { queued: 0, outOfOrder, unsettled: 0 };
+
+    const entry = operationValues(change, { ...checked, ...(allowOutOfOrder && { allowOutOfOrder }) });
+    const { rows } = await this.store.reader.query(sql.beginBackfillSql(this.store.names), entry);
+    const onBatch = (queued: number): void => {
+      this.emitted.announce(checked.destination);
+      onProgress?.(queued, Math.max(queued, total));
+    };
+    const operation = Number(rows[0]?.id);
+    const run = new BackfillRun(this.store, { selection, operation, perSecond, allowOutOfOrder, onBatch, signal });
+    await run.queueAll();
+    return run.result;
+  }
+
+  private async count(selection: Selection): Promise<BackfillPreview> {
+    const { reader, names } = this.store;
+    const [preview] = await queryRows(reader, sql.previewBackfillSql(names), sql.PREVIEW_BACKFILL.values(selection));
+    return preview as BackfillPreview; // the statement always returns this row
+  }
+
+  /** Without an end, a backfill that is slower than the emitters would never finish. */
+  private async untilNow(filter: BackfillFilter): Promise<Selection> {
+    const now = String((await this.store.reader.query(sql.READ_CLOCK_SQL, [])).rows[0]?.now);
+    const hasEnded = filter.emittedBefore !== undefined && filter.emittedBefore <= new Date(now);
+    return { ...selectionOf(filter), ...(!hasEnded && { emittedBefore: now }) };
+  }
+
+  private async check(action: string, given: BackfillFilter): Promise<BackfillFilter> {
+    const filter = checkFilter(action, given, FILTER, { mayBeEmpty: true });
+    const { destination, types, emittedAfter, emittedBefore } = filter;
+    if (destination === undefined) throw refusal(action, 'needs a "destination"');
+    if (types === undefined || types.length === 0) throw refusal(action, 'needs at least one event type in "types"');
+    if (emittedAfter !== undefined && emittedBefore !== undefined && emittedAfter >= emittedBefore)
+      throw new ConfigurationError('The time range is empty: its start must be earlier than its end.');
+    refuseWebhookDestination(destination);
+    await requireDestination(this.store.reader, this.store.names, { action, destination, configured: this.configured });
+    return filter;
+  }
+}
+
+/** @throws ConfigurationError for a destination of WebhooksModule. */
+export function refuseWebhookDestination(destination: string): void {
+  if (!sql.WEBHOOK_DESTINATIONS.includes(destination)) return;
+  throw new ConfigurationError(
+    `"${destination}" belongs to WebhooksModule and cannot be backfilled: customers would receive past events that they never subscribed to. Nothing was changed.`,
+  );
+}
+
+function selectionOf({ destination, types, emittedAfter, emittedBefore }: BackfillFilter): Selection {
+  return { destination, types, emittedAfter, emittedBefore };
+}
+
+function refusal(action: string, problem: string): Error {
+  return new ConfigurationError(`${action}() ${problem}. Nothing was changed.`);
+}

@@ -1,0 +1,193 @@
+import { namedParameters } from '../../core/database/sql.js';
+import { isUnread } from '../../core/database/sql-fragments.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
+import { BACKFILLED, wasBackfilled, wasGiven } from './backfill-records.js';
+
+const WEBHOOK_MESSAGES = 'customer-webhooks';
+
+/** The destinations of WebhooksModule, which this folder may not import. */
+export const WEBHOOK_DESTINATIONS: readonly string[] = [
+  WEBHOOK_MESSAGES,
+  `${WEBHOOK_MESSAGES}-fan-out`,
+  `${WEBHOOK_MESSAGES}-unsent`,
+];
+
+/** A condition: `e` is neither a stored webhook message nor a request to a background route. */
+export const IS_APPLICATION_EVENT = `not (e.type like 'webhook:%' and '${WEBHOOK_MESSAGES}' = any (e.destinations))
+  and (e.aggregatetype = 'inbox.' || e.destinations[1]) is not true`;
+
+const SELECTION = {
+  destination: 'text',
+  types: 'text[]',
+  emittedAfter: 'timestamptz',
+  emittedBefore: 'timestamptz',
+} as const;
+const PAGE = { ...SELECTION, limit: 'int', afterId: 'uuid' } as const;
+
+export const PREVIEW_BACKFILL = namedParameters(SELECTION);
+export const READ_UNORDERED = namedParameters(PAGE);
+export const READ_ORDERED = namedParameters({
+  ...PAGE,
+  afterType: 'text',
+  afterAggregate: 'text',
+  afterSequence: 'bigint',
+});
+export const QUEUE_BACKFILLED = namedParameters({
+  destination: 'text',
+  operation: 'int',
+  eventIds: 'uuid[]',
+  orderingKeys: 'bigint[]',
+  /** JSON: the `key`, `type`, `id` and `counter` of each aggregate whose order must be kept. */
+  aggregates: 'json',
+  recentId: 'uuid',
+  queuedByOthers: 'bigint',
+});
+
+/** A condition on `e`. Events that an earlier backfill has queued still match. */
+function isSelected(p: typeof PREVIEW_BACKFILL.placeholders): string {
+  return `e.type = any (${p.types}) and ${p.destination} <> all (e.destinations)
+    and (${p.emittedAfter} is null or e.created_at >= ${p.emittedAfter})
+    and (${p.emittedBefore} is null or e.created_at < ${p.emittedBefore})
+    and ${IS_APPLICATION_EVENT}`;
+}
+
+/**
+ * The query `newest`: for each aggregate in the query `selected`, the `sequence` of the newest event that the destination was
+ * given, of any type. It reads the log, and needs `enable_nestloop = off` to do that only once whatever the statistics say.
+ */
+function newestGiven(names: OutboxNames, destination: string): string {
+  return `newest as materialized (
+  select s.aggregatetype, s.aggregateid,
+    max(n.sequence) filter (where case when n.sequence > s.first then ${wasGiven(names, 'n', destination)} end) as sequence
+  from (select aggregatetype, aggregateid, min(sequence) as first from selected where sequence is not null group by 1, 2) s
+  join ${names.event} n on n.aggregatetype = s.aggregatetype and n.aggregateid = s.aggregateid
+  group by 1, 2
+)`;
+}
+
+/** One row: the `BackfillPreview`. Reads the whole log and locks nothing. */
+export function previewBackfillSql(names: OutboxNames): string {
+  const p = PREVIEW_BACKFILL.placeholders;
+  return `with selected as materialized (
+  select e.aggregatetype, e.aggregateid, e.sequence, e.created_at from ${names.event} e
+  where ${isSelected(p)} and not ${wasBackfilled(names, 'e', p.destination)}
+), ${newestGiven(names, p.destination)}
+select count(*)::float8 as count, count(*) filter (where s.sequence < n.sequence)::float8 as out_of_order,
+  min(s.created_at) as oldest, max(s.created_at) as newest, (select min(created_at) from ${names.event}) as log_starts_at
+from selected s left join newest n using (aggregatetype, aggregateid)`;
+}
+
+/** One row: the database's time, as text that keeps its microseconds. */
+export const READ_CLOCK_SQL = `select to_json(clock_timestamp()) #>> '{}' as now`;
+
+/** Inserts the audit entry of a backfill and returns its `id`. Each batch adds to `affected`. */
+export function beginBackfillSql(names: OutboxNames): string {
+  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, 'backfill', $2, $3, 0) returning id`;
+}
+
+/** The first condition selects the index `…_op_manual`. */
+function backfillsOf(names: OutboxNames, destination: string): string {
+  return `from ${names.operation}
+    where action <> 'application-cancel' and action = 'backfill' and details ->> 'destination' = ${destination}`;
+}
+
+/** A row if the destination $1 has ever had a backfill. Locks nothing. */
+export function findBackfillSql(names: OutboxNames): string {
+  return `select ${backfillsOf(names, '$1')} limit 1`;
+}
+
+function queuedByOthers(names: OutboxNames, destination: string, operation: string): string {
+  return `(select coalesce(sum(affected), 0) ${backfillsOf(names, destination)} and id <> ${operation})`;
+}
+
+/** One row: how many events other backfills than $2 have queued for destination $1. Locks nothing. */
+export function countQueuedByOthersSql(names: OutboxNames): string {
+  return `select ${queuedByOthers(names, '$1', '$2::int')}::text as count`;
+}
+
+/** The next page of selected events without an order, by primary key. Locks nothing; zero rows mean the end. */
+export function readUnorderedSql(names: OutboxNames): string {
+  const p = READ_UNORDERED.placeholders;
+  return `select e.id from ${names.event} e
+where ${isSelected(p)} and e.sequence is null and (${p.afterId} is null or e.id > ${p.afterId})
+  and not ${wasBackfilled(names, 'e', p.destination)}
+order by e.id limit ${p.limit}`;
+}
+
+/**
+ * The next page of selected ordered events, by aggregate and sequence: neither ids nor emit times need follow the sequence.
+ * No index has that order, so each page reads the log twice. Locks nothing; zero rows mean the end.
+ *
+ * An event is `unread` while the WAL relay may still queue an earlier one of its aggregate.
+ */
+export function readOrderedSql(names: OutboxNames): string {
+  const p = READ_ORDERED.placeholders;
+  const order = 'e.aggregatetype collate "C", e.aggregateid collate "C", e.sequence, e.id';
+  return `with selected as materialized (
+  select e.id, e.aggregatetype, e.aggregateid, e.sequence, e.wal_xid, e.created_at from ${names.event} e
+  where ${isSelected(p)} and e.sequence is not null
+    and (${p.afterId} is null or (${order}) > (${p.afterType}, ${p.afterAggregate}, ${p.afterSequence}, ${p.afterId}))
+  order by ${order} limit ${p.limit}
+), ${newestGiven(names, p.destination)}
+select e.id, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, e.sequence::text,
+  coalesce((select c.sequence from ${names.aggregate} c
+    where c.aggregatetype = e.aggregatetype and c.aggregateid = e.aggregateid), 0)::text as counter,
+  case when ${wasBackfilled(names, 'e', p.destination)} then 'given' when e.sequence < n.sequence then 'overtaken'
+    when ${isUnread(names, 'e')} then 'unread' else 'ready' end as state
+from selected e left join newest n using (aggregatetype, aggregateid)
+order by ${order}`;
+}
+
+/**
+ * Queues events for a destination in the given order, and records that in the same statement. Skips those that were deleted or
+ * backfilled since they were read. Must not run beside an erasure, retention or another batch.
+ *
+ * One of the `aggregates` is unsettled, and gets nothing, unless it is certain that the destination was given no newer event
+ * since its page was read: no transaction is emitting for it, every event beyond its `counter` is found after `recentId` and
+ * went elsewhere, and no other backfill has written. The counters are locked until the commit, and locked ones are skipped.
+ *
+ * Returns one row: the number `queued`, and the keys of the `unsettled` aggregates.
+ */
+export function queueBackfilledSql(names: OutboxNames): string {
+  const p = QUEUE_BACKFILLED.placeholders;
+  const counter = `select c.sequence from ${names.aggregate} c where c.aggregatetype = g.type and c.aggregateid = g.id`;
+  const deliveryIds = `pg_get_serial_sequence('${names.delivery.replaceAll("'", "''")}', 'id')`;
+  const insert = insertDeliveries(names, {
+    event_id: 'a.event_id',
+    destination: p.destination,
+    ordering_key: 'a.ordering_key',
+    payload_bytes: 'a.payload_bytes',
+    redrives: p.operation,
+  });
+  return `with aggregates as materialized (
+  select g.*, coalesce((${counter} for share skip locked), case when (${counter}) is null then 0 end) as latest
+  from json_to_recordset(${p.aggregates}) as g(key bigint, type text, id text, counter bigint)
+), recent as materialized (
+  select n.aggregatetype, n.aggregateid, n.sequence from ${names.event} n
+  where n.id >= ${p.recentId} and n.sequence is not null and ${p.destination} <> all (n.destinations)
+    and n.aggregateid = any (array(select id from aggregates where latest > counter))
+), unsettled as materialized (
+  select g.key from aggregates g
+  where ${queuedByOthers(names, p.destination, p.operation)} <> ${p.queuedByOthers}
+    or case when g.latest = g.counter then false else g.latest - g.counter is distinct from (
+      select count(*) from recent r where r.aggregatetype = g.type and r.aggregateid = g.id and r.sequence > g.counter) end
+), asked as materialized (
+  select a.*, e.payload_bytes, e.created_at
+  from unnest(${p.eventIds}, ${p.orderingKeys}) with ordinality as a(event_id, ordering_key, place)
+  cross join lateral (select coalesce(octet_length(e.payload::text), 0) as payload_bytes, e.created_at from ${names.event} e
+    where e.id = a.event_id and not ${wasBackfilled(names, 'e', p.destination)} limit 1) e
+  where a.ordering_key is null or a.ordering_key not in (select key from unsettled)
+), queued as (
+  ${insert}
+  from asked a order by a.place
+  on conflict (event_id, destination) do nothing
+  returning 1
+), recorded as (
+  insert into ${names.archive} (id, event_id, destination, attempts, done_at, outcome)
+  select nextval((select ${deliveryIds}::regclass)), event_id, ${p.destination}, ${BACKFILLED}, created_at, 'discarded' from asked
+), counted as (
+  update ${names.operation} set affected = affected + (select count(*) from queued) where id = ${p.operation}
+)
+select (select count(*) from queued)::int as queued, array(select key::text from unsettled) as unsettled`;
+}

@@ -1,0 +1,113 @@
+import type { SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
+import { readAccess } from '../../core/scheduled/scheduled-tables.js';
+import { ConfigurationError } from '../../core/support/errors.js';
+import { shellWord } from '../../core/support/log-text.js';
+import * as sql from './retire.sql.js';
+
+const RETIRED_AT_ONCE = 1000;
+
+/** The reason in a suggested `outbox retire`. */
+export const RETIRE_REASON = 'no longer used';
+
+/** What is left for a destination. */
+export interface RetirementPreview {
+  /** Queued deliveries that are not in flight. */
+  readonly pending: number;
+  readonly inFlight: number;
+  readonly dead: number;
+  /** Scheduled events, including those of `shared`. */
+  readonly scheduled: number;
+  /** Scheduled events that another destination awaits too. They stay scheduled for it. */
+  readonly shared: number;
+  /** Events that the WAL relay may still queue. */
+  readonly unread: number;
+  /** Whether a running dispatcher may still have the destination, so that new events can arrive. */
+  readonly mayBeServed: boolean;
+}
+
+/** What a retirement has removed. */
+export interface RetirementResult {
+  readonly pending: number;
+  readonly dead: number;
+  readonly scheduled: number;
+  /** Events that were in flight, locked, unread in the WAL or emitted meanwhile. Repeat the retirement for them. */
+  readonly remaining: number;
+}
+
+/** The command that a message about leftovers suggests. */
+export function retireCommand(destination: string): string {
+  return ['outbox', 'retire', destination, '--reason', RETIRE_REASON].map(shellWord).join(' ');
+}
+
+/** Removes what waits for one destination. Each batch commits by itself, so a repetition after a crash finishes the work. */
+export class Retirement {
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+    private readonly destination: string,
+  ) {}
+
+  /** The schedule is read before the queue, so that an event that becomes due meanwhile is still counted. */
+  async preview(): Promise<RetirementPreview> {
+    const { client, names, destination } = this;
+    const share = (await this.usesSchedule())
+      ? (await client.query(sql.countScheduledShareSql(names), [destination])).rows[0]
+      : { scheduled: 0, shared: 0 };
+    const [queue] = (await client.query(sql.countQueuedSql(names), [destination])).rows;
+    return {
+      pending: Number(queue?.pending),
+      inFlight: Number(queue?.in_flight),
+      dead: Number(queue?.dead),
+      scheduled: Number(share?.scheduled),
+      shared: Number(share?.shared),
+      unread: Number(queue?.unread),
+      mayBeServed: queue?.may_be_served === true,
+    };
+  }
+
+  async retire(change: ManualChange): Promise<RetirementResult> {
+    const { client, names, destination } = this;
+    const usesSchedule = await this.usesSchedule();
+    const { rows } = await client.query(sql.beginRetirementSql(names), operationValues(change, { destination }));
+    const batch = { destination, operation: rows[0]?.id, limit: RETIRED_AT_ONCE };
+    const removed = { pending: 0, dead: 0, scheduled: 0 };
+    if (usesSchedule) {
+      const values = (before: unknown): unknown[] =>
+        sql.RETIRE_SCHEDULED.values({ ...batch, before, actor: change.by, reason: change.reason });
+      for await (const row of this.batches(sql.retireScheduledSql(names), values))
+        removed.scheduled += Number(row.scheduled);
+    }
+    const values = (before: unknown): unknown[] => sql.RETIRE_QUEUED.values({ ...batch, before });
+    for await (const row of this.batches(sql.retireQueuedSql(names), values)) {
+      removed.pending += Number(row.pending);
+      removed.dead += Number(row.dead);
+    }
+    const remaining = countLeftovers(await this.preview());
+    if (remaining === 0) await client.query(sql.forgetDestinationSql(names), [destination]);
+    return { ...removed, remaining };
+  }
+
+  /** Repeats a statement below the `last` key that it returned, so that new events cannot keep it going. */
+  private async *batches(statement: string, values: (before: unknown) => unknown[]): AsyncIterable<SqlRow> {
+    for (let before: unknown = null; ; ) {
+      const [row] = (await this.client.query(statement, values(before))).rows;
+      if (row === undefined || row.last === null) return;
+      yield row;
+      before = row.last;
+    }
+  }
+
+  private async usesSchedule(): Promise<boolean> {
+    const { isGranted, isUsed } = await readAccess(this.client, this.names);
+    if (isGranted || !isUsed) return isUsed;
+    throw new ConfigurationError(
+      `this role cannot retire a destination, because it may not change scheduled events. Grant it select, update and delete on ${this.names.scheduled} and ${this.names.dedupe}. Nothing was changed.`,
+    );
+  }
+}
+
+function countLeftovers({ pending, inFlight, dead, scheduled, unread }: RetirementPreview): number {
+  return pending + inFlight + dead + scheduled + unread;
+}
