@@ -1,3 +1,4 @@
+import { backfill } from './backfill.js';
 import { emitOverhead } from './emit-overhead.js';
 import { endToEnd } from './end-to-end.js';
 import { endpoints } from './endpoints.js';
@@ -63,6 +64,7 @@ export const targets: readonly Target[] = [
   largeBody,
   http,
   memory,
+  backfill,
   scaleOut,
   sizing,
   retention,
