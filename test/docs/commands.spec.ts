@@ -7,13 +7,16 @@ import { outboxHere } from '../cli/outbox-cli.js';
 import { codeBlocks, ROOT } from './pages.js';
 
 /** `npx outbox …` in the shell snippets of all pages; a line that ends with a backslash goes on. */
-const commands = codeBlocks('sh').flatMap(({ place, text }) =>
-  text
-    .replaceAll(/\\\n\s*/g, '')
-    .split('\n')
-    .filter((line) => line.startsWith('npx outbox '))
-    .map((line) => [place, line] as const),
-);
+const commands = codeBlocks('sh')
+  // Its commands need the application of changing-listeners.spec.ts, which runs them.
+  .filter(({ place }) => !place.includes('changing-listeners.md'))
+  .flatMap(({ place, text }) =>
+    text
+      .replaceAll(/\\\n\s*/g, '')
+      .split('\n')
+      .filter((line) => line.startsWith('npx outbox '))
+      .map((line) => [place, line] as const),
+  );
 
 /** As a shell would, for what the pages use of it: words, quotes, comments, and pipes left out. */
 function wordsOf(line: string): string[] {

@@ -4,16 +4,26 @@ import ts from 'typescript';
 import { asEsModule, writeEventFiles } from './page-files.js';
 import { ROOT } from './pages.js';
 
-/** Imports the first TypeScript block below a heading of a page in docs/. */
-export async function loadExample<Exports>(page: string, heading: string): Promise<Exports> {
-  const section = readFileSync(join(ROOT, 'docs', page), 'utf8').split(`# ${heading}\n`)[1] ?? '';
-  const code = /^```ts.*\n([\s\S]*?)^```$/m.exec(section)?.[1];
+/** The text of a page in docs/ from a heading on. */
+export function sectionOf(page: string, heading: string): string {
+  return readFileSync(join(ROOT, 'docs', page), 'utf8').split(`# ${heading}\n`)[1] ?? '';
+}
+
+/** The first TypeScript block below a heading, as JavaScript. */
+export function exampleOf(page: string, heading: string): string {
+  const code = /^```ts.*\n([\s\S]*?)^```$/m.exec(sectionOf(page, heading))?.[1];
   if (code === undefined) throw new Error(`${page} has no example under "${heading}".`);
   const compilerOptions = { target: ts.ScriptTarget.ES2022, experimentalDecorators: true, emitDecoratorMetadata: true };
+  return ts.transpileModule(asEsModule(code), { compilerOptions }).outputText;
+}
+
+/** Imports the first TypeScript block below a heading of a page in docs/. */
+export async function loadExample<Exports>(page: string, heading: string): Promise<Exports> {
+  const code = exampleOf(page, heading);
   mkdirSync(join(ROOT, '.tmp'), { recursive: true });
   const folder = mkdtempSync(join(ROOT, '.tmp/example-'));
   writeEventFiles(folder, 'js');
   const file = join(folder, 'example.js');
-  writeFileSync(file, ts.transpileModule(asEsModule(code), { compilerOptions }).outputText);
+  writeFileSync(file, code);
   return import(file).finally(() => rmSync(folder, { recursive: true }));
 }

@@ -156,7 +156,7 @@ it.each(['plain', 'partitioned'])('a page of a long %s log is read from the inde
   const page = { afterTime: null, afterId: null, from: null, parkedIds: null, includeInFlight: false, limit: 51 };
   for (const state of [undefined, 'delivered']) {
     const filter = { destination: 'customer-webhooks', correlationId: id, state };
-    const values = SEARCH_EVENTS.values(filter, { ...page, rootEventId: id });
+    const values = SEARCH_EVENTS.values(filter, { ...page, rootEventId: id, hasBackfill: false });
     const { url } = Object(app.get(DataSource).options);
     const plan = await explain(url, searchEventsSql(tableNames, 'log'), values, 'set jit = off');
     expect(plan.buffers, state).toBeLessThan(600);

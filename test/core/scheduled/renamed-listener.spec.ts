@@ -46,6 +46,7 @@ it('events that are scheduled for a renamed listener are reported at startup, an
   const app = await startRenamed();
   // With startUpChecks: 'refuse', a problem would stop an application that shares the tables with another.
   expect(logs.join('\n')).toMatch(/found a warning.*check="orphans".*events are queued or scheduled for mail/);
+  expect(logs.join('\n')).toContain('outbox retire mail');
   const { status, destinations } = await healthOf(app);
   expect(status).toBe('degraded');
   expect(destinations).toContainEqual(expect.objectContaining({ destination: 'mail', conditions: ['unconfigured'] }));

@@ -152,7 +152,7 @@ describe('a canceled event', () => {
     };
     for (const [name, given] of Object.entries(searches)) {
       const page = { afterTime: null, afterId: null, from: null, parkedIds: null, includeInFlight: null, limit: 6 };
-      const values = SEARCH_EVENTS.values(given, { ...page, rootEventId: given.correlationId });
+      const values = SEARCH_EVENTS.values(given, { ...page, rootEventId: given.correlationId, hasBackfill: false });
       expect.soft((await explain(app.database.url, statement, values)).buffers, name).toBeLessThan(100);
     }
     const erased = { aggregateType: 'order', aggregateId: 'A', eventIds: [], deliveryIds: [], endpoints: [] };

@@ -1,0 +1,162 @@
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Test } from '@nestjs/testing';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { createEvent, OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { WebhookEndpoints, WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
+import { OrderPlaced } from 'order-events';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../cli/outbox-cli.js';
+import { type ChildProgram, startChild } from '../support/child-process.js';
+import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
+import { startRecordingServer } from '../support/recording-server.js';
+import { exampleOf, loadExample, sectionOf } from './load-example.js';
+import { writeEventFiles } from './page-files.js';
+import { codeBlocks, ROOT } from './pages.js';
+
+const PAGE = 'guides/changing-listeners.md';
+const PATIENT = { timeout: 90_000, interval: 200 };
+
+/** Runs the commands of a section as printed, and returns the output of the last one. Each must succeed. */
+async function runCommands(heading: string, { url }: TestDatabase): Promise<string> {
+  const [section = ''] = sectionOf(PAGE, heading).split('\n## ');
+  const lines = section.split('\n').filter((line) => line.startsWith('npx outbox '));
+  expect(lines).not.toEqual([]);
+  let output = '';
+  for (const line of lines) {
+    const words = [...line.replace('"$STAGING_URL"', url).matchAll(/'([^']*)'|(\S+)/g)].map(
+      (word) => word[1] ?? word[0],
+    );
+    const { code, out, err } = await outboxHere(words.slice(2), { env: { DATABASE_URL: url } });
+    expect(code, `${line}\n${out}${err}`).toBe(0);
+    output = out;
+  }
+  return output;
+}
+
+async function newDatabase(): Promise<TestDatabase> {
+  const database = await createMigratedDatabase();
+  onTestFinished(() => database.drop());
+  return database;
+}
+
+function writeExamples(): string {
+  mkdirSync(join(ROOT, '.tmp'), { recursive: true });
+  const folder = mkdtempSync(join(ROOT, '.tmp/changing-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeEventFiles(folder, 'js');
+  writeFileSync(join(folder, 'add.js'), exampleOf(PAGE, 'Add a listener'));
+  writeFileSync(join(folder, 'rename.js'), exampleOf(PAGE, 'Rename a listener'));
+  return folder;
+}
+
+describe('the page on changing listeners', () => {
+  it('adds, renames and removes a listener in two running processes: no event is lost, and no mail is sent twice', {
+    timeout: 400_000,
+  }, async () => {
+    const database = await newDatabase();
+    await database.query(`create table orders (order_id uuid); create table closed ();
+      create table mail (like orders); create table search_index (like orders); create table ledger (like orders)`);
+    const env = { DATABASE: database.url, EXAMPLES: writeExamples() };
+    const count = async (from: string) => Number((await database.query(`select count(*) from ${from}`))[0]?.count);
+    const running: ChildProgram[] = [];
+    const deploy = async (release: string) => {
+      for (let replaced = 0; replaced < 2; replaced += 1) {
+        const program = new URL('../processes/dist/changing-listeners.js', import.meta.url);
+        const child = startChild(program, { env: { ...env, RELEASE: release } });
+        onTestFinished(() => child.kill('SIGKILL'));
+        await child.waitForLine(/^ready$/, PATIENT.timeout);
+        const orders = await count('orders');
+        await expect.poll(() => count('orders'), PATIENT).toBeGreaterThan(orders + 10);
+        if (running.push(child) > 2) await running.shift()?.kill('SIGTERM');
+      }
+    };
+    await deploy('first');
+
+    await deploy('added');
+    const scheduledBefore = `outbox_event_scheduled where type = 'order.placed' and 'search-index' <> all (destinations)`;
+    await expect.poll(() => count(scheduledBefore), PATIENT).toBe(0);
+    expect(await runCommands('Add a listener', database)).toMatch(/^\d\d+ queued/);
+
+    await deploy('renamed');
+    await expect.poll(() => runCommands('Rename a listener', database), PATIENT).not.toMatch(/[1-9]/);
+
+    await deploy('removed');
+    expect(await runCommands('Remove a listener', database)).toMatch(
+      /\d\d+ dead letters and its share of \d\d+ scheduled/,
+    );
+
+    await database.query('begin; lock orders; insert into closed default values; commit');
+    await database.query('update outbox_event_scheduled set due_at = now()');
+    const waiting = '(select from outbox_event_scheduled union all select from outbox_delivery) waiting';
+    await expect.poll(() => count(waiting), PATIENT).toBe(0);
+    const ordersIn = (table: string) => database.query(`select order_id from ${table} order by 1`);
+    for (const table of ['mail', 'search_index', 'ledger'])
+      expect(await ordersIn(table), table).toEqual(await ordersIn('orders'));
+    expect(await outboxHere(['status', '--url', database.url])).toMatchObject({ code: 0 });
+  });
+
+  it.each([
+    { title: 'without its steps, a copy of production sends mail and webhooks', mails: 4, webhooks: 4 },
+    { title: 'after its steps, a copy of production sends only the mail of a new order', mails: 1, webhooks: 0 },
+  ])('$title', async ({ mails, webhooks }) => {
+    const database = await newDatabase();
+    const customer = await startRecordingServer();
+    onTestFinished(() => customer.close());
+    const { Mailer, Receipts, outboxOptions } = await loadExample<Record<string, never>>(PAGE, 'Rename a listener');
+    const sent: string[] = [];
+    const start = async () => {
+      const app = await Test.createTestingModule({
+        imports: [
+          TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
+          OutboxModule.forRoot({ ...Object(outboxOptions), dispatcher: { schedule: false } }),
+          WebhooksModule.forRoot({
+            keys: [Buffer.alloc(32, 1).toString('base64')],
+            events: [webhook('order.placed', OrderPlaced, (data) => ({ tenant: 'acme', data }))],
+            migrate: 'auto',
+            allowHttp: true,
+            http: { ssrfGuard: { allow: ['127.0.0.1'] } },
+          }),
+        ],
+        providers: [
+          Receipts as never,
+          { provide: Mailer as never, useValue: { sendReceipt: async (id: string) => sent.push(id) } },
+        ],
+      }).compile();
+      await app.init();
+      const outbox = app.get(OutboxService);
+      const order = () => createEvent(OrderPlaced, { orderId: randomUUID(), sku: 'sofa', quantity: 1, amountCents: 1 });
+      const place = (options = {}) => outbox.transaction(() => outbox.emit(order(), options));
+      return { app, place, drain: () => app.get(OutboxDispatcher).drain() };
+    };
+
+    // The copy has a message and a mail in the queue, an event before its fan-out, and a scheduled one.
+    const production = await start();
+    await production.app.get(WebhookEndpoints).of('acme').create({ url: customer.url });
+    await production.drain();
+    await database.query(
+      `update outbox_destination set paused_at = now() where destination in ('receipts', 'customer-webhooks')`,
+    );
+    await production.place();
+    await production.drain();
+    await production.place();
+    await production.place({ delayMs: 86_400_000 });
+    await production.app.close();
+    await database.query('update outbox_destination set paused_at = null');
+
+    if (webhooks === 0) {
+      await runCommands('Copy production to staging', database);
+      await database.query(String(codeBlocks('sql').find(({ note }) => note === 'staging')?.text));
+    }
+    await database.query('update outbox_event_scheduled set due_at = now()');
+    const staging = await start();
+    await staging.place();
+    await staging.drain().then(staging.drain);
+    await staging.app.close();
+    expect(await database.query('select from outbox_delivery union all select from outbox_event_scheduled')).toEqual(
+      [],
+    );
+    expect({ mails: sent.length, webhooks: customer.requests.length }).toEqual({ mails, webhooks });
+  });
+});

@@ -1,0 +1,217 @@
+import { randomUUID } from 'node:crypto';
+import {
+  DestinationService,
+  EventLogService,
+  OperationLogService,
+  OutboxHealthService,
+  ReplayService,
+} from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../../cli/outbox-cli.js';
+import { byHand } from '../../support/by-hand.js';
+import { gate } from '../../support/gate.js';
+import {
+  noted,
+  OrderNoted,
+  OrderStep,
+  SkippableStep,
+  skippable,
+  startOutboxApp,
+  step,
+} from '../../support/outbox-app.js';
+import { withRestrictedRole } from '../../support/restricted-role.js';
+
+const TOMORROW = { delayMs: 86_400_000 };
+const RETIRE = ['retire', 'old', '--reason', 'removed', '--yes'];
+const COMMAND = "outbox retire old --reason 'no longer used'";
+
+/** `old` has a dead letter with a follower, and two reminders. `memory` awaits one of those too. */
+async function startWithLeftovers(old = new MemoryTransport({ respond: () => ({ kind: 'dead', error: 'refused' }) })) {
+  const memory = new MemoryTransport();
+  const app = await startOutboxApp({
+    memory,
+    outbox: {
+      destinations: { memory: { transport: memory }, old: { transport: old } },
+      routes: [
+        { events: [OrderNoted, OrderStep], to: ['memory', 'old'] },
+        { events: [SkippableStep], to: ['old'] },
+      ],
+    },
+  });
+  onTestFinished(() => app.close());
+  const emit = (events: object[], options = {}) => app.outbox.transaction(() => app.outbox.emit(events, options));
+  await emit([step('a', 1), step('a', 2)]);
+  await app.dispatcher.drain();
+  const [shared] = await emit([noted(randomUUID())], TOMORROW);
+  const [own = ''] = await emit([skippable('b', 1)], { ...TOMORROW, dedupeKey: 'reminder' });
+  return {
+    ...app,
+    emit,
+    shared,
+    own,
+    destinations: app.module.get(DestinationService),
+    cli: (...args: string[]) => outboxHere([...args, '--url', app.database.url]),
+    /** Runs `use` in a release that no longer has `old`. */
+    async withoutOld(use: (next: typeof app) => Promise<void>) {
+      const next = await startOutboxApp({ database: app.database });
+      await use(next).finally(() => next.close());
+    },
+  };
+}
+
+describe('retiring a destination', () => {
+  it('removes its queue, dead letters and share of scheduled events, and other destinations keep theirs', async () => {
+    const app = await startWithLeftovers();
+    const [queued] = await app.emit([noted(randomUUID())]);
+    await app.destinations.pause('old', byHand);
+    await app.withoutOld(async (next) => {
+      const health = next.module.get(OutboxHealthService);
+      expect(await health.check()).toMatchObject({ status: 'degraded' });
+      expect(await app.cli(...RETIRE)).toEqual({
+        code: 0,
+        out: 'Discarded 2 queued events, 1 dead letter and its share of 2 scheduled events.\n',
+        err: '',
+      });
+      expect(await health.check()).toMatchObject({ status: 'up', destinations: [{ destination: 'memory' }] });
+      await app.database.query('update outbox_event_scheduled set due_at = now()');
+      await next.dispatcher.drain();
+      expect(next.memory.accepted.map(({ envelope }) => envelope.id).toSorted()).toEqual(
+        [queued, app.shared].toSorted(),
+      );
+      expect(await app.database.query('select from outbox_delivery')).toEqual([]);
+    });
+  });
+
+  it('has a preview that changes nothing, and one audit entry', async () => {
+    const app = await startWithLeftovers();
+    const preview = { pending: 1, dead: 1, inFlight: 0, scheduled: 2, shared: 1, unread: 0, mayBeServed: true };
+    const { out, err } = await app.cli('retire', 'old', '--dry-run');
+    expect(out).toMatch(/scheduled only for it +1 +canceled\nscheduled for others too +1 +kept for the others/);
+    expect(err).toContain('a running dispatcher may still have old');
+    const declined = await outboxHere(['retire', 'old', '--reason', 'why', '--url', app.database.url], {
+      answers: false,
+    });
+    expect(declined.code).toBe(1);
+    expect(await app.destinations.previewRetirement('old')).toEqual(preview);
+
+    expect(await app.destinations.retire('old', byHand)).toEqual({ pending: 1, dead: 1, scheduled: 2, remaining: 0 });
+    expect(await app.module.get(OperationLogService).list()).toMatchObject([
+      { action: 'retire', ...byHand, details: { destination: 'old' }, affected: 4 },
+    ]);
+  });
+
+  it('leaves canceled events searchable and their dedupe keys free, and discarded ones replayable', async () => {
+    const app = await startWithLeftovers();
+    await app.destinations.retire('old', byHand);
+    expect((await app.module.get(EventLogService).timeline(app.own))?.cancellation).toMatchObject(byHand);
+    expect(await app.emit([skippable('b', 1)], { ...TOMORROW, dedupeKey: 'reminder' })).not.toEqual([app.own]);
+    const replays = app.module.get(ReplayService);
+    expect(await replays.preview({ destination: 'old' })).toEqual([]);
+    expect(await replays.preview({ destination: 'old', includeDiscarded: true })).toMatchObject([{ count: 2 }]);
+  });
+
+  it('handles more events than fit in a batch', async () => {
+    const app = await startWithLeftovers();
+    const many = () => Array.from({ length: 1100 }, () => noted(randomUUID()));
+    await app.emit(many());
+    await app.emit(many(), TOMORROW);
+    expect(await app.destinations.retire('old', byHand)).toEqual({
+      pending: 1101,
+      dead: 1,
+      scheduled: 1102,
+      remaining: 0,
+    });
+    expect(await app.destinations.previewRetirement('memory')).toMatchObject({
+      pending: 1100,
+      scheduled: 1101,
+      shared: 0,
+    });
+  });
+
+  it('reports a delivery in flight and a locked scheduled event instead of waiting for them', async () => {
+    const [called, finish] = [gate(), gate()];
+    const respond = async ({ envelope }: { envelope: { type: string } }) => {
+      if (envelope.type === 'order.noted') await Promise.all([called.open(), finish.opened]);
+      return { kind: 'dead', error: 'refused' } as const;
+    };
+    const app = await startWithLeftovers(new MemoryTransport({ respond }));
+    await app.emit([noted(randomUUID())]);
+    const draining = app.dispatcher.drain();
+    await called.opened;
+    const result = await app.dataSource
+      .transaction(async (manager) => {
+        await manager.query('select from outbox_event_scheduled where id = $1 for update', [app.own]);
+        return app.cli(...RETIRE);
+      })
+      .finally(finish.open);
+    await draining;
+    expect(result).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/Not discarded: 2 events.*\n {2}outbox retire old/),
+    });
+    expect(await app.destinations.retire('old', byHand)).toEqual({ pending: 0, dead: 1, scheduled: 1, remaining: 0 });
+  });
+
+  it('keeps the pause of a destination that a dispatcher still has', async () => {
+    const app = await startWithLeftovers();
+    await app.destinations.pause('old', byHand);
+    await app.destinations.retire('old', byHand);
+    expect(await app.destinations.list()).toContainEqual(
+      expect.objectContaining({ destination: 'old', pause: expect.objectContaining(byHand) }),
+    );
+  });
+
+  it('does not stop a dispatcher that still has the destination, although it was marked as gone', async () => {
+    const old = new MemoryTransport();
+    const app = await startWithLeftovers(old);
+    await app.withoutOld(async () => void (await app.destinations.retire('old', byHand)));
+    old.clear();
+    await app.emit([noted(randomUUID()), step('c', 1)]);
+    await expect.poll(async () => (await app.dispatcher.drain()) && old.accepted.length).toBe(2);
+  });
+
+  it('rejects an unknown destination, a missing reason and a role that cannot change scheduled events', async () => {
+    const app = await startWithLeftovers();
+    await expect(app.destinations.retire('odl', byHand)).rejects.toThrow('"odl", which is not a destination');
+    await expect(app.destinations.retire('old', { ...byHand, reason: ' ' })).rejects.toThrow('"reason"');
+    expect(await app.cli('retire', 'odl', '--dry-run')).toMatchObject({ code: 2 });
+    expect(await app.cli('retire', 'old', '--yes')).toMatchObject({ code: 2 });
+    await withRestrictedRole(
+      app.database,
+      (role) => `revoke all on outbox_event_scheduled from ${role}`,
+      async (url) => {
+        const refused = { code: 2, err: expect.stringContaining('may not change scheduled events') };
+        expect(await outboxHere([...RETIRE, '--url', url])).toMatchObject(refused);
+      },
+    );
+    expect(await app.destinations.previewRetirement('old')).toMatchObject({ pending: 1, dead: 1, scheduled: 2 });
+  });
+
+  it.each([
+    ['scheduled events', 'delete from outbox_delivery'],
+    ['dead letters', 'delete from outbox_event_scheduled'],
+    [
+      'queued events',
+      `delete from outbox_event_scheduled; delete from outbox_delivery where status = 1;
+       update outbox_delivery set available_at = now() - interval '1 hour', created_at = now() - interval '1 hour'`,
+    ],
+  ])('is suggested by health, status and doctor for leftover %s', async (_, keepOnlyThese) => {
+    const app = await startWithLeftovers();
+    await app.database.query(keepOnlyThese);
+    await app.withoutOld(async (next) => {
+      const { destinations } = await next.module.get(OutboxHealthService).check();
+      expect(destinations.flatMap(({ reasons }) => reasons).join()).toContain(COMMAND);
+      expect((await app.cli('status')).out).toContain(`${COMMAND} --url`);
+      expect((await app.cli('doctor', '--json')).out).toContain(COMMAND);
+    });
+  });
+
+  it('is suggested after a redrive to a destination that is gone', async () => {
+    const app = await startWithLeftovers();
+    await app.withoutOld(async () => {
+      const { err } = await app.cli('dead-letters', 'redrive', '--all', '--reason', 'fixed', '--yes');
+      expect(err).toContain(`${COMMAND} --url`);
+    });
+  });
+});
