@@ -83,7 +83,7 @@ async function measure(bench: Bench, app: Application): Promise<TargetResult> {
         `longest wait of another destination during ${many} events`,
         figure('longest latency', 'ms', [Math.max(...long.latenciesMs)]),
         figure('duration of the backfill', 'ms', [long.durationMs]),
-        { atMost: 0.05 },
+        { atMost: 0.01 },
       ),
     ],
     notes: [

@@ -6,9 +6,10 @@ import { DESTINATION, MESSAGE_PREFIX } from '../../../libs/outbox/src/webhooks/w
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { byHand } from '../../support/by-hand.js';
 import { startChild } from '../../support/child-process.js';
+import { gate } from '../../support/gate.js';
 import { step } from '../../support/outbox-app.js';
 import { withRestrictedRole } from '../../support/restricted-role.js';
-import { CONFIRMED, NOTED, note, notes, startLate } from './late-destination.js';
+import { CONFIRMED, NOTED, note, notes, STEPS, startLate } from './late-destination.js';
 
 const COMMAND = ['backfill', 'late', '--type', 'order.noted'];
 
@@ -186,6 +187,22 @@ describe('a backfill', () => {
     expect(results.reduce((sum, { queued }) => sum + queued, 0)).toBe(1200);
     await app.late.waitForCount(1200, 25_000);
     expect(new Set(await app.received()).size).toBe(app.late.accepted.length);
+  });
+
+  it('delays neither emits nor other destinations while it runs and its own destination hangs', async () => {
+    const [started, recovered] = [gate(), gate()];
+    const respond = () => recovered.opened.then(() => ({ kind: 'delivered' }) as const);
+    const app = await startLate({ respond, outbox: { dispatcher: { schedule: 'loop' } } });
+    await app.emit(...Array.from({ length: 500 }, (_, n) => step('a', n)));
+    const stop = new AbortController();
+    const running = app.backfill(STEPS, { perSecond: 1, onProgress: started.open, signal: stop.signal });
+    await started.opened;
+    await app.emit(step('a', 500));
+    await app.memory.waitForCount(501, 25_000);
+    expect(app.late.accepted).toEqual([]);
+    stop.abort();
+    recovered.open();
+    expect((await running).queued).toBeLessThan(500);
   });
 
   it('ends although events keep arriving', async () => {

@@ -79,6 +79,8 @@ describe('a backfilled event', () => {
     const [id = ''] = await app.emit(...notes(1));
     await app.backfill(NOTED);
     await app.received();
+    const { events } = await app.module.get(EventLogService).search({ destination: 'late', state: 'delivered' });
+    expect(events).toMatchObject([{ id }]);
     expect((await app.module.get(EventLogService).timeline(id))?.deliveries).toMatchObject([
       { destination: 'late', state: 'delivered' },
       { destination: 'memory', state: 'delivered' },

@@ -109,7 +109,8 @@ function candidates(names: OutboxNames, start: SearchStart, join: Join): string 
   const logged = `select ${COLUMNS}, e.sequence, e.wal_xid, null::timestamptz as due_at, null::json as cancellation
     from ${names.event} e`;
   const unlogged = `select ${COLUMNS}, null::bigint as sequence, null::xid8 as wal_xid`;
-  const inState = `(${p.state} is null or exists (select ${deliveries(names)}
+  const searched = `case when ${p.destination} is null or ${p.hasBackfill} then ${allDestinations(names, 'e')} else e.destinations end`;
+  const inState = `(${p.state} is null or exists (select ${deliveries(names, searched)}
     where (${p.destination} is null or t.destination = ${p.destination}) and ${state(names)} = ${p.state}))`;
   return {
     log: `${logged} where ${inState}`,
@@ -145,8 +146,8 @@ function canceledEvents(names: OutboxNames): string {
 }
 
 /** Joins event `e` to its queued or archived deliveries. `limit 1` forces index lookups, whatever the statistics. */
-function deliveries(names: OutboxNames): string {
-  return `from unnest(${allDestinations(names, 'e')}) as t(destination)
+function deliveries(names: OutboxNames, destinations = allDestinations(names, 'e')): string {
+  return `from unnest(${destinations}) as t(destination)
     left join lateral (select * from ${names.delivery} where event_id = e.id and destination = t.destination limit 1) d on true
     left join lateral (select attempts, history, done_at, outcome from ${names.archive} r
       where event_id = e.id and destination = t.destination and d.id is null and ${isArchivedDelivery('r')}
