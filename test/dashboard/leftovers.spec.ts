@@ -1,0 +1,17 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { step } from '../support/outbox-app.js';
+import { startDashboardApp } from './dashboard-app.js';
+
+const { because } = await import(new URL('../../libs/outbox/src/dashboard/page/sentences.js', import.meta.url).href);
+
+it('the overview prints the command that retires a stopped destination which no dispatcher has', async () => {
+  const app = await startDashboardApp();
+  onTestFinished(() => app.close());
+  await app.emit(step('a', 1));
+  await app.database.query(`insert into outbox_destination (destination, unconfigured_at) values ('old', now());
+    update outbox_delivery set destination = 'old', available_at = now() - interval '1 hour'`);
+  const { destinations } = Object(await (await fetch(`${app.url}/api/overview`)).json());
+  const old = destinations.find(({ name }: { name: string }) => name === 'old');
+  expect(old.status).toBe('stopped');
+  expect(because(old)).toContain('outbox retire old');
+});
