@@ -1,12 +1,9 @@
 import { SqlClient } from '../../core/database/sql.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
-import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import type { Signal } from '../../core/support/background.js';
-import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
-import { queuedDestinationsSql } from '../doctor/inspection.sql.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './destinations.sql.js';
 import { requireDestination } from './known-destinations.js';
@@ -135,15 +132,7 @@ export class DestinationService {
 
   private async check(action: string, destination: string, change: ManualChange): Promise<void> {
     checkChange(action, change);
-    const seen = (await listDestinations(this.client, this.names)).map((state) => state.destination);
-    if (this.configured.includes(destination) || seen.includes(destination)) return;
-    const queued = await queryRows<{ destination: string }>(this.client, queuedDestinationsSql(this.names));
-    const scheduled = await scheduledDestinations(this.client, this.names);
-    const known = [...new Set([...this.configured, ...seen, ...queued.map((row) => row.destination), ...scheduled])];
-    if (known.includes(destination)) return;
-    throw new ConfigurationError(
-      `${action}() received ${JSON.stringify(destination)}, which is not a destination. Known destinations: ${known.join(', ') || 'none yet'}.`,
-    );
+    await requireDestination(this.client, this.names, { action, destination, configured: this.configured });
   }
 }
 
