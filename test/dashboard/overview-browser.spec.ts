@@ -44,6 +44,17 @@ describe.skipIf(mayLackChromium)('the overview in Chromium', { timeout: 120_000 
   const heading = (): Promise<string | null> => page.getByRole('heading', { level: 1 }).textContent();
   const total = (name: string) => page.getByRole('group', { name: 'Totals' }).getByRole('link', { name, exact: true });
 
+  it('names the dead letter that makes a destination lag', async () => {
+    const app = await start();
+    const [head] = await app.emit(step('a', 1), step('a', 2), step('a', 3));
+    await app.database.query('update outbox_delivery set status = 1, holds_key = true where event_id = $1', [head]);
+    await app.database.query("update outbox_delivery set created_at = now() - interval '1 hour'");
+    await open(app);
+    const text = await page.getByRole('table', { name: 'Destinations' }).textContent();
+    expect(text).toContain(`Dead letter ${head} blocks 2 later events of order a.`);
+    expect(text).not.toContain('arrive faster');
+  });
+
   it.each([3, 100])(
     'shows the tabs, the totals and the unhealthy destinations without scrolling, with %i destinations',
     async (size) => {
