@@ -14,10 +14,20 @@ import {
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { ROOT } from '../../docs/pages.js';
 import { byHand } from '../../support/by-hand.js';
+import type { OutboxApp } from '../../support/outbox-app.js';
 import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../support/partitioned-log.js';
 import { CONFIRMED, NOTED, note, notes, startLate } from './late-destination.js';
 
 const refuse = () => ({ kind: 'dead', error: 'answered 422' }) as const;
+
+async function partitionWithOldDay(app: OutboxApp): Promise<void> {
+  await app.module.get(PartitionService).partition();
+  await app.database.query(`do $$ declare old text; begin
+    select inhrelid::regclass into old from pg_inherits i join pg_class c on c.oid = inhrelid
+    where inhparent = 'outbox_event'::regclass and pg_get_expr(relpartbound, c.oid) like '%MINVALUE%';
+    if old is not null then execute 'drop table ' || old; end if; end $$`);
+  await makeDay(app, 40);
+}
 
 describe('a backfilled event', () => {
   it.each<Completion>(['delete', 'keep', 'archive'])(
@@ -117,14 +127,7 @@ describe('a backfilled event', () => {
 
   it.each(['plain', 'partitioned'])('outlives retention only until it is delivered, in a %s log', async (layout) => {
     const app = await startLate();
-    if (layout === 'partitioned') {
-      await app.module.get(PartitionService).partition();
-      await app.database.query(`do $$ declare old text; begin
-        select inhrelid::regclass into old from pg_inherits i join pg_class c on c.oid = inhrelid
-        where inhparent = 'outbox_event'::regclass and pg_get_expr(relpartbound, c.oid) like '%MINVALUE%';
-        if old is not null then execute 'drop table ' || old; end if; end $$`);
-      await makeDay(app, 40);
-    }
+    if (layout === 'partitioned') await partitionWithOldDay(app);
     await logEvents(app, { daysAgo: 40, delivered: 3 });
     const retain = (days: number) => app.module.get(RetentionService).enforce({ deliveredForMs: days * DAY_MS });
     await app.backfill(NOTED);
@@ -137,6 +140,16 @@ describe('a backfilled event', () => {
       await app.database.query('select id from outbox_event union all select event_id from outbox_delivery_archive'),
     ).toEqual([]);
     expect(await partitionsOf(app)).not.toContain(partitionOf(40));
+  });
+
+  it('is not counted as a kept delivery of its partition', async () => {
+    const app = await startLate();
+    await partitionWithOldDay(app);
+    await logEvents(app, { daysAgo: 40, writtenDaysAgo: 1, delivered: 3 });
+    await app.backfill(NOTED);
+    expect(await app.received()).toHaveLength(3);
+    const { kept } = await app.module.get(PartitionService).maintain({ deliveredForMs: 30 * DAY_MS });
+    expect(kept).toMatchObject([{ contents: { kept: 0, young: 3 } }]);
   });
 
   it('is delivered by an earlier release, whose retention keeps its record as long as the event', async () => {

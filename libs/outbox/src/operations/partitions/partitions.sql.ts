@@ -1,5 +1,6 @@
 import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { isArchivedDelivery } from '../backfill/backfill-records.js';
 
 /**
  * Reads the partitions of the event log $1 (qualified) with their bounds on `id`. A log without partitions yields one
@@ -53,7 +54,7 @@ export function countPartitionContentsSql(names: OutboxNames, partition = names.
     + (select count(*) from ${partition} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}))::int as undelivered,
   count(*) filter (where d.status = ${DEAD})::int as dead_letters,
   (count(*) filter (where d.status = ${DONE})
-    + (select count(*) from ${names.archive} a where a.event_id >= $1 and a.event_id < $2
+    + (select count(*) from ${names.archive} a where a.event_id >= $1 and a.event_id < $2 and ${isArchivedDelivery('a')}
       and (a.outcome <> 'discarded' or a.done_at >= now() - $3 * interval '1 millisecond')))::int as kept,
   (select count(*)::int from ${partition} e
     where e.created_at >= now() - $3 * interval '1 millisecond') as young
