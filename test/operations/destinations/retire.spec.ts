@@ -60,6 +60,8 @@ async function startWithLeftovers(old = new MemoryTransport({ respond: () => ({ 
   };
 }
 
+type Leftovers = Awaited<ReturnType<typeof startWithLeftovers>>;
+
 describe('retiring a destination', () => {
   it('removes its queue, dead letters and share of scheduled events, and other destinations keep theirs', async () => {
     const app = await startWithLeftovers();
@@ -71,7 +73,7 @@ describe('retiring a destination', () => {
       expect(await app.cli(...RETIRE)).toEqual({
         code: 0,
         out: 'Discarded 2 queued events, 1 dead letter and its share of 2 scheduled events.\n',
-        err: '',
+        err: expect.stringContaining('this also ends the pause of old'),
       });
       expect(await health.check()).toMatchObject({ status: 'up', destinations: [{ destination: 'memory' }] });
       await app.database.query('update outbox_event_scheduled set due_at = now()');
@@ -153,10 +155,20 @@ describe('retiring a destination', () => {
     expect(await app.destinations.retire('old', byHand)).toEqual({ pending: 0, dead: 1, scheduled: 1, remaining: 0 });
   });
 
-  it('keeps the pause of a destination that a dispatcher still has', async () => {
+  it.each([
+    ['a dispatcher still has', (app: Leftovers) => app.cli(...RETIRE)],
+    [
+      'the application configures, although another dispatcher has marked it as gone',
+      async (app: Leftovers) => {
+        await app.withoutOld(async () => undefined);
+        expect(await app.destinations.previewRetirement('old')).toMatchObject({ mayBeServed: true });
+        await app.destinations.retire('old', byHand);
+      },
+    ],
+  ])('keeps the pause of a destination that %s', async (_, retire) => {
     const app = await startWithLeftovers();
     await app.destinations.pause('old', byHand);
-    await app.destinations.retire('old', byHand);
+    await retire(app);
     expect(await app.destinations.list()).toContainEqual(
       expect.objectContaining({ destination: 'old', pause: expect.objectContaining(byHand) }),
     );
@@ -165,7 +177,7 @@ describe('retiring a destination', () => {
   it('does not stop a dispatcher that still has the destination, although it was marked as gone', async () => {
     const old = new MemoryTransport();
     const app = await startWithLeftovers(old);
-    await app.withoutOld(async () => void (await app.destinations.retire('old', byHand)));
+    await app.withoutOld(async () => void (await app.cli(...RETIRE)));
     old.clear();
     await app.emit([noted(randomUUID()), step('c', 1)]);
     await expect.poll(async () => (await app.dispatcher.drain()) && old.accepted.length).toBe(2);

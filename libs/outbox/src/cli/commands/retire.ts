@@ -22,6 +22,8 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
     terminal.log(
       `Warning: a running dispatcher may still have ${name}. It then stays listed, and receives new events.`,
     );
+  } else if ((await destinations.list()).some((state) => state.destination === destination && state.pause)) {
+    terminal.log(`Warning: this also ends the pause of ${name}. If a process still has it, pause it again.`);
   }
   const summary = `Retire ${name}, and discard ${inWords(preview)}.`;
   return runConfirmed(

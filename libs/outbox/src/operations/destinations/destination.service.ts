@@ -111,7 +111,8 @@ export class DestinationService {
   /**
    * Discards the destination's queued events and dead letters, and takes it out of scheduled events. A scheduled event that
    * no other destination awaits is canceled. Deliveries in flight stay. Routes do not change, so remove them first.
-   * If nothing remains and no running dispatcher has the destination, it is no longer listed.
+   * If nothing remains, and neither this application nor a running dispatcher has the destination, it is no longer listed
+   * or paused.
    *
    * @throws ConfigurationError as `previewRetirement` does, or for a change without a name or a reason.
    */
@@ -122,7 +123,7 @@ export class DestinationService {
 
   private async retirementOf(action: string, destination: string): Promise<Retirement> {
     await requireDestination(this.client, this.names, { action, destination, configured: this.configured });
-    return new Retirement(this.client, this.names, destination);
+    return new Retirement(this.client, this.names, destination, this.configured);
   }
 
   private async apply(statement: string, destination: string, change: ManualChange): Promise<boolean> {

@@ -23,7 +23,7 @@ export interface RetirementPreview {
   readonly shared: number;
   /** Events that the WAL relay may still queue. */
   readonly unread: number;
-  /** Whether a running dispatcher may still have the destination, so that new events can arrive. */
+  /** Whether this application or a running dispatcher may still have the destination, so that new events can arrive. */
   readonly mayBeServed: boolean;
 }
 
@@ -47,6 +47,8 @@ export class Retirement {
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
     private readonly destination: string,
+    /** The destinations that this application configures. Any dispatcher without one of them marks it as gone. */
+    private readonly configured: readonly string[],
   ) {}
 
   /** The schedule is read before the queue, so that an event that becomes due meanwhile is still counted. */
@@ -63,7 +65,7 @@ export class Retirement {
       scheduled: Number(share?.scheduled),
       shared: Number(share?.shared),
       unread: Number(queue?.unread),
-      mayBeServed: queue?.may_be_served === true,
+      mayBeServed: queue?.may_be_served === true || this.configured.includes(destination),
     };
   }
 
@@ -84,8 +86,9 @@ export class Retirement {
       removed.pending += Number(row.pending);
       removed.dead += Number(row.dead);
     }
-    const remaining = countLeftovers(await this.preview());
-    if (remaining === 0) await client.query(sql.forgetDestinationSql(names), [destination]);
+    const left = await this.preview();
+    const remaining = countLeftovers(left);
+    if (remaining === 0 && !left.mayBeServed) await client.query(sql.forgetDestinationSql(names), [destination]);
     return { ...removed, remaining };
   }
 
