@@ -94,13 +94,21 @@ export function listenerInboxProviders(dataSource: InjectionToken): Provider[] {
     provide('ListenerInbox:handlers', ({ handlers }) => handlers),
     provide('ListenerInbox:telemetry', ({ internals }) => internals.services.telemetry),
     provide('ListenerInbox:shutdown', ({ internals }) => internals.services.shutdown),
-    provide('ListenerInbox:retention', createRetentionLoop),
+    {
+      provide: 'ListenerInbox:retention',
+      useFactory: (inbox: ListenerInbox | false, { prunedListeners }: ListenerInboxOptions) =>
+        inbox && createRetentionLoop(inbox, prunedListeners),
+      inject: [ListenerInbox, LISTENER_INBOX_OPTIONS],
+    },
   ];
 }
 
-function createRetentionLoop({ internals: { dataSource, options, order }, handlers }: ListenerInbox): object {
+function createRetentionLoop(
+  { internals: { dataSource, options, order }, handlers }: ListenerInbox,
+  listed: readonly string[],
+): object {
   const names = resolveInboxNames(options.tables);
-  const consumers = (): string[] => handlers.all.map(({ handler }) => handler.consumer);
+  const consumers = (): string[] => [...listed, ...handlers.all.map(({ handler }) => handler.consumer)];
   const retention = listenerRecordRetention(inboxRetentionTurns(dataSource, names), names, consumers);
   return inboxRetentionLoop(new InboxRetentionService(retention, options.dedupeWindowMs), options.retention, order);
 }

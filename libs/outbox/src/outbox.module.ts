@@ -47,6 +47,7 @@ import {
   LISTENER_INBOX_OPTIONS,
   type ListenerInboxOptions,
   listenerInboxOptions,
+  prunedListeners,
 } from './core/listeners/listener-inbox-options.js';
 import { InProcessTransport } from './core/listeners/transport/in-process-transport.js';
 import { ensureSchema } from './core/schema/migrate.js';
@@ -331,12 +332,17 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
     },
     {
       provide: LISTENER_INBOX_OPTIONS,
-      useFactory: (options: OutboxRootOptions): ListenerInboxOptions => ({
+      useFactory: (
+        options: OutboxRootOptions,
+        resolved: ResolvedOptions,
+        { listeners }: ListenerExplorer,
+      ): ListenerInboxOptions => ({
         dataSource,
         options: listenerInboxOptions(options),
+        prunedListeners: prunedListeners(resolved, listeners),
       }),
-      // The resolved options are injected only so that a wrong one is reported under the name that the user wrote.
-      inject: [MODULE_OPTIONS_TOKEN, OPTIONS],
+      // The options are resolved first, so that a wrong one is reported under the name that the user wrote.
+      inject: [MODULE_OPTIONS_TOKEN, OPTIONS, ListenerExplorer],
     },
   ];
 }

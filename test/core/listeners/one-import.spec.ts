@@ -25,7 +25,7 @@ import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
-import { ItemSold, Mail, routedTo, sell } from './listener-app.js';
+import { ItemSold, Mail, routedTo, Stock, sell } from './listener-app.js';
 
 type Imports = NonNullable<ModuleMetadata['imports']>;
 
@@ -39,6 +39,15 @@ const outbox = (options: OutboxRootOptions = {}) => OutboxModule.forRoot({ ...SH
 class Route {
   @Post()
   @Inbox('route')
+  async receive(@InboxEvent(ItemSold) { sku }: ItemSold): Promise<string> {
+    return sku;
+  }
+}
+
+@Controller()
+class BackgroundRoute {
+  @Post()
+  @Inbox('route', { background: true })
   async receive(@InboxEvent(ItemSold) { sku }: ItemSold): Promise<string> {
     return sku;
   }
@@ -192,6 +201,20 @@ describe('OutboxModule with listeners: true', () => {
     await eventually(async () => expect(await countOf('mail')).toBe(0));
     expect(await countOf('api')).toBe(7);
     expect(await database.query('select from processed_events_failed')).toHaveLength(1);
+  });
+
+  it.each([
+    { title: 'prunes the records of a listed listener where it prunes the event log', enabled: true, kept: ['route'] },
+    { title: 'keeps them where it does not prune the event log', enabled: false, kept: ['route', 'stock'] },
+  ])('$title', async ({ enabled, kept }) => {
+    const retention = { deliveredForMs: 30 * DAY_MS, everyMs: 100 };
+    const listeners = { classes: [Mail, Stock, BackgroundRoute] };
+    await start([outbox({ listeners, retention, dispatcher: { enabled, schedule: false } })]);
+    await database.query(`insert into processed_events (consumer_name, event_id, event_type, content_digest, processed_at)
+      select unnest(array['mail', 'route', 'stock']), '1', 't', '', now() - interval '40 days'`);
+    const consumers = async () =>
+      (await database.query('select consumer_name from processed_events order by 1')).map((row) => row.consumer_name);
+    await expect.poll(consumers).toEqual(kept);
   });
 
   it('refuses an InboxModule that would move the inbox to another schema', async () => {

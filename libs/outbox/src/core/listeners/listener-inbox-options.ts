@@ -1,7 +1,8 @@
 import { type InjectionToken, Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import type { OutboxRootOptions } from '../config/module-options.js';
-import { hasBuiltInListeners } from '../config/resolve-routing.js';
+import { type DeclaredListener, hasBuiltInListeners } from '../config/resolve-routing.js';
+import type { ResolvedOptions } from '../config/resolved-options.js';
 import { DEFAULT_DEDUPE_WINDOW_MS, type InboxModuleOptions } from '../inbox/inbox-options.js';
 import { ConfigurationError } from '../support/errors.js';
 
@@ -11,6 +12,16 @@ export const LISTENER_INBOX_OPTIONS = Symbol('OutboxModule:listener-inbox-option
 export interface ListenerInboxOptions {
   readonly dataSource: InjectionToken;
   readonly options: InboxModuleOptions | undefined;
+  /** The consumers whose records this process prunes, even if their listeners run elsewhere. */
+  readonly prunedListeners: readonly string[];
+}
+
+/**
+ * The process that prunes the event log decides how long a listener can receive an event again, so it prunes the records of
+ * every listener that it lists. A background route, to which no events are routed, has its sender's window instead.
+ */
+export function prunedListeners({ dispatcher }: ResolvedOptions, listeners: readonly DeclaredListener[]): string[] {
+  return dispatcher.enabled ? listeners.flatMap(({ consumer, events }) => (events.length > 0 ? consumer : [])) : [];
 }
 
 /** The options of the inbox that `listeners: true` includes. Undefined if the outbox includes none. */
