@@ -295,7 +295,7 @@ function createInternals(
   detector?.start();
 
   const store = new PostgresEventStore(names, relay, options);
-  const erasure = new PostgresEventErasure(names);
+  const erasure = new PostgresEventErasure(names, options);
   const outbox = new OutboxService(context, store, erasure, options, emitted, detector, telemetry);
   return { dataSource, options, names, scheduleName, telemetry, emitted, relay, outbox };
 }

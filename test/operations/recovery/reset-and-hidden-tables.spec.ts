@@ -389,10 +389,29 @@ describe('row-level security on all tables', () => {
       ['processed_events', []],
       ['processed_events_failed', []],
       ['processed_events_failed', ['for select using (true)']],
-      ['outbox_event', []],
     ])('on %s, beside %j, refuses an erasure in the inbox', async (table, rules) => {
       const app = await startWithPolicies(table, rules);
       await expect(app.module.get(InboxService).erase(request)).rejects.toThrow(`"${table}"`);
+    });
+
+    it('on the event log refuses an erasure in the inbox only if a background route stores events there', async () => {
+      const app = await startWithPolicies('outbox_event', []);
+      expect(await app.module.get(InboxService).erase(request)).toMatchObject({ stored: 0 });
+
+      @Controller()
+      class Imports {
+        @Post()
+        @Inbox('imports', { background: true })
+        async receive(@InboxEvent(OrderNoted) { orderId }: OrderNoted): Promise<string> {
+          return orderId;
+        }
+      }
+      const withRoute = await start({
+        database: asRole,
+        imports: [InboxModule.forRoot({ allowUnsigned: true }), { module: class Routes {}, controllers: [Imports] }],
+        outbox: { listeners: { transport: new InProcessTransport() } },
+      });
+      await expect(withRoute.module.get(InboxService).erase(request)).rejects.toThrow('"outbox_event"');
     });
 
     it('on an append-only event log leaves health, a dry run and an erasure in the inbox working', async () => {

@@ -20,6 +20,7 @@ export interface DeclaredListener {
   readonly where: string;
   /** False if the class is listed in `listeners.classes`, but is not a provider in this process. */
   readonly isProvided: boolean;
+  readonly isBackgroundRoute: boolean;
 }
 
 /** What the modules of an application add to the options of `forRoot`. */
@@ -47,6 +48,8 @@ export interface Routing {
   readonly listenerDefaults: ResolvedDestination | undefined;
   /** The listeners of an application without the `listeners` option, for error messages. */
   readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
+  /** Whether the application has a route that stores received events in an outbox. */
+  readonly hasBackgroundRoutes: boolean;
 }
 
 /** Whether `listeners` is set without a transport. OutboxModule then supplies the transport and the inbox. */
@@ -61,7 +64,7 @@ export function resolveRouting(
   discovered: DiscoveredRouting | undefined,
   listenerTransport?: Transport,
 ): Routing {
-  const { features = [], listeners = [], forms } = discovered ?? {};
+  const { features = [], listeners = [], unrouted = [], forms } = discovered ?? {};
   const destinations = new Map(
     Object.entries(discovered?.destinations ?? options.destinations ?? {}).map(([name, given]) => [
       name,
@@ -94,7 +97,8 @@ export function resolveRouting(
     remoteDestinations: new Set(listeners.map(({ consumer }) => consumer).filter((name) => !local.has(name))),
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
-    unroutedListeners: discovered?.unrouted ?? [],
+    unroutedListeners: unrouted,
+    hasBackgroundRoutes: [...listeners, ...unrouted].some(({ isBackgroundRoute }) => isBackgroundRoute),
   };
 }
 

@@ -100,6 +100,7 @@ export class ListenerExplorer implements OnModuleInit {
         events: events.filter((event) => typeof event !== 'string'),
         where: `${candidate.name}.${name}`,
         isProvided: this.provided.has(candidate),
+        isBackgroundRoute,
       };
     });
   }

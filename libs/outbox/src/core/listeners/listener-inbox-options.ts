@@ -18,10 +18,12 @@ export interface ListenerInboxOptions {
 
 /**
  * The process that prunes the event log decides how long a listener can receive an event again, so it prunes the records of
- * every listener that it lists. A background route, to which no events are routed, has its sender's window instead.
+ * every listener that it lists. A background route has its sender's window instead.
  */
 export function prunedListeners({ dispatcher }: ResolvedOptions, listeners: readonly DeclaredListener[]): string[] {
-  return dispatcher.enabled ? listeners.flatMap(({ consumer, events }) => (events.length > 0 ? consumer : [])) : [];
+  return dispatcher.enabled
+    ? listeners.flatMap(({ consumer, isBackgroundRoute }) => (isBackgroundRoute ? [] : consumer))
+    : [];
 }
 
 /** The options of the inbox that `listeners: true` includes. Undefined if the outbox includes none. */

@@ -29,7 +29,10 @@ interface ErasedLog {
  * that moves meanwhile is still found. Rows that other aggregates share are locked last, after the log scan.
  */
 export class PostgresEventErasure implements EventErasure {
-  constructor(private readonly names: OutboxNames) {}
+  constructor(
+    private readonly names: OutboxNames,
+    private readonly application = { hasBackgroundRoutes: true },
+  ) {}
 
   async erase(manager: EntityManager, request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents> {
     const query: Query = async (sql, values) => rowsOf(await manager.query(sql(this.names), [...values]));
@@ -37,7 +40,8 @@ export class PostgresEventErasure implements EventErasure {
     const isEmitted = origin === 'emitted';
     await requireVisibleRows(manager, outboxTables(this.names));
     const searched = isEmitted ? [this.names.event, this.names.scheduled] : [this.names.event];
-    await requireUsingPolicy(manager, 'select', searched);
+    // A role that only emits can still erase from its inbox, unless that stores events here.
+    if (isEmitted || this.application.hasBackgroundRoutes) await requireUsingPolicy(manager, 'select', searched);
     const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
     // Skip the audit entry: the inbox records its own erasure, and most inboxes store no events in the outbox.
     if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
