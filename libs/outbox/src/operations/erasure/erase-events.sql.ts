@@ -12,6 +12,9 @@ import { allDestinations } from '../backfill/backfill-records.js';
 
 const IS_RECEIVED = "aggregatetype = 'inbox.' || destinations[1]";
 
+/** A condition. A notice of WebhooksModule names the message whose request led to it, but is only about the endpoint. */
+const IS_NO_NOTICE = "not (aggregatetype = 'webhook-endpoint' and type like 'webhook.endpoint-%')";
+
 /** The ids of the scheduled and logged events of aggregate $1, $2. Uses the search index, or reads the whole log. Locks no row. */
 export function findEmittedSql(names: OutboxNames): string {
   return scheduledOrLogged(names, 'aggregatetype = $1 and aggregateid = $2');
@@ -19,14 +22,14 @@ export function findEmittedSql(names: OutboxNames): string {
 
 /** Like `findEmittedSql`, for events that the events $1 caused directly. The condition matches the search index. */
 export function findCausedSql(names: OutboxNames): string {
-  return scheduledOrLogged(names, "left(headers ->> 'causation-id', 255) = any ($1::text[])");
+  return scheduledOrLogged(names, `left(headers ->> 'causation-id', 255) = any ($1::text[]) and ${IS_NO_NOTICE}`);
 }
 
 const MARKS = `coalesce(headers ->> '${MARKS_HEADER}', '')`;
 
 /** Like `findEmittedSql`, for events whose origin has the digest $1. Reads the whole log. */
 export function findByOriginSql(names: OutboxNames): string {
-  return scheduledOrLogged(names, `strpos(${MARKS}, $1) > 0`);
+  return scheduledOrLogged(names, `strpos(${MARKS}, $1) > 0 and ${IS_NO_NOTICE}`);
 }
 
 /**
@@ -36,7 +39,8 @@ export function findByOriginSql(names: OutboxNames): string {
 export function countUntracedSql({ scheduled, event }: OutboxNames): string {
   return `select count(*)::text as count
 from (select id, ${MARKS} as marks, headers ->> 'causation-id' as cause
-  from (select id, headers from ${scheduled} union all select id, headers from ${event}) stored) e
+  from (select id, headers from ${scheduled} where ${IS_NO_NOTICE}
+    union all select id, headers from ${event} where ${IS_NO_NOTICE}) stored) e
 where e.id <> all ($1::uuid[]) and case
   when strpos(marks, '"${ORIGIN_MARK}"') > 0 then strpos(marks, '"${UNTRACED}"') > 0
   when cause ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' then not exists (select from ${event} c where c.id = cause::uuid)
