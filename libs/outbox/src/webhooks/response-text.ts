@@ -6,6 +6,8 @@ const PUBLIC_HEADERS: readonly string[] = [
   'content-type',
   'user-agent',
   'outbox-attempt',
+  'svix-id',
+  'svix-timestamp',
   'webhook-id',
   'webhook-timestamp',
 ];
@@ -23,7 +25,12 @@ export function responseText({ responseStart, requestHeaders }: HttpAttempt, max
   const text = decode(responseStart);
   const isSecret = new Uint8Array(text.length);
   const unescaped = withoutEscapes(text);
-  for (const secret of secretsIn(requestHeaders)) {
+  const secrets = secretsIn(requestHeaders);
+  const pieces = piecesOf(secrets);
+  for (const start of occurrencesOfAny(pieces, text)) isSecret.fill(1, start, start + SHORTEST_PART);
+  for (const start of occurrencesOfAny(pieces, unescaped.text))
+    isSecret.fill(1, unescaped.offsets[start], unescaped.offsets[start + SHORTEST_PART]);
+  for (const secret of secrets) {
     for (const start of occurrencesOf(secret, text)) isSecret.fill(1, start, start + secret.length);
     for (const start of occurrencesOf(secret, unescaped.text))
       isSecret.fill(1, unescaped.offsets[start], unescaped.offsets[start + secret.length]);
@@ -64,6 +71,25 @@ function* occurrencesOf(secret: string, text: string): Iterable<number> {
     if (isFound) yield index;
     index = text.indexOf(start, index + (isFound ? secret.length : 1));
   }
+}
+
+/** Each run of `SHORTEST_PART` characters in a word of a secret, in lower case. A server may quote a key shortened or in another case. */
+function piecesOf(secrets: ReadonlySet<string>): Set<string> {
+  const words = [...secrets].flatMap((secret) => inLowerCase(secret).split(/\s+|%20/));
+  const starts = (word: string): number[] => [...Array(Math.max(0, word.length - SHORTEST_PART + 1)).keys()];
+  return new Set(words.flatMap((word) => starts(word).map((start) => word.slice(start, start + SHORTEST_PART))));
+}
+
+function* occurrencesOfAny(pieces: ReadonlySet<string>, text: string): Iterable<number> {
+  const lower = inLowerCase(text);
+  for (let index = 0; index < lower.length; index += 1) {
+    if (pieces.has(lower.slice(index, index + SHORTEST_PART))) yield index;
+  }
+}
+
+/** Changes only ASCII letters, so that every character keeps its place. */
+function inLowerCase(text: string): string {
+  return text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
 }
 
 function secretsIn(headers: HttpAttempt['requestHeaders']): Set<string> {
