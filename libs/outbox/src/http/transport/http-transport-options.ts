@@ -38,6 +38,8 @@ export interface HttpTransportOptions {
    * event; if it returns none, the attempt fails.
    */
   readonly secret?: string | readonly string[] | PerEvent<string | readonly string[] | undefined>;
+  /** Also sends the id, timestamp and signature of a signed request as `svix-id`, `svix-timestamp` and `svix-signature`; default false. */
+  readonly svixHeaders?: boolean;
   /** Sent with every request, for example `authorization`. A function runs per attempt. Values are treated as secrets. */
   readonly headers?: Readonly<Record<string, string>> | PerEvent<Readonly<Record<string, string>>>;
   /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
@@ -86,6 +88,7 @@ const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
   endpoint: true,
   source: true,
   secret: 'opaque',
+  svixHeaders: true,
   headers: 'opaque',
   encode: true,
   tls: 'opaque',
@@ -119,6 +122,7 @@ export function resolveHttpOptions(options: HttpTransportOptions, closing: Abort
     endpoint: resolveEndpoint(options),
     source: requireSource('HttpTransport', options.source),
     signer: resolveSigner(options),
+    svixHeaders: options.svixHeaders === true,
     headers: typeof options.headers === 'function' ? options.headers : requireStaticHeaders(options.headers ?? {}),
     encoding: resolveEncoding('HttpTransport', options.encode, toHttpMessage),
     secureContext: options.tls && requireSecureContext(options.tls),

@@ -175,7 +175,14 @@ export class HttpTransport implements Transport {
       'content-type': event.custom?.contentType ?? STRUCTURED_TYPE,
       'webhook-id': id,
     };
-    return signer === undefined ? own : { ...own, ...signer.sign(id, wallClockMs(), body) };
+    if (signer === undefined) return own;
+    const signed = signer.sign(id, wallClockMs(), body);
+    const svix = {
+      'svix-id': id,
+      'svix-timestamp': signed['webhook-timestamp'],
+      'svix-signature': signed['webhook-signature'],
+    };
+    return { ...own, ...signed, ...(this.#options.svixHeaders && svix) };
   }
 }
 
