@@ -25,6 +25,8 @@ export interface DestinationFigures {
   readonly processing: number;
   readonly expiredLeases: number;
   readonly dead: number;
+  /** Set if its endpoints belong to customers. Its dead letters then need no operator. */
+  readonly isExternal?: boolean;
   readonly delivered: number;
   readonly progressedAt: Date | undefined;
   readonly failures: number;
@@ -53,12 +55,17 @@ export class DashboardFigures {
     options: { readonly maxAgeMs?: number } = {},
   ): Promise<{ destinations: readonly DestinationFigures[]; database: string | undefined }> {
     const { destinations, backlog, health } = this.services;
-    const [states, backlogs] = await Promise.all([destinations.list(), backlog.read(options)]);
+    const [states, backlogs, external] = await Promise.all([
+      destinations.list(),
+      backlog.read(options),
+      destinations.listExternal(),
+    ]);
     const { destinations: checked, database } = await health.check(this.limits, backlogs);
     const names = new Set([...states, ...backlogs, ...checked].map(({ destination }) => destination));
     const figures = [...names].sort().map((name) => {
       const hasName = (one: { readonly destination: string }): boolean => one.destination === name;
-      return this.figuresOf(name, checked.find(hasName), states.find(hasName), backlogs.find(hasName));
+      const own = this.figuresOf(name, checked.find(hasName), states.find(hasName), backlogs.find(hasName));
+      return external.includes(name) ? { ...own, isExternal: true } : own;
     });
     return { destinations: figures, database };
   }

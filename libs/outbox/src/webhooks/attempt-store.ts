@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
-import type { DataSource } from 'typeorm';
-import { outsideTransaction } from '../index.js';
+import type { EventLogService } from '../index.js';
 import type { WebhookAttempt } from './webhook-attempt.js';
 import type { WebhookTables } from './webhook-tables.js';
 
@@ -27,12 +26,14 @@ export class AttemptStore {
   private lastWrite: Promise<void> = Promise.resolve();
   private isLosing = false;
   private mayLockEvents: boolean | undefined;
+  private readonly eventTable: string;
 
   constructor(
-    private readonly dataSource: DataSource,
+    private readonly events: EventLogService,
     private readonly tables: WebhookTables,
-    private readonly eventTable: string,
-  ) {}
+  ) {
+    this.eventTable = events.table;
+  }
 
   add(messageId: string, attempt: StoredAttempt): void {
     if (this.unwritten.size >= MAX_UNWRITTEN) {
@@ -130,13 +131,8 @@ export class AttemptStore {
     this.isLosing = true;
   }
 
-  private async query<Row>(sql: string, values: unknown[]): Promise<Row[]> {
-    const runner = this.dataSource.createQueryRunner('master');
-    try {
-      return await outsideTransaction(() => runner.query(sql, values));
-    } finally {
-      await runner.release();
-    }
+  private async query<Row>(sql: string, values: unknown[]): Promise<readonly Row[]> {
+    return (await this.events.statements.query(sql, values)).rows as readonly Row[]; // the caller names its columns
   }
 }
 

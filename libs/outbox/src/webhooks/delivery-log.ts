@@ -31,7 +31,7 @@ export interface WebhookDelivery {
   readonly state: 'pending' | 'retrying' | 'delivered' | 'failed' | 'discarded';
   /** The last 20, oldest first. They contain no response body. */
   readonly failures: readonly (Omit<WebhookAttempt, 'response'> & { readonly error: string })[];
-  /** Why it is not delivered. */
+  /** Why it is not delivered. A pending message has one while it waits for a failing endpoint, or for the sender. */
   readonly reason?: WebhookFailureReason;
   /** The reason in words. */
   readonly error?: string;
@@ -71,6 +71,8 @@ const EVENT_STATES: ReadonlyMap<WebhookDelivery['state'], EventState> = new Map(
   ['discarded', 'discarded'],
 ]);
 
+const HELD_BY_SENDER = 'waiting until the sender resumes its requests.';
+
 /** Shows an endpoint's messages to its customer. Messages and their states come from the outbox, and attempts from AttemptStore. */
 export class DeliveryLog {
   constructor(
@@ -97,10 +99,11 @@ export class DeliveryLog {
       throw error instanceof ConfigurationError ? new InvalidWebhookRequestError(error.message, error) : error;
     });
     const stored = await this.attempts.read(events.map(({ id }) => id));
+    const waits = await this.waitsOf(events);
     const deliveries = events.map((event) => {
       const attempts = attemptsOf(event, stored.get(event.id));
       const failures = attempts.flatMap(({ response: _, error, ...attempt }) => (error ? { ...attempt, error } : []));
-      return { ...summaryOf(event, attempts), failures };
+      return { ...summaryOf(event, attempts), ...waits.get(event.id), failures };
     });
     return { deliveries, next };
   }
@@ -110,7 +113,8 @@ export class DeliveryLog {
     const attempts = attemptsOf(event, (await this.attempts.read([event.id])).get(event.id));
     const body = await this.attempts.readBody(event.id);
     if (body === undefined) throw new WebhookNotFoundError('delivery');
-    return { ...summaryOf(event, attempts), body, attempts };
+    const waits = await this.waitsOf([event]);
+    return { ...summaryOf(event, attempts), ...waits.get(event.id), body, attempts };
   }
 
   /** @throws WebhookNotFoundError unless the message is for this endpoint. */
@@ -119,6 +123,31 @@ export class DeliveryLog {
     const [event] = isUuid(messageId) ? (await this.events.search(filter)).events : [];
     if (event?.correlationId !== endpointId) throw new WebhookNotFoundError('delivery');
     return event;
+  }
+
+  /** By message id, why a pending message is held back. The stored errors are for operators, so none of their text is used. */
+  private async waitsOf(
+    events: readonly FoundEvent[],
+  ): Promise<Map<string, Pick<WebhookDelivery, 'reason' | 'error'>>> {
+    const pending = events.flatMap(({ id, deliveries: [delivery] }) =>
+      delivery?.state === 'pending' ? { id, delivery } : [],
+    );
+    const errors = await this.events.findPostponements(
+      pending.flatMap(({ delivery }) => (delivery.isPostponed ? (delivery.id ?? []) : [])),
+    );
+    const waits = new Map<string, Pick<WebhookDelivery, 'reason' | 'error'>>();
+    for (const { id, delivery } of pending) {
+      const error = errors.get(delivery.id ?? '');
+      if (delivery.heldBecause !== undefined) waits.set(id, { reason: 'sender', error: HELD_BY_SENDER });
+      else if (error !== undefined) {
+        const failure = readStoredError(error);
+        waits.set(id, {
+          reason: failure.reason,
+          error: `waiting until an earlier message succeeds: ${describeFailure(failure)}`,
+        });
+      }
+    }
+    return waits;
   }
 }
 

@@ -20,7 +20,7 @@ export interface WebhooksModuleOptions extends WebhookTableOptions {
   /** Options of the HTTP client. The address guard is on, and `timeoutMs` defaults to 15,000. */
   readonly http?: Pick<
     HttpTransportOptions,
-    'ssrfGuard' | 'timeoutMs' | 'connections' | 'headers' | 'proxy' | 'tls' | 'lookup'
+    'ssrfGuard' | 'timeoutMs' | 'connections' | 'headers' | 'proxy' | 'tls' | 'lookup' | 'svixHeaders'
   >;
   /** If the tables are missing at startup, `verify` fails. `auto` creates or upgrades them; default `verify`. */
   readonly migrate?: 'verify' | 'auto';
@@ -35,7 +35,7 @@ export interface WebhooksModuleExtras {
    * function uses the transaction is not batched. Default false.
    */
   readonly batch?: boolean;
-  /** Retries and limits of the destination `customer-webhooks`. `publishTimeoutMs` defaults to 20,000. */
+  /** Retries and limits of the destination `customer-webhooks`. Unset, `publishTimeoutMs` and `leaseMs` grow to fit `http.timeoutMs`. */
   readonly destination?: DestinationSettings;
 }
 

@@ -6,6 +6,7 @@ import type { EndpointMonitor, Verdict } from './endpoint-monitor.js';
 import { type EndpointStore, receives, type StoredEndpoint } from './endpoint-store.js';
 import type { KeyRing } from './key-ring.js';
 import { responseText } from './response-text.js';
+import { REQUEST_TIMEOUT_MS } from './time-limits.js';
 import { describeFailure } from './webhook-attempt.js';
 import { InvalidWebhookRequestError } from './webhook-errors.js';
 import { isTestMessage } from './webhook-events.js';
@@ -47,6 +48,8 @@ type Target = Receiver | PublishOutcome;
  * deleted:      the message waits until UnsentMessages discards it.
  */
 export class WebhookSender {
+  /** The option `http.timeoutMs`. */
+  readonly timeoutMs: number | undefined;
   private readonly logger = new Logger('Webhooks');
   private readonly http: HttpTransport;
   private readonly schemes: readonly string[];
@@ -64,8 +67,9 @@ export class WebhookSender {
   ) {
     this.schemes = allowHttp === true ? ['http://', 'https://'] : ['https://'];
     this.keepResponseBytes = keepResponseBytes;
+    this.timeoutMs = http?.timeoutMs;
     this.http = new HttpTransport({
-      timeoutMs: 15_000,
+      timeoutMs: REQUEST_TIMEOUT_MS,
       maxRetryAfterMs: MAX_RETRY_AFTER_MS,
       ...http,
       url: (event) => this.receiverOf(event)?.stored.endpoint.url ?? '',

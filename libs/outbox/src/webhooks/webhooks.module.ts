@@ -16,6 +16,7 @@ import { EndpointMonitor } from './endpoint-monitor.js';
 import { EndpointStore } from './endpoint-store.js';
 import { FAN_OUT, fanOutListener } from './fan-out.js';
 import { KeyRing } from './key-ring.js';
+import { limitsFor } from './time-limits.js';
 import { UNSENT, UnsentMessages } from './unsent-messages.js';
 import { WebhookEndpoints, type WebhookServices } from './webhook-endpoints.js';
 import {
@@ -97,7 +98,7 @@ function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServ
       checkOptions(options);
       const tables = new WebhookTables(dataSource, options, events.table);
       const store = new EndpointStore(dataSource, keys, tables);
-      const attempts = new AttemptStore(dataSource, tables, events.table);
+      const attempts = new AttemptStore(events, tables);
       const monitor = new EndpointMonitor(store, outbox, options.disableAfterMs);
       return {
         types,
@@ -125,9 +126,9 @@ function outboxFeature({ events, destination }: WebhooksModuleExtras, types: rea
       [FAN_OUT]: () => ({ transport: new InProcessTransport() }),
       [UNSENT]: () => ({ transport: new InProcessTransport() }),
       [DESTINATION]: (modules) => ({
-        publishTimeoutMs: 20_000,
         ...destination,
-        transport: transportOf(modules),
+        ...limitsFor(destination),
+        transport: transportOf(modules, destination),
         externalEndpoints: true,
       }),
     },
@@ -141,10 +142,11 @@ function outboxFeature({ events, destination }: WebhooksModuleExtras, types: rea
 }
 
 /** The sender needs OutboxService, which is created after the destinations, so it is looked up when it is used. */
-function transportOf(modules: ModuleRef): Transport {
+function transportOf(modules: ModuleRef, destination: WebhooksModuleExtras['destination']): Transport {
   const sender = (): WebhookSender => modules.get<WebhookServices>(SERVICES, { strict: false }).sender;
   return {
     capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
+    fitLimits: () => limitsFor(destination, sender().timeoutMs),
     locate: (event) => sender().locate(event),
     publish: (batch, signal) => Promise.all(batch.map((event) => sender().send(event, signal))),
     close: () => sender().close(),

@@ -4,6 +4,7 @@ import type {
   DeadLetterDetails,
   DeadLetterFilter,
 } from '../../operations/dead-letters/dead-letter.service.js';
+import { warnOfCustomerMessages } from '../../operations/dead-letters/external-dead-letters.js';
 import { parseId } from '../../operations/input/typed-text.js';
 import { type Limit, wholeNumber, withLimit, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
@@ -83,7 +84,10 @@ async function discard(call: Invocation<Change>): Promise<CommandResult> {
   const change = manualChangeOf(options);
   const { filter, confirmedIds, deadLetters } = await selectForChange(call);
   const count = confirmedIds.length;
-  const summary = `Discard ${pluralize(count, 'dead letter')}: they will never be delivered.`;
+  const warning = await warnOfCustomerMessages(await call.session.outbox(), filter);
+  const summary = [`Discard ${pluralize(count, 'dead letter')}: they will never be delivered.`, warning ?? []]
+    .flat()
+    .join(' ');
   return runConfirmed({ summary, data: { selected: count } }, options, terminal, async () => {
     const discarded = await deadLetters.discard(filter, change, { confirmedIds });
     return { data: { discarded }, text: `${pluralize(discarded, 'dead letter')} discarded.` };

@@ -1,7 +1,7 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
+import { destroyedError, onDestroy } from '../transaction/connection/on-destroy.js';
 import { clientBeside, clientOf, poolOf } from '../transaction/connection/pg-client.js';
 import { withConnection } from '../transaction/owned-transaction.js';
-import { destroyedError, onDestroy } from './on-destroy.js';
 import { rowsOf, type SqlClient, type SqlRow } from './sql.js';
 
 /** Statements on the application's own pool, never inside a transaction of the caller. For rare work, not for dispatch. */

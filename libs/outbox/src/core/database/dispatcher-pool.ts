@@ -1,9 +1,9 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
 import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
+import { destroyedError, onDestroy } from '../transaction/connection/on-destroy.js';
 import { poolOf } from '../transaction/connection/pg-client.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
-import { destroyedError, onDestroy } from './on-destroy.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
 import type { SqlClient, SqlRow, SqlSteps, Step, StepResult, TextRow } from './sql.js';
 

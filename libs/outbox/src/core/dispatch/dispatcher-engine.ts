@@ -65,7 +65,9 @@ export class DispatcherEngine {
       ...hooks,
       onDeadLettered: (report) => hooks.onDeadLettered?.({ ...report, isExternal: true }),
     };
-    const local = [...options.destinations.values()].filter(({ name }) => !options.remoteDestinations.has(name));
+    const local = [...options.destinations.values()]
+      .filter(({ name }) => !options.remoteDestinations.has(name))
+      .map((destination) => ({ ...destination, ...destination.transport.fitLimits?.() }));
     const memory = new MemoryBudget();
     const limiter = new CallLimiter();
     const crashTurns = local.length > 1 ? new CrashTurns() : undefined;

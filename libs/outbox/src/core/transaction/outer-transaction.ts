@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { clientOf, poolOf } from './connection/pg-client.js';
+import { isExhausted } from './connection/reserve-pool.js';
 import { RESTORE_SQL } from './scope/local-settings.js';
 import { scopeOn } from './typeorm/runner-hooks.js';
 
@@ -15,7 +16,7 @@ export function isReplaceable({ queryRunner }: EntityManager): boolean {
   const transaction = queryRunner && scopeOn(queryRunner)?.transaction;
   const pool = transaction && poolOf(transaction.dataSource);
   if (!transaction?.isOwned || transaction.order.sent > 0 || pool === undefined) return false;
-  return pool.totalCount - pool.idleCount + pool.waitingCount < Number(pool.options.max);
+  return !isExhausted(pool);
 }
 
 /** Rejects now if a deferred constraint would make the commit fail. */

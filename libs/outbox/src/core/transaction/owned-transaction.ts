@@ -21,23 +21,29 @@ import { trackTransaction } from './typeorm/runner-hooks.js';
 /** A PostgreSQL transaction isolation level. */
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
 
+interface OwnTransactionOptions {
+  readonly firstStatement?: FirstStatement | undefined;
+  /** Ends the wait for the callbacks that follow the commit. */
+  readonly signal?: AbortSignal | undefined;
+  /** See checkOut. */
+  readonly mayUseReserve?: boolean;
+}
+
 /**
  * Opens a transaction, runs `work` in it and commits. It resolves only when PostgreSQL has confirmed the COMMIT: an
  * error that was swallowed inside `work` makes it reject. The connection returns to its pool idle or not at all.
- *
- * @param signal ends the wait for the callbacks that follow the commit.
  */
 export async function runOwnTransaction<T>(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
   work: (manager: EntityManager) => Promise<T>,
-  first?: FirstStatement,
-  signal?: AbortSignal,
+  options: OwnTransactionOptions = {},
 ): Promise<T> {
+  const { signal } = options;
   let opened: TrackedTransaction | undefined;
   try {
     return await runExclusively(dataSource, async () => {
-      const root = await open(dataSource, isolation, first);
+      const root = await open(dataSource, isolation, options);
       opened = root.transaction;
       return await runAndEnd(root, work);
     });
@@ -50,13 +56,13 @@ export async function runOwnTransaction<T>(
 async function open(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
-  first: FirstStatement | undefined,
+  { firstStatement: first, mayUseReserve }: OwnTransactionOptions,
 ): Promise<Scope> {
-  const runner = await checkOut(
-    dataSource,
-    (fresh) => begin(fresh, isolation, first),
-    () => holdsConnection(dataSource),
-  );
+  const runner = await checkOut(dataSource, {
+    begin: (fresh) => begin(fresh, isolation, first),
+    hasOtherDeadline: () => holdsConnection(dataSource),
+    mayUseReserve,
+  });
   const root = trackTransaction(dataSource, runner, { isOwned: true });
   if (first?.result !== undefined) root.savepoint.noteWrite();
   return root;
@@ -127,7 +133,7 @@ export function withConnection<T>(
 ): Promise<T> {
   const lend = (): Promise<T> =>
     outsideTransaction(async () => {
-      const runner = await checkOut(dataSource);
+      const runner = await checkOut(dataSource, { mayUseReserve: true });
       try {
         return await withWatchdog(runner, () => withDefaultTypes(runner, () => work(runner)), lockLimitMs);
       } finally {

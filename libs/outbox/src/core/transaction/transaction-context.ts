@@ -125,13 +125,7 @@ export class TransactionContext {
     // With `currentManager`, ignore plain transactions: only the other library knows if it has suspended them.
     const scope = this.scopeOf(given ?? this.current() ?? (this.foreignManager ? undefined : plain?.manager));
     if (scope === undefined) {
-      return runOwnTransaction(
-        this.dataSource,
-        options.isolation ?? options.isolationIfOpened,
-        work,
-        options.firstStatement,
-        options.signal,
-      );
+      return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work, options);
     }
     return scope.admit('call', {
       open: async (open) => {

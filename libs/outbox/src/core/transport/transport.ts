@@ -83,6 +83,8 @@ export interface Transport {
    * deferred.
    */
   readonly locate?: ((event: OutgoingEvent) => Promise<Endpoint | undefined>) | undefined;
+  /** @internal Replaces the destination's limits when its dispatcher is created, for a transport whose options come late. */
+  fitLimits?(): { readonly publishTimeoutMs: number; readonly leaseMs: number };
   /** Called before the first publish, and again if it fails. */
   connect?(): Promise<void>;
   /** Called once when the dispatcher has stopped. */

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { Body, ConflictException, Get, NotFoundException, Param, Post, Query, Req, Res } from '@nestjs/common';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import type { DeadLetterDetails, RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
+import { warnOfCustomerMessages } from '../../operations/dead-letters/external-dead-letters.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
 import { ApiController, CHANGE, Fields } from './api-controller.js';
 
@@ -17,7 +18,7 @@ export class DeadLetterController extends ApiController {
     const limit = fields.wholeNumber('limit', 1, LARGEST_PAGE) ?? PAGE_SIZE;
     const page = { limit: limit + 1, after: fields.text('after', 20) };
     const found = await this.services.deadLetters.list(fields.filter(DEAD_LETTER_FILTER), page);
-    const deadLetters = found.slice(0, limit);
+    const deadLetters = await this.services.events.withTenants(found.slice(0, limit));
     this.replies.json(response, { deadLetters, next: found.length > limit ? deadLetters.at(-1)?.id : undefined });
   }
 
@@ -31,13 +32,15 @@ export class DeadLetterController extends ApiController {
       count: ids.length,
       digest: digestOf(ids),
       warning: dedupeWarning([oldest], dedupeWindowMs),
+      discardWarning: await warnOfCustomerMessages(this.services, filter),
     });
   }
 
   @Get(':id')
   async show(@Param('id') id: string, @Res() response: unknown): Promise<void> {
     const { payload, headers: _headers, ...details } = await this.find(id);
-    this.replies.json(response, { ...details, payloadCharacters: payload?.length });
+    const [named] = await this.services.events.withTenants([details]);
+    this.replies.json(response, { ...named, payloadCharacters: payload?.length });
   }
 
   @Get(':id/payload')

@@ -29,7 +29,7 @@ export class EventController extends ApiController {
       endpoint === undefined ? inbox?.parked.failures() : [],
     ]);
     this.replies.json(response, {
-      groups: [...groups.slice(0, MOST_GROUPS), ...parked.slice(0, MOST_GROUPS)],
+      groups: [...(await events.withTenants(groups.slice(0, MOST_GROUPS))), ...parked.slice(0, MOST_GROUPS)],
       hasMore: Math.max(groups.length, parked.length) > MOST_GROUPS,
     });
   }

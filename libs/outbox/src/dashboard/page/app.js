@@ -9,6 +9,7 @@ import { Inbox } from './inbox.js';
 import { Operations } from './operations.js';
 import { Overview } from './overview.js';
 import { Replay } from './replay.js';
+import { countDead } from './sentences.js';
 import { state } from './state.js';
 
 const EVERY_MS = 5000;
@@ -62,7 +63,7 @@ document.addEventListener('visibilitychange', () => {
 });
 
 function deadCount() {
-  const dead = state.destinations.reduce((sum, one) => sum + one.dead, 0);
+  const dead = countDead(state.destinations).own;
   return dead === 0 ? '' : count(dead);
 }
 

@@ -26,7 +26,7 @@ export function openDeadLetterAction(verb, filter, onDone) {
       return {
         count: reached.count,
         digest: reached.digest,
-        warning: isRedrive && reached.warning,
+        warning: isRedrive ? reached.warning : reached.discardWarning,
         isPossible: reached.count > 0,
         lines: [
           el(

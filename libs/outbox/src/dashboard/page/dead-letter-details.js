@@ -43,6 +43,7 @@ function facts(letter) {
   return [
     ['Destination', destination],
     ...(letter.endpoint === undefined ? [] : [['Endpoint', letter.endpoint]]),
+    ...(letter.tenant === undefined ? [] : [['Tenant', letter.tenant]]),
     ['Event', `${type ?? '?'}  ${eventId}`],
     [
       'Aggregate',

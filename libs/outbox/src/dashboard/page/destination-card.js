@@ -58,7 +58,7 @@ export class DestinationCard {
       setText(element, count(counts[key]));
       element.parentElement.classList.toggle('zero', counts[key] === 0);
     }
-    this.#numbers.dead.parentElement.classList.toggle('alarming', figures.dead > 0);
+    this.#numbers.dead.parentElement.classList.toggle('alarming', figures.dead > 0 && !figures.isExternal);
     this.#numbers.expiredLeases.parentElement.classList.toggle('alarming', figures.expiredLeases > 0);
     const label = status === 'paused' ? 'Resume' : 'Pause';
     setText(this.#toggle, label);

@@ -43,11 +43,18 @@ export const aggregateLink = ({ aggregateType, aggregateId }) =>
   eventsLink(`${aggregateType} ${aggregateId}`, { aggregateType, aggregateId });
 
 /**
- * The label of an endpoint, if there is one, as a link to its undelivered events.
- * @param {{ destination: string, endpoint?: string }} delivery
+ * The label of an endpoint, if there is one, as a link to its undelivered events, and its tenant.
+ * @param {{ destination: string, endpoint?: string, tenant?: string }} delivery
  */
-export const endpointLink = ({ destination, endpoint }) =>
-  endpoint === undefined ? '' : el('div', { class: 'minor' }, eventsLink(endpoint, { destination, endpoint }));
+export const endpointLink = ({ destination, endpoint, tenant }) =>
+  endpoint === undefined
+    ? ''
+    : el(
+        'div',
+        { class: 'minor' },
+        eventsLink(endpoint, { destination, endpoint }),
+        tenant !== undefined && el('div', {}, `Tenant: ${tenant}`),
+      );
 
 /** @param {readonly string[]} notes */
 export const notice = (notes) => (notes.length === 0 ? '' : el('p', { class: 'notice' }, notes.join(' ')));

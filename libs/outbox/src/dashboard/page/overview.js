@@ -3,7 +3,7 @@ import { get } from './api.js';
 import { DestinationTable } from './destination-table.js';
 import { el, setText } from './dom.js';
 import { count, several } from './format.js';
-import { headline, relayLine } from './sentences.js';
+import { countDead, headline, relayLine } from './sentences.js';
 import { drawSign } from './signs.js';
 import { state } from './state.js';
 
@@ -107,18 +107,22 @@ class CountLinks {
   #scheduled = new CountLink('Scheduled', 'unknown');
   #retrying = new CountLink('Retrying', 'lagging');
   #dead = new CountLink('Dead', 'failing');
+  #kept = new CountLink('Kept for customers', 'unknown');
   #parked = new CountLink('Parked', 'failing');
   element = el(
     'div',
     { class: 'counts', role: 'group', 'aria-label': 'Totals' },
-    ...[this.#scheduled, this.#retrying, this.#dead, this.#parked].map(({ element }) => element),
+    ...[this.#scheduled, this.#retrying, this.#dead, this.#kept, this.#parked].map(({ element }) => element),
   );
 
   /** @param {OverviewData} overview */
-  show({ counts: { scheduled, retrying, dead, parked }, hasInbox }) {
+  show({ counts: { scheduled, retrying, parked }, destinations, hasInbox }) {
+    const { own, ofCustomers } = countDead(destinations);
     this.#scheduled.show(scheduled, '#events?state=scheduled', MOST_COUNTED);
     this.#retrying.show(retrying, '#events?state=retrying');
-    this.#dead.show(dead, '#dead-letters');
+    this.#dead.show(own, '#dead-letters');
+    this.#kept.show(ofCustomers, '#dead-letters');
+    this.#kept.element.hidden = ofCustomers === 0;
     if (hasInbox) this.#parked.show(parked, '#inbox');
     else this.#parked.show(parked, '#events?state=parked', MOST_COUNTED);
     this.#parked.element.hidden = !hasInbox && parked === undefined;

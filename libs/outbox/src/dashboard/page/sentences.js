@@ -12,7 +12,7 @@ export function headline(destinations, relay) {
     ];
   const status = WORST_FIRST.find((one) => destinations.some((destination) => destination.status === one));
   const names = destinations.filter((one) => one.status === status).map(({ name }) => name);
-  const dead = destinations.reduce((sum, one) => sum + one.dead, 0);
+  const { own: dead, ofCustomers } = countDead(destinations);
   const isGood = status === 'healthy';
   const title = {
     healthy: 'Delivery is healthy',
@@ -29,7 +29,15 @@ export function headline(destinations, relay) {
   const rest = isGood
     ? `${several(healthy, 'destination')}, ${destinations.length === 1 ? 'healthy' : 'all healthy'}`
     : `${count(healthy)} of ${several(destinations.length, 'destination')} healthy`;
-  return [status, title, `${rest}; ${deadWords}.`];
+  const kept = ofCustomers === 0 ? '' : ` ${several(ofCustomers, 'failed message')} kept for customers.`;
+  return [status, title, `${rest}; ${deadWords}.${kept}`];
+}
+
+/** The dead letters that an operator has to resolve, and those that wait for a customer. */
+export function countDead(destinations) {
+  const total = (some) => some.reduce((sum, { dead }) => sum + dead, 0);
+  const ofCustomers = total(destinations.filter(({ isExternal }) => isExternal));
+  return { own: total(destinations) - ofCustomers, ofCustomers };
 }
 
 /** Why a destination is in its state, and what to do. */

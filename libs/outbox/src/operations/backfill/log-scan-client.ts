@@ -1,8 +1,6 @@
 import type { DataSource } from 'typeorm';
-import { rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql.js';
-import { outsideTransaction } from '../../core/transaction/ambient-context.js';
-import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
-import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
+import { inLibraryTransaction } from '../../core/database/library-transaction.js';
+import { type SqlClient, type SqlRow } from '../../core/database/sql.js';
 
 /**
  * The log has no index on aggregates, so a nested loop would read it once for each of them, and a sort by id once for
@@ -15,12 +13,10 @@ const PLAN_SQL = `select set_config('enable_nestloop', 'off', true), set_config(
 export class LogScanClient implements SqlClient {
   constructor(private readonly dataSource: DataSource) {}
 
-  query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    return outsideTransaction(() =>
-      runOwnTransaction(this.dataSource, 'READ COMMITTED', async (manager) => {
-        await manager.query(PLAN_SQL);
-        return { rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))) };
-      }),
-    );
+  query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
+    return inLibraryTransaction(this.dataSource, async (client) => {
+      await client.query(PLAN_SQL, []);
+      return client.query(text, values);
+    });
   }
 }

@@ -62,6 +62,12 @@ export class DestinationService {
     return listDestinations(this.client, this.names);
   }
 
+  /** @internal The destinations whose endpoints belong to customers. */
+  async listExternal(): Promise<readonly string[]> {
+    const { rows } = await this.client.query(sql.listExternalSql(this.names), []);
+    return rows.map(({ destination }) => String(destination));
+  }
+
   /**
    * Lists the endpoints and hosts that have accepted nothing since they last failed. Those with pending deliveries come
    * first, then those that have failed longest.

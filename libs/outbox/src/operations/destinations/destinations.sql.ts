@@ -13,6 +13,11 @@ export function listDestinationsSql(names: OutboxNames): string {
 from ${names.destination} order by destination`;
 }
 
+/** The destinations with the option `externalEndpoints`. Locks nothing. */
+export function listExternalSql(names: OutboxNames): string {
+  return `select destination from ${names.destination} where is_external`;
+}
+
 /** At most $2 failing endpoints and hosts of destination $1, or null for all. Reads the receiver table and locks nothing. */
 export function listFailingEndpointsSql(names: OutboxNames): string {
   return `select r.destination, r.kind, r.name, r.failing_since, r.failed_count, r.failures > 0 as is_breaker_open,

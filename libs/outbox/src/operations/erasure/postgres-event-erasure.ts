@@ -1,13 +1,11 @@
 import type { DataSource, EntityManager } from 'typeorm';
+import { inLibraryTransaction } from '../../core/database/library-transaction.js';
 import { rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/envelope.js';
 import { memberAt, peekJson } from '../../core/event/json.js';
 import { originDigest } from '../../core/event/origin.js';
 import type { CheckedErasure, ErasedEvents, EventErasure, EventOrigin } from '../../core/manual-changes/erasure.js';
-import { outsideTransaction } from '../../core/transaction/ambient-context.js';
-import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
-import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
 import { auditValues } from '../audit/record-operation.js';
 import { outboxTables, requireUsingPolicy, requireVisibleRows } from '../recovery/table-recovery.js';
 import { eraseWebhookAttempts } from '../webhook-attempts.js';
@@ -171,13 +169,11 @@ export class BetweenErasuresClient implements SqlClient {
     private readonly otherLocks: readonly string[] = [],
   ) {}
 
-  query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    return outsideTransaction(() =>
-      runOwnTransaction(this.dataSource, 'READ COMMITTED', async (manager) => {
-        for (const lock of [erasureLockOf(this.names), ...this.otherLocks])
-          await manager.query(EXCLUSIVE_LOCK_SQL, [lock]);
-        return { rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))) };
-      }),
-    );
+  query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
+    return inLibraryTransaction(this.dataSource, async (client) => {
+      for (const lock of [erasureLockOf(this.names), ...this.otherLocks])
+        await client.query(EXCLUSIVE_LOCK_SQL, [lock]);
+      return client.query(text, values);
+    });
   }
 }

@@ -1,6 +1,7 @@
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { monotonicMs } from '../../core/support/timing.js';
+import { enclosingEntries } from '../../core/transaction/ambient-context.js';
 import { queryRows } from '../query-rows.js';
 import { readBacklogSql } from './health.sql.js';
 
@@ -30,6 +31,7 @@ export interface Backlog {
 }
 
 interface CachedRead {
+  isFinished?: boolean;
   readonly startedAt: number;
   readonly result: Promise<readonly DestinationBacklog[]>;
 }
@@ -55,14 +57,19 @@ export class BacklogService {
   read(options: { readonly maxAgeMs?: number } = {}): Promise<readonly DestinationBacklog[]> {
     const { maxAgeMs = 0 } = options;
     const { last } = this;
-    if (last !== undefined && monotonicMs() - last.startedAt < maxAgeMs) return last.result;
+    // An unfinished read may be waiting for the connection that the caller's transaction holds.
+    const mayShare = last !== undefined && (last.isFinished || enclosingEntries().length === 0);
+    if (mayShare && monotonicMs() - last.startedAt < maxAgeMs) return last.result;
     return this.readNow();
   }
 
   private readNow(): Promise<readonly DestinationBacklog[]> {
     const reading: CachedRead = {
       startedAt: monotonicMs(),
-      result: readBacklog(this.client, this.names).then(({ destinations }) => destinations),
+      result: readBacklog(this.client, this.names).then(({ destinations }) => {
+        reading.isFinished = true;
+        return destinations;
+      }),
     };
     this.last = reading;
     reading.result.catch(() => {

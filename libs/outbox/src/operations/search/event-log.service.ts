@@ -1,5 +1,7 @@
 import type { DataSource } from 'typeorm';
+import { DataSourceClient } from '../../core/database/application-clients.js';
 import { SqlClient, SqlRow } from '../../core/database/sql.js';
+import { isInaccessible } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import type { EventHeaders } from '../../core/event/envelope.js';
 import { parseTimestamp } from '../../core/event/instantiate.js';
@@ -13,6 +15,7 @@ import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
+import { findTenants } from '../webhook-tenants.js';
 import * as sql from './event-actions.sql.js';
 import { EventSearch, hasKey, withoutJit } from './event-search.js';
 import {
@@ -29,7 +32,14 @@ import {
   type RetryFilter,
   type TimelineStep,
 } from './event-views.js';
-import { FIND_HOLDS, findHoldsSql, type Hold, PROBE_NOW, probeNowSql } from './held-deliveries.sql.js';
+import {
+  FIND_HOLDS,
+  findHoldsSql,
+  findPostponementsSql,
+  type Hold,
+  PROBE_NOW,
+  probeNowSql,
+} from './held-deliveries.sql.js';
 import { InboxOutcomes } from './inbox-outcomes.js';
 import { countScheduledSql, readPayloadSql } from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
@@ -55,6 +65,8 @@ const CURSOR = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z)_[\da-f]{8}(-[\da-f]{4}
 export class EventLogService {
   /** The quoted, schema-qualified name of the event log, for use in SQL. */
   readonly table: string;
+  /** @internal Runs single statements outside the caller's transaction, for the tables of WebhooksModule. */
+  readonly statements: SqlClient;
   private readonly client: SqlClient;
   private readonly searches: EventSearch;
 
@@ -66,6 +78,7 @@ export class EventLogService {
     private readonly emitted: Signal<string>,
   ) {
     this.table = names.event;
+    this.statements = new DataSourceClient(dataSource);
     this.client = withoutJit(dataSource);
     this.searches = new EventSearch(dataSource, names, index);
   }
@@ -190,6 +203,29 @@ export class EventLogService {
   /** @internal What keeps the selected pending deliveries from being sent, even if they are due. */
   findHolds(filter: RetryFilter): Promise<readonly Hold[]> {
     return queryRows(this.client, findHoldsSql(this.names), FIND_HOLDS.values(filter, {}));
+  }
+
+  /** @internal By delivery id, the last error of the failing endpoint or host for which a delivery is postponed. */
+  async findPostponements(deliveryIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    if (deliveryIds.length === 0) return new Map();
+    const { rows } = await this.statements.query(findPostponementsSql(this.names), [deliveryIds]).catch((error) => {
+      if (isInaccessible(error)) return { rows: [] };
+      throw error;
+    });
+    return new Map(rows.map(({ id, error }) => [String(id), String(error)]));
+  }
+
+  /** @internal Adds the tenant to each item whose endpoint belongs to WebhooksModule. */
+  async withTenants<Item extends { readonly endpoint?: string | undefined }>(
+    items: readonly Item[],
+  ): Promise<(Item & { readonly tenant?: string })[]> {
+    const labels = items.flatMap(({ endpoint }) => endpoint ?? []);
+    // A policy of that table may need a tenant, which an operator does not have.
+    const tenants = await findTenants(this.statements, labels).catch(() => undefined);
+    return items.map((item) => {
+      const tenant = tenants?.get(item.endpoint ?? '');
+      return tenant === undefined ? item : { ...item, tenant };
+    });
   }
 
   /** Returns the destinations whose probes are due now. */

@@ -1,23 +1,30 @@
 import type { DataSource } from 'typeorm';
-import { rowsOf, type SqlClient } from '../../core/database/sql.js';
+import { inLibraryTransaction } from '../../core/database/library-transaction.js';
+import { type SqlClient } from '../../core/database/sql.js';
 import { isCanceled, isInaccessible } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { EVENT_ID } from '../../core/manual-changes/filters.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { DAY_MS, monotonicMs, wallClockMs } from '../../core/support/timing.js';
-import { outsideTransaction } from '../../core/transaction/ambient-context.js';
-import { withDefaultTypes } from '../../core/transaction/connection/default-types.js';
-import { runOwnTransaction } from '../../core/transaction/owned-transaction.js';
 import { findBackfillSql, WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
 import { type EventFilter, type EventPage, FoundEvent } from './event-views.js';
 import { InboxOutcomes, MOST_INBOXES } from './inbox-outcomes.js';
-import { readRecentStartSql, SEARCH_EVENTS, SearchStart, searchEventsSql } from './search-events.sql.js';
+import {
+  compareStartsSql,
+  type Join,
+  readRecentStartSql,
+  SEARCH_EVENTS,
+  SearchStart,
+  searchEventsSql,
+} from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
 
 /** The minimum timeout for searching canceled events, so that a small audit log is read even with a tiny budget. */
 const SHORTEST_AUDIT_TIMEOUT_MS = 1000;
 
 const RECENT_DELIVERIES = 2000;
+const FIRST_COUNT = 1000;
+const COUNT_STEP = 4;
 
 const TIMES: ReadonlySet<string> = new Set(['at', 'emittedAt', 'dueAt', 'nextAttemptAt', 'finishedAt']);
 
@@ -32,6 +39,7 @@ interface SearchRequest {
   readonly includeInFlight?: boolean;
   readonly hasBackfill?: boolean;
   readonly timeoutMs?: number;
+  readonly join?: Join;
 }
 
 interface FoundRow {
@@ -116,6 +124,8 @@ export class EventSearch {
   private async logged(filter: EventFilter, request: SearchRequest, timeBudgetMs?: number): Promise<Matches> {
     const start = startOf(filter);
     if (start === 'scheduled' || start === 'canceled') return { rows: [] };
+    if ((start === 'queue' || start === 'archive') && (await this.hasShorterChain(start, filter, request)))
+      return { rows: await this.read(start, filter, { ...request, join: 'by-chain' }) };
     if (start === 'queue') return { rows: await this.queued(filter, request) };
     const isScan = start === 'log' && filter.eventId === undefined && !(await this.isIndexed(filter, request));
     if (!isScan || timeBudgetMs === undefined) return { rows: await this.read(start, filter, request) };
@@ -146,11 +156,31 @@ export class EventSearch {
     }
   }
 
-  private async isIndexed(filter: EventFilter, { hasBackfill }: SearchRequest): Promise<boolean> {
-    const { destination, correlationId } = filter;
-    const fitsOwnIndex = typeof destination === 'string' && correlationId !== undefined && !hasBackfill;
-    if (fitsOwnIndex && (await this.index.exists(destination))) return true;
-    return hasKey(filter) && this.index.exists();
+  private async isIndexed(filter: EventFilter, request: SearchRequest): Promise<boolean> {
+    return (await this.fitsOwnIndex(filter, request)) || (hasKey(filter) && this.index.exists());
+  }
+
+  private async fitsOwnIndex({ destination, correlationId }: EventFilter, request: SearchRequest): Promise<boolean> {
+    const fits = typeof destination === 'string' && correlationId !== undefined && !request.hasBackfill;
+    return fits && this.index.exists(destination);
+  }
+
+  /**
+   * Whether it is cheaper to read the events of the correlation id, such as a customer's endpoint, than everyone's
+   * deliveries. Both are counted up to a growing limit, so this costs no more than a multiple of the smaller one.
+   */
+  private async hasShorterChain(
+    start: 'queue' | 'archive',
+    filter: EventFilter,
+    request: SearchRequest,
+  ): Promise<boolean> {
+    if (!(await this.fitsOwnIndex(filter, request))) return false;
+    for (let limit = FIRST_COUNT; ; limit *= COUNT_STEP) {
+      const values = [filter.destination, filter.correlationId, limit, filter.state];
+      const [row] = (await withoutJit(this.dataSource).query(compareStartsSql(this.names, start), values)).rows;
+      if (row?.is_short_chain === true) return true;
+      if (row?.is_short_start !== false) return false;
+    }
   }
 
   /** In a long queue, the recent events often fill the page, which saves finding the state and cause of all others. */
@@ -168,7 +198,8 @@ export class EventSearch {
     const page = { afterTime, afterId, from, limit };
     const values = SEARCH_EVENTS.values(filter, { ...page, rootEventId, parkedIds, includeInFlight, hasBackfill });
     // The index of a destination has no statistics, so the planner would read a million events of one correlation id.
-    const join = filter.destination !== undefined && filter.correlationId !== undefined ? 'by-id' : 'planned';
+    const isChain = filter.destination !== undefined && filter.correlationId !== undefined;
+    const join = request.join ?? (isChain ? 'by-id' : 'planned');
     const { rows } = await withoutJit(this.dataSource, timeoutMs).query(
       searchEventsSql(this.names, start, join),
       values,
@@ -234,14 +265,12 @@ function timeOfCursor(cursor: string): Date {
 export function withoutJit(dataSource: DataSource, timeoutMs?: number): SqlClient {
   return {
     query: (text, values) =>
-      outsideTransaction(() =>
-        runOwnTransaction(dataSource, 'READ COMMITTED', async (manager) => {
-          await manager.query("select set_config('jit', 'off', true), set_config('lock_timeout', '30s', true)");
-          if (timeoutMs !== undefined)
-            await manager.query("select set_config('statement_timeout', $1, true)", [timeoutMs]);
-          return { rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))) };
-        }),
-      ),
+      inLibraryTransaction(dataSource, async (client) => {
+        await client.query("select set_config('jit', 'off', true), set_config('lock_timeout', '30s', true)", []);
+        if (timeoutMs !== undefined)
+          await client.query("select set_config('statement_timeout', $1, true)", [timeoutMs]);
+        return client.query(text, values);
+      }),
   };
 }
 

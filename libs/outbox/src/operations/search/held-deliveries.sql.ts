@@ -27,6 +27,13 @@ export function findHoldsSql(names: OutboxNames): string {
 where reason is not null order by destination`;
 }
 
+/** The error of each failing endpoint or host for which one of the deliveries $1 is postponed. By primary key; locks nothing. */
+export function findPostponementsSql(names: OutboxNames): string {
+  return `select d.id::text, coalesce(r.last_error, '') as error from ${names.delivery} d
+join ${names.receiver} r on r.destination = d.destination and r.receiver = d.receiver
+where d.id = any ($1::bigint[]) and d.is_postponed and r.failures > 0`;
+}
+
 /**
  * Makes the probe due of each open circuit breaker that holds a selected delivery, and locks those rows. One row for each
  * destination. With `isRecorded`, the retry is already in the audit log.

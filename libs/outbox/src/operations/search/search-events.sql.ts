@@ -17,8 +17,11 @@ import { headerKey, queueState } from './expressions.js';
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */
 export type SearchStart = 'log' | 'queue' | 'archive' | 'parked' | 'scheduled' | 'canceled';
 
-/** How the events of queued deliveries are found: as the planner chooses, or by their primary key. */
-type Join = 'planned' | 'by-id';
+/**
+ * How events and their deliveries are joined: as the planner chooses, from the deliveries by the events' primary key, or from
+ * the events of one correlation id to their deliveries.
+ */
+export type Join = 'planned' | 'by-id' | 'by-chain';
 
 /** The second comparison is planned only for a long value, because it makes the planner expect far too few rows. */
 const hasHeader = (header: string, parameter: string): string =>
@@ -85,6 +88,20 @@ export function readRecentStartSql(names: OutboxNames): string {
   return `select created_at from ${names.delivery} order by id desc offset $1 limit 1`;
 }
 
+/**
+ * Whether destination $1 has fewer than $3 events with the correlation id $2 (`is_short_chain`), and whether a search for state
+ * $4 would start from fewer than $3 rows (`is_short_start`). Uses the destination's index and locks nothing. One row.
+ */
+export function compareStartsSql(names: OutboxNames, start: 'queue' | 'archive'): string {
+  const rows =
+    start === 'archive'
+      ? `${names.archive} where $4::text is not null`
+      : `${names.delivery} where $4::text is distinct from 'dead' or destination = $1 and status = ${DEAD}`;
+  return `select (select count(*) from (select from ${names.event} where $1::text = any (destinations)
+    and ${headerKey('correlation-id')} = left($2, 255) order by created_at desc, id desc limit $3) chain) < $3 as is_short_chain,
+  (select count(*) from (select from ${rows} limit $3) start) < $3 as is_short_start`;
+}
+
 /** Counts scheduled events, and stops at $1. Locks nothing. One row. */
 export function countScheduledSql(names: OutboxNames): string {
   return `select count(*)::int as total from (select from ${names.scheduled} limit $1) scheduled`;
@@ -97,7 +114,7 @@ export function readPayloadSql(names: OutboxNames, table = names.event): string 
 
 function matches(names: OutboxNames, start: SearchStart, join: Join): string {
   const query = `${candidates(names, start, join)} and ${start === 'queue' ? 'true' : IGNORES_QUEUE}`;
-  if (start !== 'log') return `${query} and ${selected(names)}`;
+  if (start !== 'log' && join !== 'by-chain') return `${query} and ${selected(names)}`;
   // The first event of a chain is read separately, so that an index can return the others in order.
   return `(${query} and ${selected(names, IS_IN_CHAIN)} ${NEWEST})
   union all (${query} and ${IS_ROOT} and ${selected(names, `(${IS_IN_CHAIN}) is not true`)})`;
@@ -105,7 +122,13 @@ function matches(names: OutboxNames, start: SearchStart, join: Join): string {
 
 /** A query of events `e` that ends with a condition. */
 function candidates(names: OutboxNames, start: SearchStart, join: Join): string {
-  const isAmong = (ids: string): string => (join === 'by-id' ? `e.id = any (array(${ids}))` : `e.id in (${ids})`);
+  // A scalar subquery is run for each event, whatever the statistics say.
+  const isAmong = (ids: string): string =>
+    ({
+      planned: `e.id in (${ids})`,
+      'by-id': `e.id = any (array(${ids}))`,
+      'by-chain': `(${ids} and d.event_id = e.id limit 1) is not null`,
+    })[join];
   const logged = `select ${COLUMNS}, e.sequence, e.wal_xid, null::timestamptz as due_at, null::json as cancellation
     from ${names.event} e`;
   const unlogged = `select ${COLUMNS}, null::bigint as sequence, null::xid8 as wal_xid`;
@@ -114,8 +137,8 @@ function candidates(names: OutboxNames, start: SearchStart, join: Join): string 
     where (${p.destination} is null or t.destination = ${p.destination}) and ${state(names)} = ${p.state}))`;
   return {
     log: `${logged} where ${inState}`,
-    archive: `${logged} where e.id in (select event_id from ${names.archive} a
-      where outcome = 'discarded' and ${isArchivedDelivery('a')}) and ${inState}`,
+    archive: `${logged} where ${isAmong(`select d.event_id from ${names.archive} d
+      where outcome = 'discarded' and ${isArchivedDelivery('d')}`)} and ${inState}`,
     queue: `${logged} where ${isAmong(`select d.event_id from ${names.delivery} d
       where d.status <> ${DONE} and (${p.destination} is null or d.destination = ${p.destination})
         and (${p.state} is distinct from 'dead' or d.status = ${DEAD})

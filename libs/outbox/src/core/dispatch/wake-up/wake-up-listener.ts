@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { DataSource } from 'typeorm';
 import { detectPooler, type PostgresConnection } from '../../database/detect-pooler.js';
-import { destroyedError, onDestroy } from '../../database/on-destroy.js';
 import type { SqlClient } from '../../database/sql.js';
 import { quoteIdentifier } from '../../database/table-names.js';
 import { notifyDestinations, probeChannel } from '../../database/wake-up-channel.js';
 import { ConnectionError } from '../../support/errors.js';
 import { type Random, resolvesWithin, systemRandom, waitFor, within } from '../../support/timing.js';
+import { destroyedError, onDestroy } from '../../transaction/connection/on-destroy.js';
 
 export interface WakeUpListenerEvents {
   /** Receives a notification's payload, or undefined after connecting, when notifications may have been missed. */

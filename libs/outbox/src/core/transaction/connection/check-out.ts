@@ -2,10 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
 import { resolvesWithin } from '../../support/timing.js';
+import { enclosingEntries } from '../ambient-context.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { startWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
+import { createRunnerOn, isExhausted, isForwarded, reserveOf } from './reserve-pool.js';
 import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrappers.js';
 
 interface Progress {
@@ -17,25 +19,33 @@ interface Progress {
   standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
 }
 
+interface CheckOutOptions {
+  /** Runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails. */
+  readonly begin?: (runner: QueryRunner) => Promise<void>;
+  /** Suspends the deadline for the pool while it returns true. */
+  readonly hasOtherDeadline?: () => boolean;
+  /** For the library's own statements. Code that is inside a transaction then does not wait for an exhausted pool. */
+  readonly mayUseReserve?: boolean | undefined;
+}
+
 const checkOuts = new WeakMap<PgPool, Progress>();
 
 /**
  * Returns a connected runner, which the caller releases. A connection that was returned to the pool inside a transaction
  * is closed and replaced; otherwise the next COMMIT would include the abandoned work.
  *
- * @param begin runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails.
- * @param hasOtherDeadline suspends the deadline for the pool while it returns true.
  * @throws DatabaseUnreachableError when the pool or the server does not respond in time.
  */
 export async function checkOut(
   dataSource: DataSource,
-  begin?: (runner: QueryRunner) => Promise<void>,
-  hasOtherDeadline: () => boolean = () => false,
+  { begin, hasOtherDeadline = () => false, mayUseReserve }: CheckOutOptions = {},
 ): Promise<QueryRunner> {
   const pool = poolOf(dataSource);
   for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
-    const runner = dataSource.createQueryRunner();
-    if (pool !== undefined) await connect(runner, pool, databaseTimeoutMs(dataSource), hasOtherDeadline);
+    const reserved =
+      mayUseReserve && needsReserve(dataSource, pool) ? await connectToReserve(dataSource, pool) : undefined;
+    const runner = reserved ?? dataSource.createQueryRunner();
+    if (pool !== undefined && !reserved) await connect(runner, pool, databaseTimeoutMs(dataSource), hasOtherDeadline);
     const watchdog = startWatchdog(runner);
     try {
       if (!isKnownToBeIdle(runner)) await requireIdle(dataSource, runner);
@@ -48,6 +58,23 @@ export async function checkOut(
     } finally {
       watchdog?.stop();
     }
+  }
+}
+
+function needsReserve(dataSource: DataSource, pool: PgPool | undefined): pool is PgPool {
+  return pool !== undefined && isExhausted(pool) && enclosingEntries().some((entry) => entry.dataSource === dataSource);
+}
+
+/** Undefined if the server allows no further connection. The application's pool may still free one. */
+async function connectToReserve(dataSource: DataSource, pool: PgPool): Promise<QueryRunner | undefined> {
+  const reserve = reserveOf(dataSource, pool);
+  const runner = createRunnerOn(dataSource, reserve);
+  try {
+    await connect(runner, reserve, databaseTimeoutMs(dataSource), () => false);
+    return runner;
+  } catch (error) {
+    if (error instanceof DatabaseUnreachableError) throw error;
+    return undefined;
   }
 }
 
@@ -122,6 +149,7 @@ export function watchCheckOuts(pool: PgPool): Progress {
   if (known !== undefined) return known;
   const progress: Progress = { count: 0, waiting: new Map() };
   pool.on('acquire', (client: PgClient) => {
+    if (isForwarded(client, pool)) return;
     progress.count += 1;
     if (pool.waitingCount === 0) progress.exhaustedBy = undefined;
     progress.standstill?.timer.refresh();

@@ -1,7 +1,7 @@
 import type { DataSource, Driver } from 'typeorm';
-import { ConnectionError } from '../support/errors.js';
-import { wrapMethod } from '../support/wrap-method.js';
-import { poolOf } from '../transaction/connection/pg-client.js';
+import { ConnectionError } from '../../support/errors.js';
+import { wrapMethod } from '../../support/wrap-method.js';
+import { poolOf } from './pg-client.js';
 
 type Close = () => unknown;
 

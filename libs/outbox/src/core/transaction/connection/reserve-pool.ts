@@ -1,0 +1,54 @@
+import type { DataSource, QueryRunner } from 'typeorm';
+import { onDestroy } from './on-destroy.js';
+import type { PgClient, PgPool } from './pg-client.js';
+
+// A call holds a connection, and the library's own statements in it need a second one, because they must not see the call's
+// rows, role or settings. If all calls waited for that in the application's pool, none would ever free a connection.
+
+const RESERVE_SIZE = 4;
+/** Applications prepare and count their connections in listeners of these events. */
+const FORWARDED_EVENTS = ['connect', 'acquire', 'release', 'remove', 'error'];
+
+interface Reserve extends PgPool {
+  end(): Promise<void>;
+}
+
+const reserves = new WeakMap<PgPool, Reserve>();
+const reserveOfClient = new WeakMap<PgClient, PgPool>();
+
+/** True if a request would have to wait until a connection is released. */
+export function isExhausted(pool: PgPool): boolean {
+  return pool.totalCount - pool.idleCount + pool.waitingCount >= Number(pool.options.max);
+}
+
+/** True if the pool's event is about a connection of its reserve. */
+export function isForwarded(client: PgClient, pool: PgPool): boolean {
+  return (reserveOfClient.get(client) ?? pool) !== pool;
+}
+
+/** A small pool with the options of the application's pool. It closes its connections when they are idle. */
+export function reserveOf(dataSource: DataSource, pool: PgPool): PgPool {
+  const known = reserves.get(pool);
+  if (known !== undefined) return known;
+  const Pool = pool.constructor as new (options: object) => Reserve; // the class that TypeORM has loaded
+  // pg-pool makes password and ssl non-enumerable.
+  const { password, ssl } = pool.options;
+  const limits = { max: RESERVE_SIZE, min: 0, idleTimeoutMillis: 10_000, allowExitOnIdle: true };
+  const reserve = new Pool({ ...pool.options, password, ssl, ...limits });
+  reserve.on('connect', (client: PgClient) => reserveOfClient.set(client, reserve));
+  for (const event of FORWARDED_EVENTS) reserve.on(event, (...args: unknown[]) => pool.emit(event, ...args));
+  const forget = onDestroy(dataSource, () => {
+    forget();
+    return reserve.end();
+  });
+  reserves.set(pool, reserve);
+  return reserve;
+}
+
+/** A runner that connects to `pool`. The DataSource and its driver create it, so patches that set a role still run. */
+export function createRunnerOn(dataSource: DataSource, pool: PgPool): QueryRunner {
+  const driver = Object.create(dataSource.driver, { master: { value: pool } });
+  const runner: QueryRunner = Object.create(dataSource, { driver: { value: driver } }).createQueryRunner();
+  dataSource.createEntityManager(runner); // sets runner.manager
+  return runner;
+}
