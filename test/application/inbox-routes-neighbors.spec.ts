@@ -308,4 +308,21 @@ describe('enableInboxRoutes() on Express', () => {
     }
     expect((await app.post('/events', structured(orderPlaced()), JSON_TYPE)).status).toBe(401);
   });
+
+  it('does not let middleware acknowledge a request whose version it has changed to that of an inbox route', async () => {
+    const app = await start({
+      controllers: [ordinary({ path: 'events', version: '1' }), inbox({ path: 'events', version: '2' })],
+      prepare(nest) {
+        const extractor = (request: unknown) => (request as Request).version ?? '1';
+        nest.enableVersioning({ type: VersioningType.CUSTOM, extractor });
+        nest.use('/events', express.json(), (request: Request, response: Response) => {
+          request.version = String(request.headers['x-sender-version']);
+          response.sendStatus(200);
+        });
+      },
+    });
+    const post = async (version: string) =>
+      (await app.post('/events', '{}', { ...JSON_TYPE, 'x-sender-version': version })).status;
+    expect([await post('1'), await post('2')]).toEqual([200, 500]);
+  });
 });

@@ -4,13 +4,22 @@ import { type PlatformResponse, rewriteStatus } from '../../core/support/rewrite
 /** The status that replaces a 2xx status, or `allowed` when the response may report success. */
 const REPLACEMENT_STATUS = new WeakMap<PlatformResponse, number | 'allowed'>();
 
-/** Keeps filters and interceptors from responding 2xx to an unprocessed event, which senders treat as delivered. */
-export function withholdAcknowledgement(response: PlatformResponse): void {
+/** For a request whose route is not certain yet: whether it would reach an inbox route now. */
+const IS_EVENT = new WeakMap<PlatformResponse, () => boolean>();
+
+/**
+ * Keeps filters and interceptors from responding 2xx to an unprocessed event, which senders treat as delivered.
+ *
+ * @param isEvent is asked when the status is written. A later call without it settles the question.
+ */
+export function withholdAcknowledgement(response: PlatformResponse, isEvent?: () => boolean): void {
+  if (isEvent === undefined) IS_EVENT.delete(response);
   if (REPLACEMENT_STATUS.has(response)) return;
+  if (isEvent !== undefined) IS_EVENT.set(response, isEvent);
   REPLACEMENT_STATUS.set(response, 500);
   rewriteStatus(response, (status) => {
     const replacement = REPLACEMENT_STATUS.get(response);
-    if (status >= 300 || typeof replacement !== 'number') return status;
+    if (status >= 300 || typeof replacement !== 'number' || IS_EVENT.get(response)?.() === false) return status;
     new Logger('Inbox').error(
       `An exception filter, interceptor or middleware responded ${status} to an event that was not processed. The status was changed to ${replacement} so that the sender keeps the event.`,
     );

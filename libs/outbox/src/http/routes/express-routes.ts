@@ -93,8 +93,17 @@ class InboxBodies {
       this.read(limit, request, response, next);
       return;
     }
-    if (limits.length > 0) this.copies.set(request, copyOfBody(request, Math.max(...limits)));
+    if (limits.length > 0) this.prepareForChange(Math.max(...limits), request, response);
     next();
+  }
+
+  /** Middleware may still change the version or the host to that of an inbox route. */
+  private prepareForChange(limit: number, request: ExpressRequest, response: ServerResponse): void {
+    this.copies.set(request, copyOfBody(request, limit));
+    if (request.method === 'OPTIONS') return;
+    // Express shortens the path while mounted middleware runs.
+    const withWholePath: ExpressRequest = Object.create(request, { path: { value: request.path } });
+    withholdAcknowledgement(response, () => this.predictor.predict(withWholePath)?.limit !== undefined);
   }
 
   /** A request still reaches an inbox route if middleware changes its version or its host. */
