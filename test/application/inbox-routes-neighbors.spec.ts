@@ -317,7 +317,7 @@ describe('enableInboxRoutes() on Express', () => {
         nest.enableVersioning({ type: VersioningType.CUSTOM, extractor });
         nest.use('/events', express.json(), (request: Request, response: Response) => {
           request.version = String(request.headers['x-sender-version']);
-          response.end();
+          response.json({});
         });
       },
     });

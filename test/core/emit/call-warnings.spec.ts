@@ -152,13 +152,15 @@ describe('a write beside the transaction', () => {
     expect(warnings()).toHaveLength(1);
   });
 
-  it('is reported once for outbox.transaction() if it emits', async () => {
+  it('is reported once for each callback of outbox.transaction() that emits', async () => {
     await outbox.transaction(() => inRunnerTransaction(save));
     expect(warnings()).toEqual([]);
     for (const _ of [1, 2]) {
       await outbox.transaction(() => inRunnerTransaction(save).then(() => outbox.emit(noted(randomUUID()))));
     }
     expect(warnings()).toEqual([expect.stringMatching(/^a callback of outbox\.transaction\(\) wrote.*OrderNoted/)]);
+    await outbox.transaction(() => outbox.emit(noted(randomUUID())).then(() => inRunnerTransaction(save)));
+    expect(warnings()).toHaveLength(2);
   });
 
   it('is reported once for a listener, unless it goes to another DataSource', async () => {
@@ -199,6 +201,8 @@ describe('a write beside the transaction', () => {
     Object.assign(copy, { driver, manager: copy.createEntityManager() });
     await decorated(() => save(dataSource.manager).then(() => save(copy.manager)))();
     expect(warnings()).toEqual([expect.stringMatching(/through a copy of the DataSource.*set_config/)]);
+    const emitOnCopy = copy.transaction((manager) => outbox.emit(manager, noted(randomUUID())));
+    await expect(emitOnCopy).rejects.toThrow('a manager of a copy of the default DataSource');
   });
 
   it('costs no statement', async () => {

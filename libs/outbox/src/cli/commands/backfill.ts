@@ -50,7 +50,9 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
   const filter = { destination, types, emittedAfter, emittedBefore };
   const preview = await backfills.preview(filter);
   if (preview.count === 0) {
-    throw new Failure(`no event matches that ${destination} never had. ${reachOf(preview)} Nothing was changed.`);
+    throw new Failure(
+      `no event matches: ${destination} has had every stored event of that type and period, or there is none. ${reachOf(preview)} Nothing was changed.`,
+    );
   }
   const total = allowOutOfOrder ? preview.count : preview.count - preview.outOfOrder;
   if (total === 0) throw new Failure(`${leftOut(preview.outOfOrder)} Nothing was changed.`);

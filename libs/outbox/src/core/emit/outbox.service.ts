@@ -32,8 +32,6 @@ import {
   type StoreOptions,
 } from './store/event-store.js';
 
-const TRANSACTION: WatchedCall = { kind: 'transaction', name: 'a callback of outbox.transaction()' };
-
 /**
  * Stores events in the transaction of the business change: both commit, or neither does.
  *
@@ -152,7 +150,8 @@ export class OutboxService {
     options: { readonly isolation?: IsolationLevel } = {},
   ): Promise<T> {
     this.unknownTransactionOptions.warnAbout(options);
-    return this.context.run((manager) => watchCall(TRANSACTION, () => work(manager)), { isolation: options.isolation });
+    const call: WatchedCall = { kind: 'transaction', name: 'a callback of outbox.transaction()', callback: work };
+    return this.context.run((manager) => watchCall(call, () => work(manager)), { isolation: options.isolation });
   }
 
   /**

@@ -3,7 +3,7 @@ import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } 
 import { hasSingleConnection } from './connection/check-out.js';
 import { hasLostConnection } from './connection/connection-state.js';
 import { setDatabaseTimeout } from './connection/database-timeout.js';
-import { dataSourceOf } from './connection/pg-client.js';
+import { dataSourceOf, poolOf } from './connection/pg-client.js';
 import type { FirstStatement } from './connection/send-with-begin.js';
 import { type TransactionClient, transactionClientFor } from './connection/transaction-client.js';
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
@@ -232,6 +232,11 @@ export class TransactionContext {
     if (owner === undefined) {
       throw new NoActiveTransactionError(
         `${caller} was given a value that is not an EntityManager. Pass the manager of the open transaction as the first argument.`,
+      );
+    }
+    if (owner !== this.dataSource && poolOf(owner) !== undefined && poolOf(owner) === poolOf(this.dataSource)) {
+      throw new ForeignDataSourceError(
+        `${caller} was given a manager of a copy of ${this.name}, such as one for a tenant. Open the transaction on the original, and set the tenant in it with set_config().`,
       );
     }
     if (owner !== this.dataSource) {

@@ -96,8 +96,7 @@ export class CallWatch {
       this.transaction.applicationWrites === this.earlierWrites;
     const [, write] = unpaired.find(([, { through }]) => through !== 'other DataSource' || isOnlyElsewhere) ?? [];
     if (write === undefined) return;
-    // A callback has no name, so its event identifies it.
-    const key = call.method ?? (call.kind === 'transaction' ? `${call.name} ${event}` : call.name);
+    const key = call.method ?? (call.callback ? `${event} ${call.callback}` : call.name);
     this.warn(key, separateWriteWarning(call, event, write));
   }
 

@@ -5,6 +5,8 @@ export interface WatchedCall {
   readonly name: string;
   /** Identifies the method, because two classes can have the same name. */
   readonly method?: object;
+  /** The callback of `outbox.transaction()`. It is a new function for each call, so its text identifies it. */
+  readonly callback?: object;
   /** The class of the event that the decorator declares. */
   readonly event?: string;
   /** The decorator has no mapping, so the method's result is the payload. */
