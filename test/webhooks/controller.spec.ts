@@ -14,6 +14,7 @@ import { openPage } from '../dashboard/browser-scene.js';
 import type { DashboardApp } from '../dashboard/dashboard-app.js';
 import { mayLackChromium, startChromium } from '../support/chromium.js';
 import { gate } from '../support/gate.js';
+import { withRestrictedRole } from '../support/restricted-role.js';
 import { POOL_SIZE, startTenantApp } from './tenant-app.js';
 import { InvoicePaid } from './webhook-app.js';
 
@@ -219,7 +220,7 @@ describe("a disabled endpoint's messages", () => {
     });
     expect(await preview({ destination: 'mail' })).not.toHaveProperty('discardWarning');
     const printed = await outboxHere([
-      'dead',
+      'dead-letters',
       'discard',
       '--all',
       '--dry-run',
@@ -229,6 +230,27 @@ describe("a disabled endpoint's messages", () => {
       database.url,
     ]);
     expect(printed.out).toContain("3 of them are messages for a customer's endpoint");
+  });
+
+  it('can be discarded by a role that cannot read the table of destinations', async () => {
+    const { database } = await startWithKeptMessages();
+    await withRestrictedRole(
+      database,
+      (role) => `revoke all on outbox_destination from ${role}`,
+      async (url) => {
+        const printed = await outboxHere([
+          'dead-letters',
+          'discard',
+          '--all',
+          '--yes',
+          '--reason',
+          'test',
+          '--url',
+          url,
+        ]);
+        expect(printed).toMatchObject({ out: expect.stringContaining('4 dead letters discarded.') });
+      },
+    );
   });
 
   it.skipIf(mayLackChromium)('are counted apart in Chromium', { timeout: 120_000 }, async () => {

@@ -1,4 +1,5 @@
 import { SqlClient } from '../../core/database/sql.js';
+import { isInaccessible } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
@@ -62,9 +63,12 @@ export class DestinationService {
     return listDestinations(this.client, this.names);
   }
 
-  /** @internal The destinations whose endpoints belong to customers. */
+  /** @internal The destinations whose endpoints belong to customers. None if the role cannot read them. */
   async listExternal(): Promise<readonly string[]> {
-    const { rows } = await this.client.query(sql.listExternalSql(this.names), []);
+    const { rows } = await this.client.query(sql.listExternalSql(this.names), []).catch((error: unknown) => {
+      if (isInaccessible(error)) return { rows: [] };
+      throw error;
+    });
     return rows.map(({ destination }) => String(destination));
   }
 
