@@ -123,6 +123,16 @@ describe('a notice', () => {
     expect(notices).toHaveLength(1);
   });
 
+  it("is not confused with an application's own event about an endpoint", async () => {
+    const { outbox, emit, query } = await start();
+    await emit('7');
+    await query(`insert into outbox_event (id, aggregatetype, aggregateid, type, payload, headers, destinations)
+      select gen_random_uuid(), 'webhook-endpoint', '1', 'webhook.endpoint-called', '{}', json_build_object('causation-id', id), '{}'
+      from outbox_event`);
+    const erased = await outbox.erase({ aggregateType: 'invoice', aggregateId: '7', includeCaused: true, ...CHANGE });
+    expect(erased).toMatchObject({ events: 2 });
+  });
+
   it("that is outdated makes the guide's listener send no mail", async () => {
     vi.stubEnv('WEBHOOK_KEY', KEY);
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -215,4 +225,14 @@ it.each([
 ])('the response %j is kept as %j', (response, kept) => {
   const requestHeaders = { authorization: 'Bearer sk_live_AbCdEf0123456789' };
   expect(responseText({ responseStart: Buffer.from(response), requestHeaders, durationMs: 1 }, 200)).toBe(kept);
+});
+
+it.each([
+  ['the-message-id', 'unknown the-message-id'],
+  ['a-key-of-the-customer', 'unknown [masked]'],
+])('a response that quotes the header svix-id: %s is kept as %j', (value, kept) => {
+  const requestHeaders = { 'webhook-id': 'the-message-id', 'svix-id': value };
+  expect(responseText({ responseStart: Buffer.from(`unknown ${value}`), requestHeaders, durationMs: 1 }, 200)).toBe(
+    kept,
+  );
 });

@@ -6,8 +6,6 @@ const PUBLIC_HEADERS: readonly string[] = [
   'content-type',
   'user-agent',
   'outbox-attempt',
-  'svix-id',
-  'svix-timestamp',
   'webhook-id',
   'webhook-timestamp',
 ];
@@ -93,7 +91,12 @@ function inLowerCase(text: string): string {
 }
 
 function secretsIn(headers: HttpAttempt['requestHeaders']): Set<string> {
-  const values = Object.entries(headers).flatMap(([name, value]) => (PUBLIC_HEADERS.includes(name) ? [] : value));
+  // A header of Svix is public only as a copy of the standard one. Otherwise the endpoint has set it.
+  const isPublic = (name: string, value: string): boolean => {
+    const standard = name.replace(/^svix-/, 'webhook-');
+    return PUBLIC_HEADERS.includes(standard) && headers[standard] === value;
+  };
+  const values = Object.entries(headers).flatMap(([name, value]) => (isPublic(name, value) ? [] : value));
   const secrets = values.flatMap(withParts).filter(({ length }) => length >= SHORTEST_SECRET);
   return new Set(secrets.flatMap(withEncodings));
 }

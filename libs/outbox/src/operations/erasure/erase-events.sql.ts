@@ -13,7 +13,8 @@ import { allDestinations } from '../backfill/backfill-records.js';
 const IS_RECEIVED = "aggregatetype = 'inbox.' || destinations[1]";
 
 /** A condition. A notice of WebhooksModule names the message whose request led to it, but is only about the endpoint. */
-const IS_NO_NOTICE = "not (aggregatetype = 'webhook-endpoint' and type like 'webhook.endpoint-%')";
+const IS_NO_NOTICE = `not (aggregatetype = 'webhook-endpoint' and type in
+  ('webhook.endpoint-failing', 'webhook.endpoint-recovered', 'webhook.endpoint-disabled', 'webhook.endpoint-changed'))`;
 
 /** The ids of the scheduled and logged events of aggregate $1, $2. Uses the search index, or reads the whole log. Locks no row. */
 export function findEmittedSql(names: OutboxNames): string {
