@@ -154,10 +154,11 @@ it('enable() also paces the messages that wait behind a circuit breaker, and the
   await receiver.close();
   await pay();
   await pay('large');
-  expect((await acme.deliveries(id)).deliveries.map(({ reason }) => reason)).toEqual([
-    undefined,
-    undefined,
-    'connection',
+  const waiting = { state: 'pending', reason: 'connection', failures: [] };
+  expect((await acme.deliveries(id)).deliveries).toMatchObject([
+    waiting,
+    waiting,
+    { failures: [{ reason: 'connection' }] },
   ]);
   await app.get(DestinationService).pause('customer-webhooks', { by: 'test', reason: 'to read the due times' });
   await acme.enable(id, { perSecond: 1 }).then(dispatch);
