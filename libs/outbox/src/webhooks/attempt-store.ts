@@ -94,7 +94,8 @@ export class AttemptStore {
       if (!(await this.tables.areCurrent())) return;
       const omitsResponses = hasResponse && !(await this.mayKeepResponses());
       const json = JSON.stringify(messages, omitsResponses ? withoutResponse : undefined);
-      await this.query(this.appendSql({ hasResponse: hasResponse && !omitsResponses }), [json, this.eventTable]);
+      const sql = this.appendSql({ hasResponse: hasResponse && !omitsResponses });
+      await this.events.awaitedStatements.query(sql, [json, this.eventTable]);
       this.isLosing = false;
     } catch (error) {
       // The privilege may have been revoked.
@@ -107,7 +108,7 @@ export class AttemptStore {
   private async mayKeepResponses(): Promise<boolean> {
     if (this.mayLockEvents !== undefined) return this.mayLockEvents;
     const sql = "select where has_any_column_privilege($1::text, 'update')";
-    this.mayLockEvents = (await this.query(sql, [this.eventTable])).length > 0;
+    this.mayLockEvents = (await this.events.awaitedStatements.query(sql, [this.eventTable])).rows.length > 0;
     if (!this.mayLockEvents)
       this.logger.warn(`responses are not kept. Grant update on ${this.eventTable} to this role, and restart.`);
     return this.mayLockEvents;

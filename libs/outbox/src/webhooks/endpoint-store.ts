@@ -1,6 +1,6 @@
 import type { OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { ConfigurationError } from '../index.js';
+import { ConfigurationError, type EventLogService } from '../index.js';
 import type { KeyRing, SealedHeaders } from './key-ring.js';
 import { isTestMessage, MESSAGE_PREFIX } from './webhook-events.js';
 import type { WebhookTables } from './webhook-tables.js';
@@ -64,6 +64,7 @@ export class EndpointStore implements OnModuleInit {
     private readonly dataSource: DataSource,
     private readonly keys: KeyRing,
     private readonly tables: WebhookTables,
+    private readonly events: EventLogService,
   ) {
     this.table = tables.endpoints;
   }
@@ -77,8 +78,12 @@ export class EndpointStore implements OnModuleInit {
     return this.select('id = any ($1::uuid[])', [ids]);
   }
 
+  async find(id: string): Promise<StoredEndpoint | undefined> {
+    return (await this.selectForCaller('id = $1', [id]))[0];
+  }
+
   ofTenant(tenant: string): Promise<StoredEndpoint[]> {
-    return this.select('tenant = $1 order by created_at, id', [tenant]);
+    return this.selectForCaller('tenant = $1 order by created_at, id', [tenant]);
   }
 
   /** Oldest first. */
@@ -212,9 +217,19 @@ export class EndpointStore implements OnModuleInit {
     );
   }
 
+  /** Without an ambient transaction, the caller may still hold a connection, as in `dataSource.transaction()`. */
+  private async selectForCaller(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {
+    if (this.dataSource.manager.queryRunner !== undefined) return this.select(condition, values);
+    const { rows } = await this.events.statements.query(this.selectSql(condition), values);
+    return rows.map(({ stored }) => parseRow({ stored: String(stored) }));
+  }
+
   private async select(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {
-    const rows = await this.dataSource.query(`select ${STORED} from ${this.table} e where ${condition}`, values);
-    return rows.map(parseRow);
+    return (await this.dataSource.query(this.selectSql(condition), values)).map(parseRow);
+  }
+
+  private selectSql(condition: string): string {
+    return `select ${STORED} from ${this.table} e where ${condition}`;
   }
 
   private async update(change: string, values: unknown[]): Promise<StoredEndpoint | undefined> {

@@ -141,19 +141,17 @@ export class TenantWebhooks {
     const secret = fields.secret === undefined ? newSecret() : checkSecret(fields.secret);
     const url = await sender.checkUrl(fields.url);
     const id = randomUUID();
-    const insert = (): Promise<void> => {
+    const insert = async (): Promise<WebhookEndpoint & { readonly secret: string }> => {
       const endpoint = { id, tenant: this.tenant, url, types, description };
-      return store.insert(endpoint, { sealed: keys.seal(secret, id) }, headers && keys.sealHeaders(headers, id));
+      await store.insert(endpoint, { sealed: keys.seal(secret, id) }, headers && keys.sealHeaders(headers, id));
+      return { ...(await this.get(id)), secret };
     };
-    if (limit === undefined) await insert();
-    else {
-      await outbox.transaction(async () => {
-        if ((await store.lockAndCount(this.tenant)) >= limit)
-          reject(`The limit of ${limit} endpoints is reached. Delete one first.`);
-        await insert();
-      });
-    }
-    return { ...(await this.get(id)), secret };
+    if (limit === undefined) return insert();
+    return outbox.transaction(async () => {
+      if ((await store.lockAndCount(this.tenant)) >= limit)
+        reject(`The limit of ${limit} endpoints is reached. Delete one first.`);
+      return insert();
+    });
   }
 
   /** Returns the endpoints, oldest first. */
@@ -163,7 +161,7 @@ export class TenantWebhooks {
 
   /** Returns one endpoint. */
   async get(id: string): Promise<WebhookEndpoint> {
-    const [stored] = isUuid(id) ? await this.services.store.byIds([id]) : [];
+    const stored = isUuid(id) ? await this.services.store.find(id) : undefined;
     if (stored?.endpoint.tenant !== this.tenant) throw new WebhookNotFoundError('endpoint');
     return stored.endpoint;
   }

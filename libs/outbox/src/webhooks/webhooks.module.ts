@@ -97,7 +97,7 @@ function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServ
       const keys = new KeyRing(options?.keys);
       checkOptions(options);
       const tables = new WebhookTables(dataSource, options, events.table);
-      const store = new EndpointStore(dataSource, keys, tables);
+      const store = new EndpointStore(dataSource, keys, tables, events);
       const attempts = new AttemptStore(events, tables);
       const monitor = new EndpointMonitor(store, outbox, options.disableAfterMs);
       return {

@@ -1,4 +1,5 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
+import type { ReserveUse } from '../transaction/connection/check-out.js';
 import { destroyedError, onDestroy } from '../transaction/connection/on-destroy.js';
 import { clientBeside, clientOf, poolOf } from '../transaction/connection/pg-client.js';
 import { withConnection } from '../transaction/owned-transaction.js';
@@ -10,6 +11,7 @@ export class DataSourceClient implements SqlClient {
     private readonly dataSource: DataSource,
     /** Lets a statement wait for a lock longer than the database timeout. */
     private readonly lockLimitMs = 0,
+    private readonly reserveUse?: ReserveUse,
   ) {}
 
   async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
@@ -17,6 +19,7 @@ export class DataSourceClient implements SqlClient {
       this.dataSource,
       (runner) => this.dataSource.query(text, [...values], runner),
       this.lockLimitMs,
+      this.reserveUse,
     );
     return { rows: rowsOf(raw) };
   }

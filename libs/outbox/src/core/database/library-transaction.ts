@@ -19,7 +19,7 @@ export function inLibraryTransaction<T>(dataSource: DataSource, work: (client: S
             rows: rowsOf(await withDefaultTypes(manager.queryRunner, () => manager.query(text, [...values]))),
           }),
         }),
-      { mayUseReserve: true },
+      { reserveUse: 'in-transaction' },
     ),
   );
 }

@@ -3,7 +3,7 @@ import { ConnectionError } from '../support/errors.js';
 import { untilAborted } from '../support/timing.js';
 import { runAfterRelease } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
-import { checkOut, runExclusively } from './connection/check-out.js';
+import { checkOut, type ReserveUse, runExclusively } from './connection/check-out.js';
 import { ConnectionState } from './connection/connection-state.js';
 import { NO_LIMIT, startWatchdog, withWatchdog } from './connection/connection-watchdog.js';
 import { withDefaultTypes } from './connection/default-types.js';
@@ -26,7 +26,7 @@ interface OwnTransactionOptions {
   /** Ends the wait for the callbacks that follow the commit. */
   readonly signal?: AbortSignal | undefined;
   /** See checkOut. */
-  readonly mayUseReserve?: boolean;
+  readonly reserveUse?: ReserveUse;
 }
 
 /**
@@ -56,12 +56,12 @@ export async function runOwnTransaction<T>(
 async function open(
   dataSource: DataSource,
   isolation: IsolationLevel | undefined,
-  { firstStatement: first, mayUseReserve }: OwnTransactionOptions,
+  { firstStatement: first, reserveUse }: OwnTransactionOptions,
 ): Promise<Scope> {
   const runner = await checkOut(dataSource, {
     begin: (fresh) => begin(fresh, isolation, first),
     hasOtherDeadline: () => holdsConnection(dataSource),
-    mayUseReserve,
+    reserveUse,
   });
   const root = trackTransaction(dataSource, runner, { isOwned: true });
   if (first?.result !== undefined) root.savepoint.noteWrite();
@@ -130,10 +130,11 @@ export function withConnection<T>(
   dataSource: DataSource,
   work: (runner: QueryRunner) => Promise<T>,
   lockLimitMs = 0,
+  reserveUse: ReserveUse = 'in-transaction',
 ): Promise<T> {
   const lend = (): Promise<T> =>
     outsideTransaction(async () => {
-      const runner = await checkOut(dataSource, { mayUseReserve: true });
+      const runner = await checkOut(dataSource, { reserveUse });
       try {
         return await withWatchdog(runner, () => withDefaultTypes(runner, () => work(runner)), lockLimitMs);
       } finally {

@@ -67,6 +67,8 @@ export class EventLogService {
   readonly table: string;
   /** @internal Runs single statements outside the caller's transaction, for the tables of WebhooksModule. */
   readonly statements: SqlClient;
+  /** @internal Like `statements`, for background work that a transaction may wait for. It never waits for an exhausted pool. */
+  readonly awaitedStatements: SqlClient;
   private readonly client: SqlClient;
   private readonly searches: EventSearch;
 
@@ -79,6 +81,7 @@ export class EventLogService {
   ) {
     this.table = names.event;
     this.statements = new DataSourceClient(dataSource);
+    this.awaitedStatements = new DataSourceClient(dataSource, 0, 'always');
     this.client = withoutJit(dataSource);
     this.searches = new EventSearch(dataSource, names, index);
   }

@@ -19,13 +19,16 @@ interface Progress {
   standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
 }
 
+/** `always` is for background work that code inside a transaction may wait for. */
+export type ReserveUse = 'in-transaction' | 'always';
+
 interface CheckOutOptions {
   /** Runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails. */
   readonly begin?: (runner: QueryRunner) => Promise<void>;
   /** Suspends the deadline for the pool while it returns true. */
   readonly hasOtherDeadline?: () => boolean;
-  /** For the library's own statements. Code that is inside a transaction then does not wait for an exhausted pool. */
-  readonly mayUseReserve?: boolean | undefined;
+  /** For the library's own statements: when they use the reserve instead of waiting for an exhausted pool. Default: never. */
+  readonly reserveUse?: ReserveUse | undefined;
 }
 
 const checkOuts = new WeakMap<PgPool, Progress>();
@@ -38,12 +41,11 @@ const checkOuts = new WeakMap<PgPool, Progress>();
  */
 export async function checkOut(
   dataSource: DataSource,
-  { begin, hasOtherDeadline = () => false, mayUseReserve }: CheckOutOptions = {},
+  { begin, hasOtherDeadline = () => false, reserveUse }: CheckOutOptions = {},
 ): Promise<QueryRunner> {
   const pool = poolOf(dataSource);
   for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
-    const reserved =
-      mayUseReserve && needsReserve(dataSource, pool) ? await connectToReserve(dataSource, pool) : undefined;
+    const reserved = needsReserve(dataSource, pool, reserveUse) ? await connectToReserve(dataSource, pool) : undefined;
     const runner = reserved ?? dataSource.createQueryRunner();
     if (pool !== undefined && !reserved) await connect(runner, pool, databaseTimeoutMs(dataSource), hasOtherDeadline);
     const watchdog = startWatchdog(runner);
@@ -61,8 +63,9 @@ export async function checkOut(
   }
 }
 
-function needsReserve(dataSource: DataSource, pool: PgPool | undefined): pool is PgPool {
-  return pool !== undefined && isExhausted(pool) && enclosingEntries().some((entry) => entry.dataSource === dataSource);
+function needsReserve(dataSource: DataSource, pool: PgPool | undefined, use: ReserveUse | undefined): pool is PgPool {
+  if (use === undefined || pool === undefined || !isExhausted(pool)) return false;
+  return use === 'always' || enclosingEntries().some((entry) => entry.dataSource === dataSource);
 }
 
 /** Undefined if the server allows no further connection. The application's pool may still free one. */

@@ -1,6 +1,6 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { onDestroy } from './on-destroy.js';
-import type { PgClient, PgPool } from './pg-client.js';
+import { clientOf, type PgClient, type PgPool } from './pg-client.js';
 
 // A call holds a connection, and the library's own statements in it need a second one, because they must not see the call's
 // rows, role or settings. If all calls waited for that in the application's pool, none would ever free a connection.
@@ -45,10 +45,11 @@ export function reserveOf(dataSource: DataSource, pool: PgPool): PgPool {
   return reserve;
 }
 
-/** A runner that connects to `pool`. The DataSource and its driver create it, so patches that set a role still run. */
+/** A runner that connects to `pool`. The DataSource creates it as usual, so patches that set a role still run. */
 export function createRunnerOn(dataSource: DataSource, pool: PgPool): QueryRunner {
-  const driver = Object.create(dataSource.driver, { master: { value: pool } });
-  const runner: QueryRunner = Object.create(dataSource, { driver: { value: driver } }).createQueryRunner();
-  dataSource.createEntityManager(runner); // sets runner.manager
-  return runner;
+  const runner = dataSource.createQueryRunner();
+  // Test libraries return one connected runner to every caller.
+  if (clientOf(runner) !== undefined) return runner;
+  const driver = Object.create(Reflect.get(runner, 'driver') ?? dataSource.driver, { master: { value: pool } });
+  return Object.assign(runner, { driver });
 }
