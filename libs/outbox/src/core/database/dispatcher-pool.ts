@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
+import { destroyedError, onDestroy } from '../support/on-destroy.js';
 import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
-import { destroyedError, onDestroy } from '../transaction/connection/on-destroy.js';
 import { poolOf } from '../transaction/connection/pg-client.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';

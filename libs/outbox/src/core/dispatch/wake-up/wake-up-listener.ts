@@ -6,8 +6,8 @@ import type { SqlClient } from '../../database/sql.js';
 import { quoteIdentifier } from '../../database/table-names.js';
 import { notifyDestinations, probeChannel } from '../../database/wake-up-channel.js';
 import { ConnectionError } from '../../support/errors.js';
+import { destroyedError, onDestroy } from '../../support/on-destroy.js';
 import { type Random, resolvesWithin, systemRandom, waitFor, within } from '../../support/timing.js';
-import { destroyedError, onDestroy } from '../../transaction/connection/on-destroy.js';
 
 export interface WakeUpListenerEvents {
   /** Receives a notification's payload, or undefined after connecting, when notifications may have been missed. */

@@ -1,5 +1,5 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { onDestroy } from './on-destroy.js';
+import { onDestroy } from '../../support/on-destroy.js';
 import { clientOf, type PgClient, type PgPool } from './pg-client.js';
 
 // A call holds a connection, and the library's own statements in it need a second one, because they must not see the call's

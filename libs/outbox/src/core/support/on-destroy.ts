@@ -1,7 +1,6 @@
 import type { DataSource, Driver } from 'typeorm';
-import { ConnectionError } from '../../support/errors.js';
-import { wrapMethod } from '../../support/wrap-method.js';
-import { poolOf } from './pg-client.js';
+import { ConnectionError } from './errors.js';
+import { wrapMethod } from './wrap-method.js';
 
 type Close = () => unknown;
 
@@ -29,7 +28,8 @@ function wrapDisconnect(dataSource: DataSource): Set<Close> {
   wrapMethod(driver, 'disconnect', async (disconnect, self, args) => {
     const result = await disconnect.apply(self, args);
     // A copy of the driver may have closed a pool of its own.
-    if (poolOf(dataSource)?.ending !== false) await Promise.allSettled([...closers].map((close) => close()));
+    const pool: { readonly ending?: boolean } | undefined = Reflect.get(dataSource.driver, 'master');
+    if (pool?.ending !== false) await Promise.allSettled([...closers].map((close) => close()));
     return result;
   });
   registered.set(driver, closers);
