@@ -170,6 +170,7 @@ describe('http.timeoutMs', () => {
     [{}, 3000, 20_000, 30_000],
     [{}, 30_000, 35_000, 40_000],
     [{ leaseMs: 120_000 }, 30_000, 35_000, 120_000],
+    [{ leaseMs: 15_000, publishTimeoutMs: undefined }, undefined, 10_000, 15_000],
     [{ leaseMs: 30_000 }, 30_000, 25_000, 30_000],
     [{ publishTimeoutMs: 25_000 }, 30_000, 25_000, 30_000],
     [{ publishTimeoutMs: 60_000 }, undefined, 60_000, 65_000],

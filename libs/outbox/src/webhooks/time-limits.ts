@@ -5,6 +5,8 @@ export const REQUEST_TIMEOUT_MS = 15_000;
 /** What an attempt may take beyond its request, and a lease beyond an attempt. */
 const MARGIN_MS = 5000;
 const PUBLISH_TIMEOUT_MS = REQUEST_TIMEOUT_MS + MARGIN_MS;
+/** The default of any other destination. */
+const SHORT_PUBLISH_TIMEOUT_MS = 10_000;
 const LEASE_MS = 30_000;
 const LONGEST_LEASE_MS = 86_400_000;
 
@@ -17,7 +19,9 @@ type Limits = Required<Pick<DestinationSettings, 'publishTimeoutMs' | 'leaseMs'>
  */
 export function limitsFor({ publishTimeoutMs, leaseMs }: DestinationSettings = {}, requestMs?: number): Limits {
   const wantedMs = Math.min((requestMs ?? 0) + MARGIN_MS, (leaseMs ?? LONGEST_LEASE_MS) - MARGIN_MS);
-  const publishMs = publishTimeoutMs ?? Math.max(PUBLISH_TIMEOUT_MS, wantedMs);
+  const isShortLease = leaseMs !== undefined && leaseMs <= PUBLISH_TIMEOUT_MS;
+  const publishMs =
+    publishTimeoutMs ?? (isShortLease ? SHORT_PUBLISH_TIMEOUT_MS : Math.max(PUBLISH_TIMEOUT_MS, wantedMs));
   if (requestMs !== undefined && publishMs < requestMs) {
     const limit = publishTimeoutMs === undefined ? 'leaseMs' : 'publishTimeoutMs';
     new Logger('Webhooks').warn(
