@@ -31,7 +31,7 @@ import { type ResolvedOptions, resolveOptions } from './core/config/resolved-opt
 import { describeDataSource, nameOfToken, outboxToken } from './core/config/tokens.js';
 import { DataSourceClient } from './core/database/application-clients.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
-import { ownTables } from './core/database/table-ownership.js';
+import { TableOwnership } from './core/database/table-ownership.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 import { markExternalSql } from './core/dispatch/queue/destinations.sql.js';
 import { ShutdownHooksCheck } from './core/dispatch/shutdown-hooks-check.js';
@@ -234,7 +234,7 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
   const provide = providerFrom<ReturnType<typeof createInternals>>(INTERNALS);
   const fromOptions = providerFrom<ResolvedOptions>(OPTIONS);
   const service = outboxToken(OutboxService, dataSource);
-  const globalName = isGlobal ? describeDataSource(dataSource) : undefined;
+  const dataSourceName = describeDataSource(dataSource);
   return [
     withOptions,
     dataSourceAlias(DATA_SOURCE, dataSource),
@@ -246,9 +246,12 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     provide(EMITTED, ({ emitted }) => emitted),
     provide(
       OutboxStarter,
-      ({ dataSource, names, options }, inbox: ListenerInbox | false) =>
-        new OutboxStarter(dataSource, names, options, inbox, globalName),
-      [ListenerInbox],
+      ({ dataSource, names, options }, inbox: ListenerInbox | false, modules: ModulesContainer) => {
+        // A second global outbox for the DataSource would make injection ambiguous.
+        const owned = isGlobal ? [names.event, dataSourceName] : [names.event];
+        return new OutboxStarter(dataSource, names, options, inbox, new TableOwnership(modules, dataSource, owned));
+      },
+      [ListenerInbox, ModulesContainer],
     ),
     fromOptions(ShutdownHooksCheck, (options) => new ShutdownHooksCheck(options)),
     fromOptions(
@@ -349,21 +352,16 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
 
 /** Checks the schema at startup, and keeps a second OutboxModule from using the same tables until shutdown. */
 class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
-  private readonly releases: readonly (() => void)[];
-
   constructor(
     private readonly dataSource: DataSource,
     private readonly names: OutboxNames,
     private readonly options: ResolvedOptions,
     private readonly inbox: ListenerInbox | false,
-    /** The DataSource's name if the module is global. A second global outbox for it would make injection ambiguous. */
-    globalName: string | undefined,
-  ) {
-    const owned = [names.event, ...(globalName === undefined ? [] : [globalName])];
-    this.releases = owned.map((what) => ownTables(dataSource, 'OutboxModule', what));
-  }
+    private readonly ownership: TableOwnership,
+  ) {}
 
   async onModuleInit(): Promise<void> {
+    this.ownership.acquire();
     await ensureSchema(this.dataSource, outboxComponent(this.names), this.options.migrate);
     await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
     await warnOfWalOnly(this.dataSource, this.names, this.options);
@@ -373,7 +371,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
   }
 
   onApplicationShutdown(): void {
-    for (const release of this.releases) release();
+    this.ownership.release();
   }
 
   /** Only reports read this data, so a failure must not prevent startup. The startup checks name its likely causes. */
