@@ -45,7 +45,8 @@ import { RequestReceiver } from './core/inbox/nest/inbox.guard.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
 import { warnAboutIdleListeners } from './core/listeners/listener-explorer.js';
 import { InheritedOptions } from './core/listeners/listener-inbox-options.js';
-import { ensureSchema } from './core/schema/migrate.js';
+import type { OutdatedTables } from './core/schema/outdated-tables.js';
+import { OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
 import { systemRandom } from './core/support/timing.js';
 import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
@@ -89,7 +90,13 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
       (definition, { isGlobal, dataSource }) => ({
         ...definition,
         global: isGlobal,
-        imports: [...(definition.imports ?? []), DiscoveryModule, CrashGuardModule, ...SHUTDOWN_MODULES],
+        imports: [
+          ...(definition.imports ?? []),
+          DiscoveryModule,
+          CrashGuardModule,
+          OutboxStartupModule,
+          ...SHUTDOWN_MODULES,
+        ],
         providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource)],
         exports: [
           InboxService,
@@ -178,7 +185,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         new InboxHandlers(discovery, { ...services, service }, dataSource, database.table),
       [DiscoveryService, service],
     ),
-    provide(InboxStarter, createStarter, [InboxHandlers]),
+    provide(InboxStarter, createStarter, [InboxHandlers, SchemaStartup]),
     provide(MAX_BODY_BYTES, ({ options }) => options.maxBodyBytes),
     provide(
       RequestReceiver,
@@ -256,10 +263,14 @@ export function createListeners(
 }
 
 /** Attaches the inbox to the broker servers, which can start before any lifecycle hook. */
-async function createStarter(internals: Internals, handlers: InboxHandlers): Promise<InboxStarter> {
+async function createStarter(
+  internals: Internals,
+  handlers: InboxHandlers,
+  startup: SchemaStartup,
+): Promise<InboxStarter> {
   attachToGolevelup(internals.creator, handlers);
   await superviseServers(internals.modules, handlers, ADAPTERS);
-  return new InboxStarter(internals, handlers);
+  return new InboxStarter(internals, handlers, startup);
 }
 
 function queuesOf(modules: ModulesContainer): EventQueue[] {
@@ -274,6 +285,7 @@ class InboxStarter implements OnModuleInit {
   constructor(
     private readonly internals: Internals,
     private readonly handlers: InboxHandlers,
+    private readonly startup: SchemaStartup,
   ) {
     this.rawBodies = new RawBodyWatch(internals.host);
   }
@@ -307,13 +319,24 @@ class InboxStarter implements OnModuleInit {
     await refuseUnsafeServers(modules, subscribed, ADAPTERS);
     refuseUnsafeSubscribers(modules, subscribed);
 
-    await prepareTables(this.internals);
+    await prepareTables(this.internals, this.startup, 'InboxModule');
   }
 }
 
 /** Verifies or migrates the inbox's tables, and runs their startup checks. */
-export async function prepareTables({ options, inherited, dataSource, database }: Internals): Promise<void> {
-  await ensureSchema(dataSource, database.component, inherited.migrate ?? options.migrate);
-  if (database.recovery !== undefined) await repairAtStart(database.recovery);
-  await checkInboxAtStart(examinedAt(dataSource, undefined, examinedInbox(database, options)));
+export function prepareTables(
+  { options, inherited, dataSource, database }: Internals,
+  startup: SchemaStartup,
+  moduleName: OutdatedTables['moduleName'],
+): Promise<void> {
+  return startup.prepare({
+    dataSource,
+    component: database.component,
+    mode: inherited.migrate ?? options.migrate,
+    moduleName,
+    async proceed() {
+      if (database.recovery !== undefined) await repairAtStart(database.recovery);
+      await checkInboxAtStart(examinedAt(dataSource, undefined, examinedInbox(database, options)));
+    },
+  });
 }

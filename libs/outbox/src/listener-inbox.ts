@@ -15,6 +15,7 @@ import {
   type ListenerInboxOptions,
 } from './core/listeners/listener-inbox-options.js';
 import { resolveInboxNames } from './core/schema/inbox-schema.js';
+import type { SchemaStartup } from './core/schema/schema-startup.js';
 import { ConfigurationError } from './core/support/errors.js';
 import { ShutdownOrder } from './core/support/shutdown.js';
 import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
@@ -34,7 +35,7 @@ export class ListenerInbox {
   ) {}
 
   /** Checks the handlers and the schema. @throws ConfigurationError, SchemaVersionError, DatabaseUnreachableError */
-  async start(): Promise<void> {
+  async start(startup: SchemaStartup): Promise<void> {
     this.handlers.register();
     const { all, inbox } = this.handlers;
     const external = all.find(({ method }) => method.isRoute || method.subscription !== undefined);
@@ -45,7 +46,7 @@ export class ListenerInbox {
     }
     this.refuseMovedListeners();
     inbox.telemetry.beginAtZero([...new Set(all.map(({ handler }) => handler.consumer))]);
-    await prepareTables(this.internals);
+    await prepareTables(this.internals, startup, 'OutboxModule');
   }
 
   /** A listener that names no DataSource leaves this inbox as soon as the default DataSource gets one. */

@@ -50,8 +50,8 @@ import {
   prunedListeners,
 } from './core/listeners/listener-inbox-options.js';
 import { InProcessTransport } from './core/listeners/transport/in-process-transport.js';
-import { ensureSchema } from './core/schema/migrate.js';
 import { outboxComponent } from './core/schema/outbox-schema.js';
+import { OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
 import { Signal } from './core/support/background.js';
 import { describeError, logLine } from './core/support/log-text.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
@@ -179,7 +179,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
       (definition, { isGlobal, dataSource }) => ({
         ...definition,
         global: isGlobal ?? true,
-        imports: [...(definition.imports ?? []), DiscoveryModule, ...SHUTDOWN_MODULES],
+        imports: [...(definition.imports ?? []), DiscoveryModule, OutboxStartupModule, ...SHUTDOWN_MODULES],
         providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource, isGlobal ?? true)],
         exports: EXPORTED.map((service) => outboxToken<unknown>(service, dataSource)),
       }),
@@ -246,12 +246,24 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     provide(EMITTED, ({ emitted }) => emitted),
     provide(
       OutboxStarter,
-      ({ dataSource, names, options }, inbox: ListenerInbox | false, modules: ModulesContainer) => {
+      (
+        { dataSource, names, options },
+        inbox: ListenerInbox | false,
+        modules: ModulesContainer,
+        startup: SchemaStartup,
+      ) => {
         // A second global outbox for the DataSource would make injection ambiguous.
         const owned = isGlobal ? [names.event, dataSourceName] : [names.event];
-        return new OutboxStarter(dataSource, names, options, inbox, new TableOwnership(modules, dataSource, owned));
+        return new OutboxStarter(
+          dataSource,
+          names,
+          options,
+          inbox,
+          new TableOwnership(modules, dataSource, owned),
+          startup,
+        );
       },
-      [ListenerInbox, ModulesContainer],
+      [ListenerInbox, ModulesContainer, SchemaStartup],
     ),
     fromOptions(ShutdownHooksCheck, (options) => new ShutdownHooksCheck(options)),
     fromOptions(
@@ -358,20 +370,30 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     private readonly options: ResolvedOptions,
     private readonly inbox: ListenerInbox | false,
     private readonly ownership: TableOwnership,
+    private readonly startup: SchemaStartup,
   ) {}
 
   async onModuleInit(): Promise<void> {
     this.ownership.acquire();
-    await ensureSchema(this.dataSource, outboxComponent(this.names), this.options.migrate);
-    await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
-    await warnOfWalOnly(this.dataSource, this.names, this.options);
-    if (this.options.dispatcher.enabled) await this.recordDestinations();
-    await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
-    if (this.inbox) await this.inbox.start();
+    await this.startup.prepare({
+      dataSource: this.dataSource,
+      component: outboxComponent(this.names),
+      mode: this.options.migrate,
+      moduleName: 'OutboxModule',
+      proceed: () => this.checkTables(),
+    });
+    if (this.inbox) await this.inbox.start(this.startup);
   }
 
   onApplicationShutdown(): void {
     this.ownership.release();
+  }
+
+  private async checkTables(): Promise<void> {
+    await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
+    await warnOfWalOnly(this.dataSource, this.names, this.options);
+    if (this.options.dispatcher.enabled) await this.recordDestinations();
+    await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
   }
 
   /** Only reports read this data, so a failure must not prevent startup. The startup checks name its likely causes. */

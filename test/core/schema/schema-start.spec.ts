@@ -30,12 +30,14 @@ describe('application startup', () => {
       compatibleFrom,
     ]);
 
-  const COMMAND = `Add ...outboxMigrations() to the migrations of the DataSource and run \`npx typeorm migration:run -d <your data source file>\`, or set migrate: 'auto' for development.`;
+  const COMMAND =
+    'add ...outboxMigrations() to the migrations of the DataSource and run `npx typeorm migration:run -d <your data source file>`.';
 
   it('reports missing tables in one message, with the command that creates them', async () => {
     const started = startWith('verify');
     await expect(started).rejects.toThrow(SchemaVersionError);
-    await expect(started).rejects.toThrow(`the outbox tables in schema "public" are missing. ${COMMAND}`);
+    await expect(started).rejects.toThrow('the outbox tables in schema "public" are missing.');
+    await expect(started).rejects.toThrow(COMMAND);
     expect(await database.query(`select to_regclass('outbox_event') as event`)).toEqual([{ event: null }]);
   });
 

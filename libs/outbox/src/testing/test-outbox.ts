@@ -5,6 +5,7 @@ import { DataSourceClient } from '../core/database/application-clients.js';
 import { OUTBOX_NAMES, type OutboxNames } from '../core/database/table-names.js';
 import { OutboxDispatcher } from '../core/dispatch/outbox-dispatcher.js';
 import { OutboxService } from '../core/emit/outbox.service.js';
+import { SchemaStartup } from '../core/schema/schema-startup.js';
 import { ConfigurationError } from '../core/support/errors.js';
 import { wholeNumber } from '../core/support/options.js';
 import { PostgresTestStore } from './test-store.js';
@@ -36,13 +37,16 @@ export async function rollBackAfter<T>(
 
 /**
  * Deletes all events, scheduled events, dedupe keys, deliveries, dead letters and the audit log. Use it between tests
- * that commit. Call it while nothing is being dispatched.
+ * that commit. Call it while nothing is being dispatched. After `synchronize(true)`, it creates the tables of the outbox
+ * and the inbox again.
  *
  * @returns the number of deleted events.
  * @throws ConfigurationError when the application has no outbox in that DataSource.
  */
 export async function clearOutbox(app: INestApplicationContext, choice: OutboxChoice = {}): Promise<number> {
-  return outboxOf(app, choice).store.clear();
+  const { dataSource, store } = outboxOf(app, choice);
+  await app.get(SchemaStartup, { strict: false }).restoreDropped(dataSource);
+  return store.clear();
 }
 
 /**

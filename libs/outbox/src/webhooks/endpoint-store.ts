@@ -1,4 +1,4 @@
-import type { OnModuleInit } from '@nestjs/common';
+import type { OnApplicationBootstrap, OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { ConfigurationError, type EventLogService } from '../index.js';
 import type { KeyRing, SealedHeaders } from './key-ring.js';
@@ -57,8 +57,9 @@ export interface Subscriber extends Pick<WebhookEndpoint, 'id' | 'tenant' | 'typ
 const STORED = "json_strip_nulls(json_build_object('row', e, 'now', clock_timestamp()))::text as stored";
 
 /** The table of endpoints. Its statements join the ambient transaction, and find rows by id or by tenant. */
-export class EndpointStore implements OnModuleInit {
+export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   private readonly table: string;
+  private isPrepared = false;
 
   constructor(
     private readonly dataSource: DataSource,
@@ -70,8 +71,17 @@ export class EndpointStore implements OnModuleInit {
   }
 
   async onModuleInit(): Promise<void> {
+    if (await this.tables.canPrepare()) await this.prepare();
+  }
+
+  async onApplicationBootstrap(): Promise<void> {
+    if (!this.isPrepared) await this.prepare();
+  }
+
+  private async prepare(): Promise<void> {
     await this.tables.prepare();
     await this.checkKeys();
+    this.isPrepared = true;
   }
 
   byIds(ids: readonly string[]): Promise<StoredEndpoint[]> {

@@ -50,6 +50,14 @@ export class WebhookTables {
     this.attempts = attemptTable(options);
   }
 
+  /** False while the connection or the table is missing, which another `onModuleInit` hook may still change. */
+  async canPrepare(): Promise<boolean> {
+    if (!this.dataSource.isInitialized) return false;
+    if (this.options.migrate === 'auto') return true;
+    await this.check();
+    return this.state !== 'missing';
+  }
+
   /** @throws ConfigurationError if there is no table of endpoints. */
   async prepare(): Promise<void> {
     await this.check();

@@ -7,7 +7,6 @@ import { NO_LIMIT } from '../transaction/connection/connection-watchdog.js';
 import { runOwnTransaction, withConnection } from '../transaction/owned-transaction.js';
 import { buildConcurrently, unfinishedAmong } from './build-index.js';
 import {
-  hasDefaultNames,
   latestVersion,
   type Queryable,
   type SchemaComponent,
@@ -23,20 +22,21 @@ import { type MigrationLog, MigrationWait, type Settings, warnInNestLog } from '
 import { type IndexBuild, indexBuildsOf, namesUsedBy, statementsWithout, tablesCreatedBy } from './step-plan.js';
 
 /**
- * Makes sure, while the application starts, that the tables are those that this version of the library needs.
+ * Checks at startup that the tables are those that this version of the library needs, after migrating them if `mode` says so.
  *
  * Newer tables are accepted if they are marked as compatible: in a rolling deployment, or after a downgrade, old code
  * meets new tables.
  *
- * @throws SchemaVersionError if the version is wrong and `mode` does not allow a migration.
+ * @returns the version of the tables, if it is too low and `mode` does not allow a migration.
+ * @throws SchemaVersionError if the tables are too new.
  * @throws DatabaseUnreachableError when the database does not respond.
  */
-export async function ensureSchema(
+export async function findOutdatedVersion(
   dataSource: DataSource,
   component: SchemaComponent,
   mode: MigrateMode,
-): Promise<void> {
-  if (mode === 'off') return;
+): Promise<number | undefined> {
+  if (mode === 'off') return undefined;
   const needed = latestVersion(component);
   const found = await reachable(() => readVersion(dataSource, component));
   if (found.version > needed) {
@@ -48,10 +48,11 @@ export async function ensureSchema(
         needed,
       }),
     );
-    return;
+    return undefined;
   }
-  if (mode === 'auto') return migrate(dataSource, component);
-  if (found.version < needed) throw olderThanLibrary(component, found.version, needed);
+  if (mode === 'verify') return found.version < needed ? found.version : undefined;
+  await migrate(dataSource, component);
+  return undefined;
 }
 
 /** Migrates to the latest version, with one transaction per step. Several processes can run it concurrently. */
@@ -94,16 +95,6 @@ async function reachable<T>(ask: () => Promise<T>): Promise<T> {
       error,
     );
   }
-}
-
-function olderThanLibrary(component: SchemaComponent, found: number, needed: number): SchemaVersionError {
-  const state = found === 0 ? 'are missing' : `have version ${found}, this library needs ${needed}`;
-  const generator = component.name === 'outbox' ? 'outboxMigrations' : 'inboxMigrations';
-  const names = component.name === 'outbox' ? '{ schema, tables }' : '{ schema, table }';
-  const options = hasDefaultNames(component) ? '' : ` with the same ${names}`;
-  return new SchemaVersionError(
-    `the ${component.name} tables in schema ${component.schema} ${state}. Add ...${generator}()${options} to the migrations of the DataSource and run \`npx typeorm migration:run -d <your data source file>\`, or set migrate: 'auto' for development.`,
-  );
 }
 
 function newerThanLibrary(component: SchemaComponent, found: number, needed: number): SchemaVersionError {

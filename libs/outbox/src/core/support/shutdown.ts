@@ -66,7 +66,7 @@ class OutboxShutdownNest10Module implements OnModuleDestroy {
 export const SHUTDOWN_MODULES: readonly Type[] = [OutboxShutdownModule, OutboxShutdownNest10Module];
 
 /** Nest computes the distances before it creates providers, and sorts the modules afterwards. */
-function setDistance(modules: ModulesContainer, type: Type, distance: number): void {
+export function setDistance(modules: ModulesContainer, type: Type, distance: number): void {
   for (const module of modules.values()) {
     if (module.metatype === type) module.distance = distance;
   }

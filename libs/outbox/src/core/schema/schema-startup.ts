@@ -1,0 +1,81 @@
+import { Inject, Module, type OnModuleInit } from '@nestjs/common';
+import { ModulesContainer } from '@nestjs/core';
+import type { DataSource } from 'typeorm';
+import type { MigrateMode } from '../config/module-options.js';
+import { ConfigurationError } from '../support/errors.js';
+import { setDistance } from '../support/shutdown.js';
+import type { SchemaComponent } from './component.js';
+import { findOutdatedVersion, migrate } from './migrate.js';
+import { type OutdatedTables, outdatedTablesError } from './outdated-tables.js';
+
+interface NeededTables extends Omit<OutdatedTables, 'version'> {
+  readonly mode: MigrateMode;
+  /** The rest of the module's startup, which uses the tables. */
+  proceed(): Promise<void>;
+}
+
+/**
+ * Checks the tables of one application at startup. If they or the connection are missing, it checks again after all
+ * `onModuleInit` hooks, because one of those may run the migrations.
+ */
+export class SchemaStartup {
+  private readonly needed: NeededTables[] = [];
+  private readonly postponed: NeededTables[] = [];
+  private haveHooksEnded = false;
+
+  /** @throws SchemaVersionError, DatabaseUnreachableError */
+  async prepare(tables: NeededTables): Promise<void> {
+    const { dataSource, component, mode } = tables;
+    this.needed.push(tables);
+    if (dataSource.isInitialized && (await findOutdatedVersion(dataSource, component, mode)) === undefined) {
+      return tables.proceed();
+    }
+    this.postponed.push(tables);
+    if (this.haveHooksEnded) await this.finish();
+  }
+
+  /** @throws ConfigurationError, SchemaVersionError, DatabaseUnreachableError */
+  async finish(): Promise<void> {
+    this.haveHooksEnded = true;
+    const postponed = this.postponed.splice(0);
+    const outdated: OutdatedTables[] = [];
+    for (const tables of postponed) {
+      const { dataSource, component, mode } = tables;
+      if (mode !== 'off' && !dataSource.isInitialized) {
+        throw new ConfigurationError(
+          `the DataSource is not initialized, so the ${component.name} tables cannot be checked. Await dataSource.initialize() in an onModuleInit hook, or before the application starts.`,
+        );
+      }
+      const version = await findOutdatedVersion(dataSource, component, mode);
+      if (version !== undefined) outdated.push({ ...tables, version });
+    }
+    if (outdated[0] !== undefined) throw outdatedTablesError(outdated[0], outdated);
+    for (const tables of postponed) await tables.proceed();
+  }
+
+  /** For tests: creates the tables again if they were dropped after startup, as `synchronize(true)` does. */
+  async restoreDropped(dataSource: DataSource): Promise<void> {
+    const dropped: SchemaComponent[] = [];
+    // Components can share a version table, so look for all before creating any.
+    for (const { component } of this.needed.filter((tables) => tables.dataSource === dataSource)) {
+      const rows: unknown[] = await dataSource.query(component.dialect.versionTablePresence(component));
+      if (rows.length === 0) dropped.push(component);
+    }
+    for (const component of dropped) await migrate(dataSource, component);
+  }
+}
+
+/** Provides SchemaStartup. Nest initializes modules from the farthest to the nearest, so this one is last. */
+@Module({ providers: [SchemaStartup], exports: [SchemaStartup] })
+export class OutboxStartupModule implements OnModuleInit {
+  constructor(
+    @Inject(SchemaStartup) private readonly startup: SchemaStartup,
+    @Inject(ModulesContainer) modules: ModulesContainer,
+  ) {
+    setDistance(modules, OutboxStartupModule, Number.NEGATIVE_INFINITY);
+  }
+
+  onModuleInit(): Promise<void> {
+    return this.startup.finish();
+  }
+}
