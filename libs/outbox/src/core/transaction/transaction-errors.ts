@@ -122,6 +122,7 @@ function refusal(message: string): TransactionEndedError {
 const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03', '57014']);
 
 const ADMIN_SHUTDOWN = '57P01';
+const UNDEFINED_TABLE = '42P01';
 
 /** The error for a failed statement that was to store events. */
 export function asNotStored(error: unknown, runner: QueryRunner, what = 'the events'): OutboxError {
@@ -132,6 +133,12 @@ export function asNotStored(error: unknown, runner: QueryRunner, what = 'the eve
     return new EventNotStoredError(
       `the connection to PostgreSQL was lost while it stored ${what}, so nothing was committed. Run the transaction again.`,
       { retryable: true, cause: error },
+    );
+  }
+  if (hasState(error, UNDEFINED_TABLE)) {
+    return new EventNotStoredError(
+      `PostgreSQL rejected ${what} (${UNDEFINED_TABLE}), because a table is missing. If a test has dropped it, as synchronize(true) does, call \`await clearOutbox(app)\` afterwards. Otherwise run the migrations.`,
+      { retryable: false, cause: error },
     );
   }
   const sqlState = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : 'unknown';
