@@ -54,7 +54,7 @@ describe('automatic listeners', () => {
     ['a listed class has no listener', { outbox: automatic([ItemSold]) }, /classes\[0\].*@OnOutboxEvent/],
     [
       'a factory provides a listener',
-      { outbox: automatic(), providers: [{ provide: Mail, useFactory: () => new Mail() }] },
+      { outbox: automatic(), providers: [{ provide: 'mail', useFactory: () => new Mail() }] },
       /Mail\.onSold.*useFactory/,
     ],
     [

@@ -21,6 +21,8 @@ export interface DeclaredListener {
   /** False if the class is listed in `listeners.classes`, but is not a provider in this process. */
   readonly isProvided: boolean;
   readonly isBackgroundRoute: boolean;
+  /** For a replaced provider: whether the replacement has the method. It is known only when all providers exist. */
+  readonly isImplemented?: () => boolean;
 }
 
 /** What the modules of an application add to the options of `forRoot`. */
@@ -41,7 +43,7 @@ export interface Routing {
   readonly destinations: ReadonlyMap<string, ResolvedDestination>;
   readonly routes: RouteTable;
   /** Destinations of listeners that run in other processes. This one queues their events and does not dispatch them. */
-  readonly remoteDestinations: ReadonlySet<string>;
+  readonly remoteDestinations: Pick<ReadonlySet<string>, 'has'>;
   /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
   readonly hasUnknownListeners: boolean;
   /** The settings of the `listeners` option, as a destination of that name. */
@@ -90,16 +92,19 @@ export function resolveRouting(
       destinations.set(consumer, destination);
     }
   }
-  const local = new Set(listeners.filter(({ isProvided }) => isProvided).map(({ consumer }) => consumer));
   return {
     destinations,
     routes: resolveRoutes([...routes, ...listenerRoutes(listeners, routes)], new Set(destinations.keys())),
-    remoteDestinations: new Set(listeners.map(({ consumer }) => consumer).filter((name) => !local.has(name))),
+    remoteDestinations: { has: (name) => isRemote(listeners.filter(({ consumer }) => consumer === name)) },
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
     unroutedListeners: unrouted,
     hasBackgroundRoutes: [...listeners, ...unrouted].some(({ isBackgroundRoute }) => isBackgroundRoute),
   };
+}
+
+function isRemote(listeners: readonly DeclaredListener[]): boolean {
+  return listeners.length > 0 && !listeners.some(({ isProvided, isImplemented }) => isImplemented?.() ?? isProvided);
 }
 
 /** `timeoutMs` and `publishTimeoutMs` state the same limit, so the first level that has either one decides. */
@@ -158,7 +163,7 @@ function listenerRoutes(listeners: readonly DeclaredListener[], configured: read
   const classes = configured.flatMap(({ events }) => events).filter((event) => typeof event !== 'string');
   const defined = new Set(classes.map((event) => requireEventDefinition(event).type));
   const explicit = resolveRoutes(configured, new Set(configured.flatMap(({ to }) => to)));
-  return listeners.flatMap(({ consumer, events }) =>
+  return listeners.flatMap(({ consumer, events, isImplemented }) =>
     events.map((event) => {
       const { type } = requireEventDefinition(event);
       const isDefined = defined.has(type);
@@ -167,6 +172,7 @@ function listenerRoutes(listeners: readonly DeclaredListener[], configured: read
       return {
         events: [isDefined ? type : event],
         to: explicit.destinationsOf(type)?.includes(consumer) ? [] : [consumer],
+        ...(isImplemented && { when: isImplemented }),
       };
     }),
   );

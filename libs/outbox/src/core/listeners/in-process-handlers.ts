@@ -1,8 +1,10 @@
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { BatchDelivery, BatchOutcome, EventHandlers, HandlerAttempt, HandlerSlots } from '../event/handlers.js';
-import type { InboxHandlers } from '../inbox/discovery/inbox-handlers.js';
-import type { HandlerCaller } from '../inbox/nest/handler-caller.js';
+import type { InboxHandlers, RegisteredHandler } from '../inbox/discovery/inbox-handlers.js';
+import { standInFor } from '../inbox/discovery/replaced-listeners.js';
+import type { HandlerCall, HandlerCaller } from '../inbox/nest/handler-caller.js';
 import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';
+import { RetryLaterError } from '../support/errors.js';
 import { BatchRun } from './batch-run.js';
 import { IsolatingBatchRun } from './isolating-batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
@@ -87,11 +89,11 @@ export class InProcessHandlers implements EventHandlers {
     if (this.byName !== undefined) return this.byName;
     this.handlers.register();
     const byName = new Map<string, Consumer>();
-    for (const { method, handler } of this.handlers.all) {
+    for (const registered of this.handlers.all) {
+      const { handler } = registered;
       const { form, isBackground } = handler;
       if (form === undefined) continue;
-      const instance = this.handlers.instanceOf(method.controller);
-      const call = instance && this.caller.prepare(instance, method, { skipsEnhancers: isBackground });
+      const call = this.prepareCall(registered);
       const consumer = byName.get(handler.consumer) ?? {
         listeners: [],
         backgroundRoutes: [],
@@ -105,5 +107,20 @@ export class InProcessHandlers implements EventHandlers {
     }
     this.byName = byName;
     return byName;
+  }
+
+  /** Undefined for a request-scoped listener. */
+  private prepareCall({ method, handler, replaced }: RegisteredHandler): HandlerCall | undefined {
+    if (replaced === undefined) {
+      const instance = this.handlers.instanceOf(method.controller);
+      return instance && this.caller.prepare(instance, method, { skipsEnhancers: handler.isBackground });
+    }
+    if (!replaced.provider.isDependencyTreeStatic()) return undefined;
+    const standIn = standInFor(replaced, () => {
+      // Another process has queued the event, and may have the real listener.
+      throw new RetryLaterError(`the replacement of ${method.where} lacks that method in this process.`, 60_000);
+    });
+    // Nest may not have created the guards and interceptors of a class that it does not provide.
+    return this.caller.prepare(standIn, method, { skipsEnhancers: true });
   }
 }

@@ -6,11 +6,16 @@ import type { OutboxRootOptions } from '../config/module-options.js';
 import type { DeclaredListener } from '../config/resolve-routing.js';
 import type { EventQueue } from '../event/handlers.js';
 import { type FormedListener, groupForms } from '../inbox/discovery/describe-handler.js';
+import { findReplacedListeners, isImplemented, type ReplacedListener } from '../inbox/discovery/replaced-listeners.js';
 import { findConsumer } from '../inbox/nest/consumer.decorator.js';
 import { isInProcessHandler } from '../inbox/nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../inbox/nest/parameter.decorators.js';
 import { ConfigurationError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
+
+interface FoundListener extends DeclaredListener, FormedListener {
+  readonly methodName: string;
+}
 
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
 export class ListenerExplorer implements OnModuleInit {
@@ -21,6 +26,10 @@ export class ListenerExplorer implements OnModuleInit {
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
   private readonly scanner = new MetadataScanner();
   private readonly provided: ReadonlySet<unknown>;
+  /** The value of `listeners.classes`, if it is a list. */
+  private readonly listed: readonly unknown[];
+  /** The listeners of replaced providers. Those of a listed class are left to another process. */
+  private readonly replaced: readonly FoundListener[];
 
   constructor(
     private readonly discovery: DiscoveryService,
@@ -30,17 +39,31 @@ export class ListenerExplorer implements OnModuleInit {
     this.provided = new Set(
       [...discovery.getControllers(), ...discovery.getProviders()].map(({ metatype }) => metatype),
     );
+    const classes = typeof options?.listeners === 'object' ? options.listeners?.classes : undefined;
+    this.listed = Array.isArray(classes) ? classes : [];
+    this.replaced = findReplacedListeners(discovery)
+      .filter(({ method }) => !this.listed.includes(method.controller))
+      .flatMap((one) => this.describeReplaced(one));
     this.listeners = options?.listeners ? this.discover(options) : [];
-    const declared = [...this.provided].flatMap((candidate) => this.listenersOf(candidate));
+    const declared = [...[...this.provided].flatMap((candidate) => this.listenersOf(candidate)), ...this.replaced];
     this.unrouted = options?.listeners ? [] : declared;
     this.forms = groupForms(declared);
   }
 
-  /** Rejects listeners from `useFactory` or `useValue`: their class is known only now, after routes were fixed. */
+  /** Rejects listeners from `useFactory` or `useValue` that their token does not declare: routes are already fixed. */
   onModuleInit(): void {
+    for (const { where, isImplemented } of this.replaced) {
+      if (isImplemented?.()) continue;
+      new Logger('OutboxListeners').warn(
+        `${where} is a listener, but the provider that replaces its class lacks that method, so it gets no events. Add the method to the replacement if it should get them.`,
+      );
+    }
     if (!this.options?.listeners) return;
-    for (const { instance } of this.discovery.getProviders()) {
-      const [missed] = this.listenersOf(Object.getPrototypeOf(instance ?? {})?.constructor);
+    for (const { instance, token } of this.discovery.getProviders()) {
+      const type: unknown = Object.getPrototypeOf(instance ?? {})?.constructor;
+      // A listed class that a factory creates is no replacement, and would wait for another process.
+      const [missed] =
+        type === token && this.listed.includes(type) ? this.listenersOf(type) : this.addedBy(type, token);
       if (missed === undefined || missed.isProvided) continue;
       throw new ConfigurationError(
         `${missed.where} would receive no events, because its class is provided with useFactory or useValue. List the class in "providers", or use useClass.`,
@@ -61,29 +84,51 @@ export class ListenerExplorer implements OnModuleInit {
       );
     }
     const found = [...this.provided].flatMap((candidate) => this.listenersOf(candidate));
-    if (classes === undefined || classes === 'provided') return found;
+    if (classes === undefined || classes === 'provided') return [...found, ...this.replaced];
     if (!Array.isArray(classes))
       throw new ConfigurationError(`"listeners.classes" must be a list of classes or 'provided'.`);
     // A listener whose destination comes from `forFeature()` need not be listed: every process has its routes.
     const [unlisted] = [...this.provided]
       .filter((one) => !classes.includes(one))
-      .flatMap((one) => this.listenersOf(one))
+      .flatMap((one) => this.addedBy(one, this.listedTokenOf(one)))
       .filter(({ consumer }) => !this.features.some(({ destinations }) => destinations?.[consumer]));
     if (unlisted !== undefined) {
       throw new ConfigurationError(
         `${unlisted.where} is a listener, but "listeners.classes" omits its class, so other processes would not queue its events. Add the class.`,
       );
     }
-    return classes.flatMap((listed, index) => {
+    const ofListed = classes.flatMap((listed, index) => {
       const declared = this.listenersOf(listed);
       if (declared.length > 0) return declared;
       throw new ConfigurationError(
         `listeners.classes[${index}] has no @OnOutboxEvent method and no background route. Remove it, or check for a circular import.`,
       );
     });
+    return [...ofListed, ...this.replaced];
   }
 
-  private listenersOf(candidate: unknown): (DeclaredListener & FormedListener)[] {
+  /** The listed class that `type` replaces, if any. */
+  private listedTokenOf(type: unknown): unknown {
+    return this.discovery.getProviders().find(({ metatype, token }) => metatype === type && this.listed.includes(token))
+      ?.token;
+  }
+
+  /** The listeners of a class, apart from those that it shares with the class that is its token. */
+  private addedBy(type: unknown, token: unknown): FoundListener[] {
+    const own = this.listenersOf(type);
+    const shared = own.length === 0 ? [] : this.listenersOf(token);
+    return own.filter(
+      ({ methodName, consumer }) => !shared.some((one) => one.methodName === methodName && one.consumer === consumer),
+    );
+  }
+
+  private describeReplaced(replaced: ReplacedListener): FoundListener[] {
+    return this.listenersOf(replaced.method.controller)
+      .filter(({ methodName }) => methodName === replaced.method.name)
+      .map((listener) => ({ ...listener, isProvided: true, isImplemented: () => isImplemented(replaced) }));
+  }
+
+  private listenersOf(candidate: unknown): FoundListener[] {
     if (typeof candidate !== 'function' || typeof candidate.prototype !== 'object') return [];
     return this.scanner.getAllMethodNames(candidate.prototype).flatMap((name) => {
       const method: object = candidate.prototype[name];
@@ -98,6 +143,7 @@ export class ListenerExplorer implements OnModuleInit {
         consumer: declaration.consumer,
         form: declaration.form,
         events: events.filter((event) => typeof event !== 'string'),
+        methodName: name,
         where: `${candidate.name}.${name}`,
         isProvided: this.provided.has(candidate),
         isBackgroundRoute,

@@ -47,12 +47,17 @@ const GOLEVELUP: Subscription = { transportId: Symbol('golevelup'), isRequest: f
 export function discoverMethods(discovery: DiscoveryService, scanner: MetadataScanner): HandlerMethod[] {
   const controllers = new Set<unknown>(discovery.getControllers().map(({ metatype }) => metatype));
   const classes = new Set([...controllers, ...discovery.getProviders().map(({ metatype }) => metatype)]);
-  return [...classes].filter(isClass).flatMap((controller) =>
-    scanner.getAllMethodNames(controller.prototype).map((name) => ({
-      ...describeMethod(controller, name),
-      isOfController: controllers.has(controller),
-    })),
+  return [...classes].flatMap((type) =>
+    methodsOf(type, scanner).map((method) => ({ ...method, isOfController: controllers.has(type) })),
   );
+}
+
+/** The methods of a provider's class, inherited ones included. None if `type` is not a class. */
+export function methodsOf(type: unknown, scanner: MetadataScanner): HandlerMethod[] {
+  if (!isClass(type)) return [];
+  return scanner
+    .getAllMethodNames(type.prototype)
+    .map((name) => ({ ...describeMethod(type, name), isOfController: false }));
 }
 
 /**

@@ -15,10 +15,13 @@ import {
   refuseUnsafeMethods,
 } from './describe-handler.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
+import { findReplacedListeners, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
 
 export interface RegisteredHandler {
   readonly method: HandlerMethod;
   readonly handler: GuardedHandler;
+  /** Set for a listener whose provider is replaced. */
+  readonly replaced?: ReplacedListener | undefined;
 }
 
 /** Finds the guarded handlers of the application, and describes those that belong to this inbox. */
@@ -65,14 +68,21 @@ export class InboxHandlers {
     if (this.registered !== undefined) return;
     const inboxes = this.allInboxes();
     this.refuseSecondInbox(inboxes);
-    refuseUnsafeMethods(this.methods);
     const tokens = inboxes.map((inbox) => inbox.dataSource);
-    const own = this.guardedMethods
+    const replaced = findReplacedListeners(this.discovery);
+    // A method that overrides a listener inherits its parameter decorators, but not its guard.
+    refuseUnsafeMethods(this.methods.filter((method) => !replaced.some((one) => isReplacementOf(one, method))));
+    // A process that replaces a listener need not have its inbox.
+    const callable = replaced
+      .map(({ method }) => method)
+      .filter((method) => tokens.includes(wantedInbox(consumerOf(method)?.dataSource, tokens)));
+    const own = [...this.guardedMethods, ...callable]
       .filter((method) => isCalled(method) || consumerOf(method) !== undefined)
       .filter((method) => chooseInbox(method.where, consumerOf(method)?.dataSource, tokens) === this.dataSource)
       .map((method) => ({
         method,
         handler: describeHandler(method, this.inbox, (token) => this.providerFor(method, token)),
+        replaced: replaced.find((one) => one.method === method),
       }));
     const called = own.filter(({ method }) => isCalled(method));
     refuseSharedEvents(called.map(({ handler }) => handler));
@@ -149,8 +159,13 @@ function isCalled({ isRoute, isInProcess, subscription }: HandlerMethod): boolea
   return isRoute || isInProcess || subscription !== undefined;
 }
 
+/** The inbox that a handler names, else the only inbox, else the default DataSource's inbox. */
+function wantedInbox(named: InjectionToken | undefined, inboxes: readonly InjectionToken[]): InjectionToken {
+  return named ?? (inboxes.length === 1 ? inboxes[0] : undefined) ?? DataSource;
+}
+
 /**
- * Chooses a handler's inbox: the inbox that it names, else the only inbox, else the default DataSource's inbox.
+ * Chooses a handler's inbox.
  * @param inboxes tokens of the DataSources that have an inbox.
  * @throws ConfigurationError when there is no such inbox.
  */
@@ -159,10 +174,9 @@ function chooseInbox(
   named: InjectionToken | undefined,
   inboxes: readonly InjectionToken[],
 ): InjectionToken {
-  const [only, ...others] = inboxes;
-  const chosen = named ?? (others.length === 0 ? only : DataSource);
-  if (chosen !== undefined && inboxes.includes(chosen)) return chosen;
+  const chosen = wantedInbox(named, inboxes);
+  if (inboxes.includes(chosen)) return chosen;
   throw new ConfigurationError(
-    `${where} uses the DataSource ${nameOfToken(chosen ?? DataSource)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Set one of them as "dataSource" of @InboxConsumer.`,
+    `${where} uses the DataSource ${nameOfToken(chosen)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Set one of them as "dataSource" of @InboxConsumer.`,
   );
 }

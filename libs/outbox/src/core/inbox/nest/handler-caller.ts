@@ -13,7 +13,7 @@ import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } 
 import { ConfigurationError, OutboxError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import { guardsOf, type HandlerMethod } from '../discovery/handler-method.js';
-import { attachMessages, type InboundMessage, messagesOf } from '../inbound-message.js';
+import { attachMessages, type InboundMessage, messagesOf, methodOf } from '../inbound-message.js';
 import { InboxGuard, RequestReceiver } from './inbox.guard.js';
 import { hasOtherInterceptors, valuesOf } from './inbox.interceptor.js';
 import { parameterEntriesOf, readerOf } from './parameter.decorators.js';
@@ -105,7 +105,7 @@ export class HandlerCaller {
 
     const call = this.creator.create(
       instance as Parameters<ExternalContextCreator['create']>[0],
-      method,
+      hasEnhancers && methodOf(method) !== declared ? withMetadataOf(declared, method) : method,
       name,
       ROUTE_ARGS_METADATA,
       PARAMETERS,
@@ -143,6 +143,17 @@ export class HandlerCaller {
         .map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
     return Object.assign(Object.create(creator), { getGlobalMetadata });
   }
+}
+
+/** A spy replaces a method without its metadata, from which Nest reads the guards and interceptors. */
+function withMetadataOf(declared: object, method: (...args: unknown[]) => unknown): typeof method {
+  function decorated(this: unknown, ...args: unknown[]): unknown {
+    return method.apply(this, args);
+  }
+  for (const key of Reflect.getMetadataKeys(declared)) {
+    Reflect.defineMetadata(key, Reflect.getMetadata(key, declared), decorated);
+  }
+  return decorated;
 }
 
 /** Whether a class or method has a guard or interceptor of the application. A subclass of InboxGuard is one. */
