@@ -9,6 +9,7 @@ import { BatchRun } from './batch-run.js';
 import { IsolatingBatchRun } from './isolating-batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';
+import { warnAboutRequestScope } from './request-scoped.js';
 
 /** The methods of one consumer. They all have the same `transaction` and `batch` options. */
 interface Consumer {
@@ -111,11 +112,15 @@ export class InProcessHandlers implements EventHandlers {
 
   /** Undefined for a request-scoped listener. */
   private prepareCall({ method, handler, replaced }: RegisteredHandler): HandlerCall | undefined {
+    const provider = replaced?.provider ?? this.handlers.wrapperOf(method.controller);
+    if (provider?.isDependencyTreeStatic() === false && !this.handlers.instanceOf(method.controller)) {
+      warnAboutRequestScope(method.where, provider);
+      return undefined;
+    }
     if (replaced === undefined) {
       const instance = this.handlers.instanceOf(method.controller);
       return instance && this.caller.prepare(instance, method, { skipsEnhancers: handler.isBackground });
     }
-    if (!replaced.provider.isDependencyTreeStatic()) return undefined;
     const standIn = standInFor(replaced, () => {
       // Another process has queued the event, and may have the real listener.
       throw new RetryLaterError(`the replacement of ${method.where} lacks that method in this process.`, 60_000);

@@ -15,6 +15,7 @@ import { wallClockMs } from '../support/timing.js';
 import { CallSharing } from './call-sharing.js';
 import { IdleTransactionWatch } from './idle-transaction-watch.js';
 import { ListenerFailureLog } from './listener-failure-log.js';
+import { REQUEST_SCOPE_RECIPE } from './request-scoped.js';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
 export class Listener {
@@ -45,7 +46,9 @@ export class Listener {
   async call(context: InProcessContext, data: unknown, apply: ApplyEvent): Promise<'processed' | 'duplicate'> {
     const { where } = this.handler;
     if (this.callHandler === undefined) {
-      throw new ConfigurationError(`${where} is request-scoped. Put it on a singleton provider or controller.`);
+      throw new ConfigurationError(
+        `${where} is request-scoped, or depends on a provider that is. Put it on a singleton provider or controller. ${REQUEST_SCOPE_RECIPE}`,
+      );
     }
     const hasSeveralEvents = this.form.batch !== undefined && Array.isArray(data) && data.length > 1;
     const message = new InboundMessage(this.handler, this.senderFor(context, apply));

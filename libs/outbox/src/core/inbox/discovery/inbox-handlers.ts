@@ -15,7 +15,12 @@ import {
   refuseUnsafeMethods,
 } from './describe-handler.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
-import { findReplacedListeners, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
+import {
+  findReplacedListeners,
+  isReplacementOf,
+  type ProviderWrapper,
+  type ReplacedListener,
+} from './replaced-listeners.js';
 
 export interface RegisteredHandler {
   readonly method: HandlerMethod;
@@ -128,10 +133,15 @@ export class InboxHandlers {
     return instances.map(({ instance }) => instance as object | undefined).find((instance) => instance !== undefined);
   }
 
+  /** Nest's record of the provider or controller of a class. */
+  wrapperOf(controller: unknown): ProviderWrapper | undefined {
+    const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
+    return wrappers.find(({ metatype }) => metatype === controller);
+  }
+
   /** A provider of the handler's module or its imports takes precedence over others with the same token. */
   private providerFor({ controller }: HandlerMethod, token: InjectionToken): unknown {
-    const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
-    const host = wrappers.find(({ metatype }) => metatype === controller)?.host;
+    const host = this.wrapperOf(controller)?.host;
     const owner =
       [...(host?.imports ?? [])].find(({ exports }) => !host?.hasProvider(token) && exports.has(token)) ?? host;
     return owner?.getProviderByKey<ModuleRef>(ModuleRef).instance.get(token, { strict: owner.hasProvider(token) });
