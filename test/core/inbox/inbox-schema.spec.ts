@@ -7,7 +7,7 @@ import {
   inboxSchemaSql,
   resolveInboxNames,
 } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
-import { ensureSchema } from '../../../libs/outbox/src/core/schema/migrate.js';
+import { findOutdatedVersion } from '../../../libs/outbox/src/core/schema/migrate.js';
 import { outboxMigrations } from '../../../libs/outbox/src/core/schema/typeorm-migrations.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 
@@ -44,8 +44,8 @@ describe('The table of processed events', () => {
       if (names.schema !== undefined) await database.query('create table processed_events (decoy int)');
       const source = await connect();
       const component = inboxComponent(resolveInboxNames(names));
-      await ensureSchema(source, component, 'auto');
-      await ensureSchema(source, component, 'verify');
+      await findOutdatedVersion(source, component, 'auto');
+      expect(await findOutdatedVersion(source, component, 'verify')).toBeUndefined();
 
       const store = new PostgresInboxStore(resolveInboxNames(names), { preparesStatements: true });
       await source.transaction(async (manager) => {
@@ -69,7 +69,7 @@ describe('The table of processed events', () => {
     );
     expect(left).toEqual([]);
     await source.runMigrations();
-    await ensureSchema(source, inboxComponent(resolveInboxNames(names)), 'verify');
+    expect(await findOutdatedVersion(source, inboxComponent(resolveInboxNames(names)), 'verify')).toBeUndefined();
   });
 
   it('coexists with the outbox tables, and has its own schema version', async () => {
@@ -86,19 +86,21 @@ describe('The table of processed events', () => {
 
   it('can be created from plain SQL, once', async () => {
     await database.query(inboxSchemaSql({ schema: 'messages' }));
-    await ensureSchema(await connect(), inboxComponent(resolveInboxNames({ schema: 'messages' })), 'verify');
+    expect(
+      await findOutdatedVersion(await connect(), inboxComponent(resolveInboxNames({ schema: 'messages' })), 'verify'),
+    ).toBeUndefined();
   });
 
   it('is created once by five applications that startup at the same time', async () => {
     const source = await connect();
     const component = inboxComponent(resolveInboxNames());
-    await Promise.all(Array.from({ length: 5 }, () => ensureSchema(source, component, 'auto')));
-    await ensureSchema(source, component, 'verify');
+    await Promise.all(Array.from({ length: 5 }, () => findOutdatedVersion(source, component, 'auto')));
+    expect(await findOutdatedVersion(source, component, 'verify')).toBeUndefined();
   });
 
   it('is searched by its primary key in the duplicate check', async () => {
     const source = await connect();
-    await ensureSchema(source, inboxComponent(resolveInboxNames()), 'auto');
+    await findOutdatedVersion(source, inboxComponent(resolveInboxNames()), 'auto');
     await database.query("insert into processed_events select 'c', i::text, 't', '' from generate_series(1, 20000) i");
     await database.query('analyze processed_events');
     const plan = await database.query(
