@@ -209,7 +209,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
 export type Internals = ReturnType<typeof createInternals>;
 
 export function createInternals(
-  options: ResolvedInboxOptions,
+  resolved: ResolvedInboxOptions,
   inherited: InheritedOptions,
   dataSource: DataSource,
   telemetry: InboxTelemetry,
@@ -219,6 +219,12 @@ export function createInternals(
   creator: ExternalContextCreator,
   host: HttpAdapterHost,
 ) {
+  const options: ResolvedInboxOptions = {
+    ...resolved,
+    get aroundHandler() {
+      return inherited.aroundHandler;
+    },
+  };
   const database = inboxDatabaseOf(dataSource, options.tables, options);
   const shutdown = new InboxShutdown(options, dataSource);
   order.stopFirst(() => shutdown.stop());

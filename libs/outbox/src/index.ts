@@ -37,6 +37,7 @@ export {
 export { OutboxService } from './core/emit/outbox.service.js';
 export type { EmitOptions, PerEventOptions } from './core/emit/prepare-event.js';
 export type { CancelTarget } from './core/emit/store/event-store.js';
+export type { AroundHandler } from './core/event/around-handler.js';
 export {
   AggregateId,
   createEvent,
@@ -53,7 +54,6 @@ export { runForEvent } from './core/event/event-context.js';
 export { eventSchema, type SchemaInput, type StandardSchema } from './core/event/event-schema.js';
 export type { HandlerAttempt, ListenerAttempt } from './core/event/handlers.js';
 export { Sensitive } from './core/event/sensitive.js';
-export type { AroundHandler } from './core/inbox/handler-context.js';
 export { InboxService } from './core/inbox/inbox.service.js';
 export type { InboxMessage, InboxResult } from './core/inbox/inbox-message.js';
 export type {

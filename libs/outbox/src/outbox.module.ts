@@ -26,6 +26,7 @@ import type {
   OutboxRootOptions,
 } from './core/config/module-options.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
+import { optionalFunction } from './core/config/option-checks.js';
 import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
 import { describeDataSource, nameOfToken, outboxToken } from './core/config/tokens.js';
@@ -355,6 +356,7 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
         dataSource,
         options: listenerInboxOptions(options),
         prunedListeners: prunedListeners(resolved, listeners),
+        aroundHandler: optionalFunction('aroundHandler', options.aroundHandler),
       }),
       // The options are resolved first, so that a wrong one is reported under the name that the user wrote.
       inject: [MODULE_OPTIONS_TOKEN, OPTIONS, ListenerExplorer],

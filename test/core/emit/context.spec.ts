@@ -26,10 +26,9 @@ import {
 
 const cls = ClsServiceManager.getClsService();
 
-// For OutboxModule.forRoot({ listeners: true, headers })
+// For OutboxModule.forRoot({ listeners: true, headers, aroundHandler })
 const headers = () => ({ tenant: cls.get<string | undefined>('tenant') ?? null });
 
-// For InboxModule.forRoot({ aroundHandler })
 const aroundHandler: AroundHandler = (event, next) =>
   cls.run(() => {
     cls.set('tenant', event.headers.tenant);

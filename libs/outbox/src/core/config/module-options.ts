@@ -1,6 +1,7 @@
 import type { InjectionToken, Type } from '@nestjs/common';
 import type { ModuleRef } from '@nestjs/core';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
+import type { AroundHandler } from '../event/around-handler.js';
 import type { EventClass } from '../event/definition.js';
 import type { EventEnvelope, ReceivedEvent } from '../event/envelope.js';
 import { ConfigurationError } from '../support/errors.js';
@@ -271,6 +272,11 @@ export interface OutboxRootOptions {
   readonly hooks?: OutboxHooks;
   /** Returns headers for every event, such as the tenant or the request id. Runs in the emitter's async context; null and undefined values are omitted. */
   readonly headers?: (event: object) => Readonly<Record<string, string | null | undefined>> | undefined;
+  /**
+   * Wraps every listener to restore context, such as the language, from the event's headers. An InboxModule applies it to all
+   * of its handlers, around its own `aroundHandler`.
+   */
+  readonly aroundHandler?: AroundHandler;
   /** Returns the current EntityManager of nestjs-cls or typeorm-transactional. */
   readonly currentManager?: CurrentManager;
   /**

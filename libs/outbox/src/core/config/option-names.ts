@@ -69,6 +69,7 @@ export const OUTBOX_OPTION_NAMES: OptionNames<OutboxRootOptions> = {
   // resolveHooks() rejects an unknown hook.
   hooks: 'opaque',
   headers: true,
+  aroundHandler: true,
   currentManager: true,
   expectEventsFor: 'opaque',
 };

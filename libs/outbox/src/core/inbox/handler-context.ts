@@ -1,12 +1,7 @@
-import { type EventHeaders, runCausedBy } from '../event/envelope.js';
+import type { AroundHandler } from '../event/around-handler.js';
+import { runCausedBy } from '../event/envelope.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { InboxMessage } from './inbox-message.js';
-
-/** Restores the application's context from an event. It must call `next`, which runs the handler. */
-export type AroundHandler = (
-  event: InboxMessage['event'] & { readonly headers: EventHeaders },
-  next: () => Promise<unknown>,
-) => unknown;
 
 /** Runs a handler in the context of its event. The hook cannot skip the handler, repeat it or hide its failure. */
 export function runInEventContext<T>(
@@ -39,6 +34,12 @@ export async function runAround<T>(
     await handled?.catch(() => undefined); // the handler must end before the rollback
   }
   return handled ?? throwNotCalled();
+}
+
+/** Runs `inner` inside `outer`. Either may be missing, and the same function runs once. */
+export function nestAroundHandlers(outer?: AroundHandler, inner?: AroundHandler): AroundHandler | undefined {
+  if (outer === undefined || inner === undefined || outer === inner) return outer ?? inner;
+  return (event, next) => runAround(event, outer, () => runAround(event, inner, next));
 }
 
 function throwNotCalled(): never {

@@ -2,13 +2,13 @@ import type { InjectionToken } from '@nestjs/common';
 import { type MigrateMode, resolveHooks } from '../config/module-options.js';
 import { namesOf, oneOf, optionalFunction, resolveDatabaseTimeout, resolveNumbers } from '../config/option-checks.js';
 import { PRUNING_NUMBERS } from '../config/resolve-retention.js';
+import type { AroundHandler } from '../event/around-handler.js';
 import { type InboxSchemaOptions, resolveInboxNames } from '../schema/inbox-schema.js';
 import { ConfigurationError } from '../support/errors.js';
 import { type OptionNames, wholeNumber } from '../support/options.js';
 import { DAY_MS, HOUR_MS } from '../support/timing.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { CurrentManager } from '../transaction/transaction-context.js';
-import type { AroundHandler } from './handler-context.js';
 
 /** Automatic pruning of records older than the deduplication window. It runs in one process at a time. */
 export interface InboxRetentionOptions {

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EntityManager } from 'typeorm';
+import type { AroundHandler } from '../event/around-handler.js';
 import { type EventHeaders, isPerEventHeader, type ReceivedEvent, runCausedByBatch } from '../event/envelope.js';
 import { runForEvent } from '../event/event-context.js';
 import type { BatchDelivery, BatchOutcome } from '../event/handlers.js';
@@ -7,7 +8,7 @@ import { copyJson, isPlainObject } from '../event/json.js';
 import { copyHeaders } from '../event/origin.js';
 import { trackCopy } from '../event/quotable-values.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
-import { type AroundHandler, runAround, runInEventContext } from '../inbox/handler-context.js';
+import { runAround, runInEventContext } from '../inbox/handler-context.js';
 import { positionOf } from '../inbox/stale-events.js';
 import { abandon } from '../support/abandonment.js';
 import { runIsolated } from '../support/background.js';

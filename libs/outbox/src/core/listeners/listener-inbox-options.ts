@@ -3,6 +3,8 @@ import type { ModulesContainer } from '@nestjs/core';
 import type { OutboxRootOptions } from '../config/module-options.js';
 import { type DeclaredListener, hasBuiltInListeners } from '../config/resolve-routing.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
+import type { AroundHandler } from '../event/around-handler.js';
+import { nestAroundHandlers } from '../inbox/handler-context.js';
 import { DEFAULT_DEDUPE_WINDOW_MS, type InboxModuleOptions } from '../inbox/inbox-options.js';
 import { ConfigurationError } from '../support/errors.js';
 
@@ -14,6 +16,8 @@ export interface ListenerInboxOptions {
   readonly options: InboxModuleOptions | undefined;
   /** The consumers whose records this process prunes, even if their listeners run elsewhere. */
   readonly prunedListeners: readonly string[];
+  /** It also applies to listeners that need InboxModule. */
+  readonly aroundHandler: AroundHandler | undefined;
 }
 
 /**
@@ -50,6 +54,8 @@ export function listenerInboxOptions(outbox: OutboxRootOptions | undefined): Inb
  * for the outbox's options, because their factory may inject InboxService.
  */
 export class InheritedOptions {
+  private around: { readonly handler: AroundHandler | undefined } | undefined;
+
   constructor(
     private readonly given: InboxModuleOptions,
     private readonly dataSource: InjectionToken,
@@ -60,6 +66,17 @@ export class InheritedOptions {
     // An inbox without an outbox on its DataSource can run the listeners of any outbox.
     const outbox = this.ownOutbox() ?? this.outboxes().find(({ options }) => options !== undefined);
     return this.given.globalEnhancers ?? outbox?.options?.globalEnhancers;
+  }
+
+  /** The outbox's function around the inbox's own. It is read for every event, and so kept once the outboxes exist. */
+  get aroundHandler(): AroundHandler | undefined {
+    if (this.around !== undefined) return this.around.handler;
+    const outboxes = this.outboxes();
+    const outbox = this.ownOutbox() ?? outboxes.find(({ aroundHandler }) => aroundHandler !== undefined);
+    const handler = nestAroundHandlers(outbox?.aroundHandler, this.given.aroundHandler);
+    const expected = [...this.modules.values()].filter(({ providers }) => providers.has(LISTENER_INBOX_OPTIONS));
+    if (outboxes.length === expected.length) this.around = { handler };
+    return handler;
   }
 
   get migrate(): InboxModuleOptions['migrate'] {

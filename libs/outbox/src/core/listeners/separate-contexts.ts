@@ -1,9 +1,10 @@
 import { AsyncResource } from 'node:async_hooks';
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { EntityManager } from 'typeorm';
+import type { AroundHandler } from '../event/around-handler.js';
 import { type ReceivedEvent, runCausedByBatch } from '../event/envelope.js';
 import { type EnterContext, keepContext } from '../event/event-context.js';
-import { type AroundHandler, runInEventContext } from '../inbox/handler-context.js';
+import { runInEventContext } from '../inbox/handler-context.js';
 import { runIsolated } from '../support/background.js';
 import { ConfigurationError } from '../support/errors.js';
 import { inTraceOf } from '../telemetry/inbox-telemetry.js';
