@@ -335,14 +335,17 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
       useFactory: (
         options: OutboxRootOptions,
         features: FeatureRoutes,
-        { listeners, unrouted, forms }: ListenerExplorer,
+        explorer: ListenerExplorer,
         modules: ModuleRef,
       ) => {
         warnAboutModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
         const destinations = withFeatureDestinations(options?.destinations, features, modules);
         const routes = features.map((feature) => feature.routes);
+        const { listeners, unrouted, forms } = explorer;
         const discovered = { features: routes, destinations, listeners, unrouted, forms };
-        return resolveOptions(options, discovered, new InProcessTransport());
+        const resolved = resolveOptions(options, discovered, new InProcessTransport());
+        explorer.warnAboutTypeNames(resolved.routes);
+        return resolved;
       },
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer, ModuleRef],
     },

@@ -3,7 +3,7 @@ import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import type { FeatureRoutes } from '../config/feature-routes.js';
 import type { OutboxRootOptions } from '../config/module-options.js';
-import type { DeclaredListener } from '../config/resolve-routing.js';
+import type { DeclaredListener, RouteTable } from '../config/resolve-routing.js';
 import type { EventQueue } from '../event/handlers.js';
 import { type FormedListener, groupForms } from '../inbox/discovery/describe-handler.js';
 import { findReplacedListeners, isImplemented, type ReplacedListener } from '../inbox/discovery/replaced-listeners.js';
@@ -15,6 +15,8 @@ import { logLine } from '../support/log-text.js';
 
 interface FoundListener extends DeclaredListener, FormedListener {
   readonly methodName: string;
+  /** The events that are given as strings, which the types forbid and nothing routes automatically. */
+  readonly typeNames: readonly string[];
 }
 
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
@@ -24,6 +26,7 @@ export class ListenerExplorer implements OnModuleInit {
   readonly unrouted: readonly DeclaredListener[];
   /** The decorator options of each consumer's listeners, including listeners that are routed manually. */
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
+  private readonly declared: readonly FoundListener[];
   private readonly scanner = new MetadataScanner();
   private readonly provided: ReadonlySet<unknown>;
   /** The value of `listeners.classes`, if it is a list. */
@@ -45,9 +48,9 @@ export class ListenerExplorer implements OnModuleInit {
       .filter(({ method }) => !this.listed.includes(method.controller))
       .flatMap((one) => this.describeReplaced(one));
     this.listeners = options?.listeners ? this.discover(options) : [];
-    const declared = [...[...this.provided].flatMap((candidate) => this.listenersOf(candidate)), ...this.replaced];
-    this.unrouted = options?.listeners ? [] : declared;
-    this.forms = groupForms(declared);
+    this.declared = [...[...this.provided].flatMap((candidate) => this.listenersOf(candidate)), ...this.replaced];
+    this.unrouted = options?.listeners ? [] : this.declared;
+    this.forms = groupForms(this.declared);
   }
 
   /** Rejects listeners from `useFactory` or `useValue` that their token does not declare: routes are already fixed. */
@@ -74,6 +77,17 @@ export class ListenerExplorer implements OnModuleInit {
     new Logger('OutboxListeners').log(
       logLine('queuing events for listeners in other processes', { listeners: remote.join(', ') }),
     );
+  }
+
+  /** Warns about events that a listener names with a string, unless an explicit route sends them to it. */
+  warnAboutTypeNames(routes: RouteTable): void {
+    for (const { consumer, where, typeNames } of this.declared) {
+      for (const name of typeNames.filter((type) => !routes.destinationsOf(type)?.includes(consumer))) {
+        new Logger('OutboxListeners').warn(
+          `${where} names "${name}" with a string, for which it will receive no events. Pass the event classes to @OnOutboxEvent; there are no wildcards.`,
+        );
+      }
+    }
   }
 
   private discover({ listeners, dispatcher }: OutboxRootOptions): readonly DeclaredListener[] {
@@ -144,6 +158,7 @@ export class ListenerExplorer implements OnModuleInit {
         form: declaration.form,
         events: events.filter((event) => typeof event !== 'string'),
         methodName: name,
+        typeNames: events.filter((event) => typeof event === 'string'),
         where: `${candidate.name}.${name}`,
         isProvided: this.provided.has(candidate),
         isBackgroundRoute,
