@@ -119,7 +119,7 @@ describe('a provider that runs the migrations in onModuleInit', () => {
       const imports = [typeOrm({ migrations, manualInitialization }), outbox(), InboxModule.forRoot({}), webhooks];
       const app = await harness.start({ imports, providers: [Mail, Migrator] });
       expect(await mailsOf(app)).toEqual(['lamp']);
-      expect(await app.get(WebhookEndpoints).forTenant('lamp').list()).toEqual([]);
+      expect(await app.get(WebhookEndpoints).of('lamp').list()).toEqual([]);
     });
   });
 

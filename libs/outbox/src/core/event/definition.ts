@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
-import { type AnyKey, findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
+import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
 import { copyJson } from './json.js';
 import { Sensitive } from './sensitive.js';
 
@@ -247,7 +247,7 @@ type JsonFields<Fields> = { [K in keyof Fields]: EventPayload<Fields[K]> };
 
 /** The input of the class's schema, if it has one, and the fields that the class adds. */
 type EmittedFields<Class, Instance> = Class extends { readonly schema: StandardSchema<infer Input, infer Output> }
-  ? Input & Omit<EventFields<Instance>, AnyKey<Output>>
+  ? Input & Omit<EventFields<Instance>, Output extends unknown ? keyof Output : never>
   : EventFields<Instance>;
 
 /**

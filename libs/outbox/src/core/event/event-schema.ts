@@ -26,8 +26,8 @@ export type SchemaInput<Schema> = Schema extends StandardSchema<infer Input> ? I
 
 type SchemaOutput<Schema extends StandardSchema> = NonNullable<Schema['~standard']['types']>['output'];
 
-/** The keys of all members of a union. */
-export type AnyKey<Union> = Union extends unknown ? keyof Union : never;
+// These types are not exported: a user's declarations must inline them, because the package's entry does not name them.
+type AnyKey<Union> = Union extends unknown ? keyof Union : never;
 type AnyValue<Union, Key> = Union extends unknown ? Union[Key & keyof Union] : never;
 
 /** A union as one object type, in which a key is optional unless every member has it. */
