@@ -147,7 +147,9 @@ describe('the published package', { timeout: 120_000 }, () => {
     it('importing the entries changes no global, and adds only symbols that are named after the library', async () => {
       const program = join(FOLDER, 'changed-globals.mjs');
       copyFileSync(new URL('changed-globals.mjs', import.meta.url), program);
-      const peers = Object.keys(library.peerDependencies).filter((name) => name !== 'typescript');
+      const peers = [...Object.keys(library.peerDependencies), ...optionalPeers].filter(
+        (name) => name !== 'typescript',
+      );
       const { stdout } = await execute(process.execPath, [program, peers.join(), Object.keys(exported).join()]);
       const changed: string[] = JSON.parse(stdout);
       expect(changed.filter((key) => !key.startsWith(`Symbol(${library.name}/`))).toEqual([]);

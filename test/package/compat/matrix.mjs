@@ -51,7 +51,10 @@ export const applications = {
     dependencies: {
       ...complete('10'),
       ...nest(lowest('@nestjs/core'), ...CORE),
-      ...versions([...PEERS, 'rxjs', 'typeorm', 'reflect-metadata', '@nestjs/terminus', '@nestjs/schedule'], lowest),
+      ...versions([...PEERS, 'rxjs', 'typeorm', 'reflect-metadata'], lowest),
+      // The lowest versions in core/support/optional-packages.ts.
+      ...nest('10.2.0', 'terminus'),
+      ...nest('4.0.0', 'schedule'),
     },
   },
   swc: { cli: '11', dependencies: { ...minimal('11'), '@swc/cli': '0.7', '@swc/core': '1' } },

@@ -1,4 +1,5 @@
 import { ConfigurationError } from '../../core/support/errors.js';
+import { warnAboutVersions } from '../../core/support/optional-packages.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
@@ -65,6 +66,7 @@ export type KafkaJsConfig = import('kafkajs').KafkaConfig;
  * broker discards new records as duplicates. Both report success.
  */
 export function kafkaJsProducers(config: KafkaJsConfig): () => Promise<KafkaProducer> {
+  warnAboutVersions('kafkajs');
   let created = 0;
   return async () => {
     const { Kafka, logLevel, Partitioners } = await import('kafkajs').catch((cause: unknown) => {

@@ -1,6 +1,7 @@
 import { JetStreamApiError, type JetStreamClient, jetstream } from '@nats-io/jetstream';
 import { errors, type NatsConnection, headers as natsHeaders } from '@nats-io/transport-node';
 import { describeError } from '../../core/support/log-text.js';
+import { warnAboutVersions } from '../../core/support/optional-packages.js';
 import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
@@ -45,6 +46,7 @@ export class NatsTransport implements Transport {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: NatsTransportOptions) {
     this.#options = resolveNatsOptions(options);
+    warnAboutVersions('@nats-io/jetstream', '@nats-io/transport-node');
     this.#link = new Link({ open: () => this.#open(), close: ({ connection }) => connection.close() });
   }
 

@@ -1,4 +1,5 @@
 import { describeError } from '../../core/support/log-text.js';
+import { warnAboutVersions } from '../../core/support/optional-packages.js';
 import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
@@ -50,6 +51,7 @@ export class RabbitmqTransport implements Transport {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RabbitmqTransportOptions) {
     this.#options = resolveRabbitmqOptions(options);
+    warnAboutVersions('amqplib');
     this.#link = new Link({
       open: () => ConfirmingChannel.open(this.#options, (lost) => this.#link.drop(lost)),
       close: (channel) => channel.close(),

@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { Cluster, Redis } from 'ioredis';
 import { groupBy } from '../../core/support/group-by.js';
+import { warnAboutVersions } from '../../core/support/optional-packages.js';
 import { untilAborted } from '../../core/support/timing.js';
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
@@ -52,6 +53,7 @@ export class RedisStreamsTransport implements Transport {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RedisStreamsTransportOptions) {
     this.#options = resolveRedisStreamsOptions(options);
+    warnAboutVersions('ioredis');
     // Only the default `stream` function is sure to keep an aggregate in one stream.
     this.capabilities = { batch: true, keepsOrderPerKey: options.stream === undefined, deduplicates: false };
     this.#link = new Link<StreamClient>({ open: () => this.#open(), close: closeClient });

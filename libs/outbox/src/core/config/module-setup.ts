@@ -1,8 +1,8 @@
-import { existsSync, realpathSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type FactoryProvider, type InjectionToken, Logger, type Provider } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors.js';
+import { findPackage } from '../support/installed-packages.js';
 
 const OPTIONS_ARE_GIVEN = Symbol('nestjs-transactional-outbox:options-are-given');
 
@@ -82,12 +82,6 @@ function copiesOf(name: string): readonly (string | undefined)[] {
 function applicationDirectory(): string {
   const script = process.argv[1];
   return script === undefined || script.includes('node_modules') ? process.cwd() : dirname(script);
-}
-
-function findPackage(name: string, directory: string): string | undefined {
-  const candidate = join(directory, 'node_modules', name);
-  if (existsSync(join(candidate, 'package.json'))) return realpathSync(candidate);
-  return dirname(directory) === directory ? undefined : findPackage(name, dirname(directory));
 }
 
 /** Returns a shorthand for factory providers that inject `source`, and optionally other providers. */

@@ -3,6 +3,7 @@ import type { DataSource } from 'typeorm';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
+import { warnAboutVersions } from '../../core/support/optional-packages.js';
 import { waitFor } from '../../core/support/timing.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
 import { type Lsn, lsnText, parseLsn } from '../relay-state.js';
@@ -224,6 +225,7 @@ function explained(failure: unknown, slot: string): unknown {
 }
 
 async function importClient(): Promise<ClientPackage> {
+  warnAboutVersions('pg-logical-replication');
   try {
     return await import('pg-logical-replication');
   } catch (error) {

@@ -7,6 +7,7 @@ import {
   UserError,
 } from '@platformatic/kafka';
 import { ConfigurationError } from '../../../core/support/errors.js';
+import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { isStaleMetadata } from '../kafka-failure.js';
 import { followLeaders, type KafkaBatch, type KafkaProducer, rotateBrokers } from '../kafka-producer.js';
 
@@ -32,6 +33,7 @@ export type PlatformaticProducerOptions = Omit<
  * @throws ConfigurationError when `clientId` or `bootstrapBrokers` is missing.
  */
 export function platformaticProducer(options: PlatformaticProducerOptions): () => KafkaProducer {
+  warnAboutVersions('@platformatic/kafka');
   if (!options?.clientId || !Array.isArray(options.bootstrapBrokers) || options.bootstrapBrokers.length === 0) {
     throw new ConfigurationError('platformaticProducer() needs a "clientId" and a non-empty array "bootstrapBrokers".');
   }

@@ -16,6 +16,7 @@ import { errors, millis, type NatsConnection, nanos } from '@nats-io/transport-n
 import type { LoggerService } from '@nestjs/common';
 import { ConfigurationError, DeliveryError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
+import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
 import { monotonicMs, waitFor, withDeadline } from '../../../core/support/timing.js';
 import { ActiveConsumer, wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
@@ -57,6 +58,7 @@ export class JetStreamServer extends MessageServer {
   constructor(options: JetStreamServerOptions) {
     super(resolveLimits('JetStreamServer', options, options.concurrency ?? 1));
     warnAboutUnknownOptions('JetStreamServer', options, OPTION_NAMES);
+    warnAboutVersions('@nats-io/jetstream', '@nats-io/transport-node');
     this.durable = new DurableConsumer(options, this.logger);
     const connect = connector('JetStreamServer', options.nats);
     this.link = new Link({

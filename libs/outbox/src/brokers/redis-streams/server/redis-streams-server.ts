@@ -1,6 +1,7 @@
 import { type Cluster, Command, type Redis } from 'ioredis';
 import { groupBy } from '../../../core/support/group-by.js';
 import { logLine } from '../../../core/support/log-text.js';
+import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { waitFor, withDeadline } from '../../../core/support/timing.js';
 import { ActiveConsumer, type ConsumerLease } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
@@ -34,6 +35,7 @@ export class RedisStreamsServer extends MessageServer {
   constructor(options: RedisStreamsServerOptions) {
     super(resolveLimits('RedisStreamsServer', options, options.concurrency ?? 1));
     this.settings = resolveRedisStreamsServerOptions(options);
+    warnAboutVersions('ioredis');
     this.commands = new GroupConnection(this.settings, this.limits.requestTimeoutMs);
   }
 

@@ -7,6 +7,7 @@ import { peekJson } from '../../../core/event/json.js';
 import { runDetached } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
+import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { fullJitterMs, systemRandom, untilAborted, waitFor, withDeadline } from '../../../core/support/timing.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
 import type { MessageServerLimits } from './message-server-options.js';
@@ -59,6 +60,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
 
   protected constructor(protected readonly limits: MessageServerLimits) {
     super();
+    warnAboutVersions('@nestjs/microservices');
     this.workload = new Workload(limits.concurrency);
     setMaxListeners(0, this.closing); // every message may listen
     this.initializeSerializer({});

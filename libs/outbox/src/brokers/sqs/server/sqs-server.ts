@@ -5,6 +5,7 @@ import {
   ReceiveMessageCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs';
+import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
 import { withDeadline } from '../../../core/support/timing.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
@@ -60,6 +61,7 @@ export class SqsServer extends MessageServer {
   constructor(options: SqsServerOptions) {
     super(resolveLimits('SqsServer', options, options.concurrency ?? MAX_BATCH));
     warnAboutUnknownOptions('SqsServer', options, OPTION_NAMES);
+    warnAboutVersions('@aws-sdk/client-sqs');
     const { queueUrl, isFifo, createClient, closesClient } = resolveSqsOptions('SqsServer', options);
     this.queueUrl = queueUrl;
     this.queue = new URL(queueUrl).pathname.split('/').at(-1) ?? '';

@@ -1,6 +1,7 @@
 import type { ModuleRef } from '@nestjs/core';
 import type { ResolvedDispatcher } from '../../config/resolved-options.js';
 import { ConfigurationError } from '../../support/errors.js';
+import { warnAboutVersions } from '../../support/optional-packages.js';
 import { type Random, systemRandom } from '../../support/timing.js';
 
 interface CronJob {
@@ -95,6 +96,7 @@ export class DispatchSchedule {
 
   private async makeCronJob(expression: string, tick: () => void): Promise<CronJob> {
     const cron = await importOptional<CronPackage>('cron');
+    warnAboutVersions('cron');
     if (cron === undefined) {
       throw new ConfigurationError(
         `"dispatcher.schedule" is the cron expression "${expression}", but the package "cron" is not installed. Run \`npm install @nestjs/schedule\`, which includes it.`,
@@ -125,7 +127,9 @@ async function findScheduler(moduleRef: ModuleRef): Promise<Scheduler | undefine
   const schedule = await importOptional<{ SchedulerRegistry: new () => Scheduler }>('@nestjs/schedule');
   if (schedule === undefined) return undefined;
   try {
-    return moduleRef.get<Scheduler>(schedule.SchedulerRegistry, { strict: false });
+    const scheduler = moduleRef.get<Scheduler>(schedule.SchedulerRegistry, { strict: false });
+    warnAboutVersions('@nestjs/schedule');
+    return scheduler;
   } catch {
     // Nest throws when the application does not import ScheduleModule: then there is nothing to register with.
     return undefined;

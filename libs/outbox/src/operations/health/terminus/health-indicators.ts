@@ -2,6 +2,7 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
 import * as terminus from '@nestjs/terminus';
 import { describeError } from '../../../core/support/log-text.js';
+import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { explainHealth, type HealthThresholds, type OutboxHealth, OutboxHealthService } from '../health.service.js';
 import { InboxHealthService } from '../inbox-health.service.js';
 
@@ -55,7 +56,9 @@ export class OutboxHealthIndicator {
   constructor(
     private readonly health: OutboxHealthService,
     @Optional() @Inject(INDICATOR_SERVICE) private readonly indicators?: HealthIndicatorService,
-  ) {}
+  ) {
+    warnAboutVersions('@nestjs/terminus');
+  }
 
   /** @throws ConfigurationError for thresholds out of bounds. Terminus 10 also receives `down` as a `HealthCheckError`. */
   async isHealthy<const Key extends string>(
@@ -94,7 +97,9 @@ export class InboxHealthIndicator {
   constructor(
     private readonly health: InboxHealthService,
     @Optional() @Inject(INDICATOR_SERVICE) private readonly indicators?: HealthIndicatorService,
-  ) {}
+  ) {
+    warnAboutVersions('@nestjs/terminus');
+  }
 
   /** Returns the result of `InboxHealthService.check()` under the given key. */
   isHealthy<const Key extends string>(key: Key): HealthIndicatorResult<Key> {
