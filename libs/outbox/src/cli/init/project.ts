@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type ts from 'typescript';
+import { installedVersion } from '../../core/support/installed-packages.js';
 import { UsageError } from '../terminal.js';
 
 const NEEDED = ['@nestjs/core', '@nestjs/typeorm', 'typeorm', 'pg'];
@@ -24,7 +25,7 @@ export function readProject(directory: string): Project {
   }
   const manifest = parsed(path);
   const declared = { ...manifest.dependencies, ...manifest.devDependencies, ...manifest.peerDependencies };
-  const missing = NEEDED.filter((name) => !(name in declared));
+  const missing = NEEDED.filter((name) => !(name in declared) && installedVersion(name, path) === undefined);
   if (missing.length > 0) {
     throw new UsageError(
       `${path} does not list ${missing.join(', ')}. The outbox requires TypeORM and PostgreSQL: run npm install ${missing.join(' ')}, and configure TypeOrmModule first.`,
