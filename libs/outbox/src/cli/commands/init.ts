@@ -5,6 +5,7 @@ import { addLocalCommand, type CommandContext, type CommandResult } from '../com
 import { type ChangeOptions, runConfirmed } from '../confirm.js';
 import { diff } from '../diff.js';
 import { type FileChange, planChanges } from '../init/plan-changes.js';
+import { withPrettier } from '../init/prettier.js';
 import { readProject } from '../init/project.js';
 import { RETENTION } from '../init/set-up-modules.js';
 import { formatSteps } from '../init/steps.js';
@@ -31,7 +32,8 @@ async function initialize(
 ): Promise<CommandResult> {
   const project = readProject(terminal.workingDirectory);
   const choices = { modulePath: module, example: example === true, retention: retention === true };
-  const { files, steps, migratedBy, keepsEventsForever } = planChanges(project, choices);
+  const { files: planned, steps, migratedBy, keepsEventsForever } = planChanges(project, choices);
+  const files = await Promise.all(planned.map((file) => withPrettier(project.directory, file)));
   const data = { files: files.map(({ path }) => path), ...(steps.length > 0 && { steps }) };
   const remaining = steps.length === 0 ? [] : [`Finish the setup manually:\n\n${formatSteps(steps)}`];
   const hasProblem = steps.some(({ isRequired }) => isRequired);

@@ -80,7 +80,8 @@ function behindComments({ compiler, before }: SourceText, position: number): num
   return compiler.getTrailingCommentRanges(before, position)?.at(-1)?.end ?? position;
 }
 
-function indented(text: string, outer: string, step: string): string {
+/** Converts an indentation of two spaces to `step`, and adds `outer` to every line. */
+export function indented(text: string, outer: string, step: string): string {
   return text
     .split('\n')
     .map((line) => line.replace(/^( {2})*/, (spaces) => outer + step.repeat(spaces.length / 2)))

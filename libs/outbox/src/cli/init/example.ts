@@ -1,8 +1,11 @@
+import { indented } from './additions.js';
 import type { Project } from './project.js';
+import type { SourceText } from './source-text.js';
 
 export const EXAMPLE_FOLDER = 'outbox-example';
 
-export function exampleFiles({ isEsm }: Project): ReadonlyMap<string, string> {
+/** The files by name, in the style of the root module. */
+export function exampleFiles({ isEsm }: Project, { style }: SourceText): ReadonlyMap<string, string> {
   const extension = isEsm ? '.js' : '';
   return new Map(
     [
@@ -10,7 +13,10 @@ export function exampleFiles({ isEsm }: Project): ReadonlyMap<string, string> {
       ['greeting.controller.ts', CONTROLLER],
       ['greeting.listener.ts', LISTENER],
       ['outbox-example.module.ts', MODULE],
-    ].map(([name = '', text = '']) => [name, text.replaceAll('.EXTENSION', extension)]),
+    ].map(([name = '', text = '']) => [
+      name,
+      style.write(indented(text.replaceAll('.EXTENSION', extension), '', style.indent)),
+    ]),
   );
 }
 
@@ -30,26 +36,26 @@ import { GreetingSent } from './greeting-sent.event.EXTENSION';
 
 @Controller('greetings')
 export class GreetingController {
-  /** Writes by injected repositories and the event commit in one transaction. */
+  /** Writes by injected repositories commit together with the event. */
   @Post(':name')
   @EmitsEvent(GreetingSent, ({ name }: { name: string }) => ({ name }))
-  async send(@Param('name') name: string): Promise<{ name: string }> {
-    return { name };
+  send(@Param('name') name: string): Promise<{ name: string }> {
+    return Promise.resolve({ name });
   }
 }
 `;
 
 const LISTENER = `import { Injectable, Logger } from '@nestjs/common';
-import { InboxEvent, OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { GreetingSent } from './greeting-sent.event.EXTENSION';
 
 @Injectable()
 export class GreetingListener {
   private readonly logger = new Logger(GreetingListener.name);
 
-  /** Runs after the commit. 'greeting-log' names this listener's queue; give each listener a stable name. */
+  /** Runs after the commit. Give each listener a stable name for its queue. */
   @OnOutboxEvent('greeting-log', GreetingSent)
-  async onGreetingSent(@InboxEvent(GreetingSent) { name }: GreetingSent): Promise<void> {
+  onGreetingSent({ name }: GreetingSent): void {
     this.logger.log(\`received a greeting for \${name}\`);
   }
 }

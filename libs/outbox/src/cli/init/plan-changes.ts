@@ -65,7 +65,7 @@ export function planChanges(project: Project, { modulePath, example, retention }
     const edited = sources.all
       .map((source) => ({ path: source.path, before: source.before, after: source.after() }))
       .filter(({ before, after }) => before !== after);
-    const created = isExampleNew ? [...exampleFiles(project)] : [];
+    const created = isExampleNew ? [...exampleFiles(project, sources.rootModule)] : [];
     return {
       files: [...edited, ...created.map(([name, after]) => ({ path: join(folder, name), before: undefined, after }))],
       steps,

@@ -20,7 +20,7 @@ export class SourceText {
     readonly before: string,
   ) {
     this.tree = compiler.createSourceFile(path, before, compiler.ScriptTarget.Latest, true);
-    this.style = styleOf(before);
+    this.style = styleOf(compiler, this.tree);
   }
 
   /** @throws CannotEdit for a file with syntax errors, whose tree cannot be trusted. */
@@ -91,12 +91,13 @@ interface Style {
   write(text: string): string;
 }
 
-function styleOf(source: string): Style {
-  const indent = /^(\t+| +)\S/m.exec(source)?.[1] ?? '  ';
-  const [firstImport = ''] = /^import .*$/m.exec(source) ?? [];
-  const quote = firstImport.includes('"') ? '"' : "'";
-  const endsWithSemicolon = firstImport === '' || firstImport.trimEnd().endsWith(';');
-  const lineEnd = source.includes('\r\n') ? '\r\n' : '\n';
+function styleOf(compiler: TypeScript, tree: ts.SourceFile): Style {
+  // The lines of a block comment are aligned with its first asterisk.
+  const indent = /^(\t+| +)[^\s*]/m.exec(tree.text.replaceAll(/^[ \t]*\/\*.*?\*\//gms, ''))?.[1] ?? '  ';
+  const firstImport = tree.statements.find(compiler.isImportDeclaration);
+  const quote = firstImport?.moduleSpecifier.getText().startsWith('"') ? '"' : "'";
+  const endsWithSemicolon = firstImport?.getText().endsWith(';') ?? true;
+  const lineEnd = tree.text.includes('\r\n') ? '\r\n' : '\n';
   return {
     indent,
     write: (text) =>
