@@ -220,7 +220,7 @@ describe('outbox init', () => {
       "imports: [TypeOrmModule.forRoot({ type: 'postgres', migrations: ['dist/migrations/*.js'] })],",
     );
     expect((await init(layoutOf('by-start', NEST_11), '--yes')).out).toContain('created when the application starts');
-    expect((await init(layoutOf('by-command', own), '--yes')).out).toContain('npx typeorm migration:run');
+    expect((await init(layoutOf('by-command', own), '--yes')).out).toContain('Run the migrations now');
   });
 
   it.each<[string, Files, RegExp]>([

@@ -32,7 +32,14 @@ async function initialize(
 ): Promise<CommandResult> {
   const project = readProject(terminal.workingDirectory);
   const choices = { modulePath: module, example: example === true, retention: retention === true };
-  const { files: planned, steps, migratedBy, keepsEventsForever } = planChanges(project, choices);
+  const {
+    files: planned,
+    steps,
+    migratedBy,
+    migrationCommand,
+    warning,
+    keepsEventsForever,
+  } = planChanges(project, choices);
   const files = await Promise.all(planned.map((file) => withPrettier(project.directory, file)));
   const data = { files: files.map(({ path }) => path), ...(steps.length > 0 && { steps }) };
   const remaining = steps.length === 0 ? [] : [`Finish the setup manually:\n\n${formatSteps(steps)}`];
@@ -51,7 +58,8 @@ async function initialize(
     for (const file of files) write(project.directory, file);
     const paragraphs = [`Written: ${data.files.join(', ')}.`, ...remaining];
     if (keepsEventsForever) paragraphs.push(RETENTION_OPTIONS);
-    if (migratedBy !== undefined) paragraphs.push(TABLES[migratedBy]);
+    if (migratedBy !== undefined) paragraphs.push(TABLES[migratedBy](migrationCommand));
+    if (warning !== undefined) paragraphs.push(warning);
     if (example) paragraphs.push(TRY);
     return { data, text: paragraphs.join('\n\n'), hasProblem };
   });
@@ -63,8 +71,9 @@ function write(directory: string, { path, after }: FileChange): void {
 }
 
 const TABLES = {
-  start: 'The tables are created when the application starts.',
-  command: 'Run your migrations now (npx typeorm migration:run): the application does not start without the tables.',
+  start: () => 'The tables are created when the application starts.',
+  command: (command: string) =>
+    `Run the migrations now (${command}): the application does not start without the tables.`,
 };
 const RETENTION_FLAG = 'Delivered events will be kept forever. To delete them after 30 days, pass --retention.';
 const RETENTION_OPTIONS = `Delivered events are kept forever. To delete them after 30 days, add these options:

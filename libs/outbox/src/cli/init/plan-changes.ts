@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type ts from 'typescript';
+import { describeUnsupported } from '../../core/support/optional-packages.js';
 import { type Addition, addToList, importFor, LIBRARY, withImports } from './additions.js';
 import { chooseDataSources, type DataSourceLiteral, findDataSources } from './data-source-options.js';
 import { EXAMPLE_FOLDER, exampleFiles } from './example.js';
+import { migrationCommand } from './migration-command.js';
 import { loadTypeScript, type Project } from './project.js';
 import { importerOf, setUpModules } from './set-up-modules.js';
 import {
@@ -30,6 +32,9 @@ interface PlannedChanges {
   /** The manual steps that remain. */
   readonly steps: readonly Step[];
   readonly migratedBy: MigrationSetup['migratedBy'];
+  readonly migrationCommand: string;
+  /** What the user should know, although nothing is to be done. */
+  readonly warning: string | undefined;
   /** OutboxModule is added without retention. */
   readonly keepsEventsForever: boolean;
 }
@@ -46,7 +51,8 @@ interface InitChoices {
  * @throws UsageError or CannotEdit if the code to edit cannot be identified.
  */
 export function planChanges(project: Project, { modulePath, example, retention }: InitChoices): PlannedChanges {
-  const sources = readSources(loadTypeScript(project.directory), project, modulePath);
+  const compiler = loadTypeScript(project.directory);
+  const sources = readSources(compiler, project, modulePath);
   const hasOutbox = importerOf(sources.all, 'OutboxModule') !== undefined;
   const folder = join(dirname(sources.rootModule.path), EXAMPLE_FOLDER);
   const isExampleNew = example && !existsSync(join(project.directory, folder));
@@ -70,6 +76,8 @@ export function planChanges(project: Project, { modulePath, example, retention }
       files: [...edited, ...created.map(([name, after]) => ({ path: join(folder, name), before: undefined, after }))],
       steps,
       migratedBy: migrations.migratedBy,
+      migrationCommand: migrationCommand(project, sources),
+      warning: describeUnsupported('typescript', compiler.version),
       keepsEventsForever: !hasOutbox && !retention,
     };
   } catch (error) {
@@ -103,21 +111,22 @@ function setUpBootstrap({ all }: Sources): Setup {
   const otherEntries = main === undefined ? [] : entries.filter((entry) => entry !== main);
   const ofApplication = all.filter((source) => !otherEntries.includes(source));
   const additions = missingCalls(ofApplication, creation?.variable ?? 'app');
-  if (additions.length === 0) return { manually: [], edit: () => [] };
-
   const place = main?.path ?? (entries.map(({ path }) => path).join(' or ') || 'the file that creates the application');
+  const notes = explainMissingHooks(ofApplication, place, creation?.variable ?? 'app');
+  if (additions.length === 0) return { manually: notes, edit: () => notes };
+
   const step: Step = {
     instruction: `In ${place}, before the application listens:`,
     code: withImports(additions, additions.map(({ code }) => code).join('\n')),
     isRequired: false,
   };
   return {
-    manually: [step],
+    manually: [step, ...notes],
     edit: () => {
-      if (main === undefined || creation === undefined) return [step];
-      if (!creation.servesHttp && hasInboxRoutes(all)) return [step];
+      if (main === undefined || creation === undefined) return [step, ...notes];
+      if (!creation.servesHttp && hasInboxRoutes(all)) return [step, ...notes];
       insertAfter(main, creation.statement, additions);
-      return [];
+      return notes;
     },
   };
 }
@@ -136,6 +145,21 @@ function missingCalls(sources: readonly SourceText[], app: string): Addition[] {
     additions.push({ code: `${app}.enableShutdownHooks();`, imports: [] });
   }
   return additions;
+}
+
+/** The step that says why shutdown hooks are left out. There is none if the signal's handler closes the application. */
+function explainMissingHooks(sources: readonly SourceText[], place: string, app: string): Step[] {
+  const handlers = sources.filter((source) => mentions([source], 'SIGTERM'));
+  const isClosed = mentions(sources, 'enableShutdownHooks') || callersOf(handlers, `${app}.close`).length > 0;
+  if (handlers.length === 0 || isClosed) return [];
+  const paths = handlers.map(({ path }) => path).join(' and ');
+  return [
+    {
+      instruction: `Shutdown hooks were left out, because ${paths} mentions SIGTERM and may close the application itself. If it does not, a deployment interrupts running listeners, so add in ${place}:`,
+      code: `${app}.enableShutdownHooks();`,
+      isRequired: false,
+    },
+  ];
 }
 
 /** Undefined unless the file creates one application, and keeps it in a variable of its own. */

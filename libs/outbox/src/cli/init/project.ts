@@ -12,7 +12,7 @@ export interface Project {
   /** Its files are ES modules: relative imports need their extension. */
   readonly isEsm: boolean;
   readonly dependencies: ReadonlySet<string>;
-  readonly scripts: readonly string[];
+  readonly scripts: Readonly<Record<string, string>>;
 }
 
 /** @throws UsageError unless this is a NestJS application with TypeORM on PostgreSQL. */
@@ -35,7 +35,7 @@ export function readProject(directory: string): Project {
     directory,
     isEsm: manifest.type === 'module',
     dependencies: new Set(Object.keys(declared)),
-    scripts: Object.values(manifest.scripts ?? {}),
+    scripts: manifest.scripts ?? {},
   };
 }
 

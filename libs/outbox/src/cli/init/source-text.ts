@@ -168,7 +168,7 @@ const OF_INTEREST = [
   /DataSource|TypeOrm|ConnectionOptions|\b(entities|migrations|autoLoadEntities):|['"`]postgres['"`]/,
   /\b(NestFactory|enableShutdownHooks|enableInboxRoutes|SIGTERM|ClsPluginTransactional)\b/,
 ];
-const DATA_SOURCE_ARGUMENT = /(?:^|\s)(?:-d|--dataSource)[\s=]+["']?([^\s"']+)/g;
+export const DATA_SOURCE_ARGUMENT = /(?:^|\s)(?:-d|--dataSource)[\s=]+["']?([^\s"']+)/g;
 
 export interface Sources {
   readonly rootModule: SourceText;
@@ -206,7 +206,9 @@ export function readSources(compiler: TypeScript, project: Project, modulePath: 
 
 /** The code files beside package.json, and those that its scripts pass to TypeORM's CLI. */
 function commandLineFiles({ directory, scripts }: Project): string[] {
-  const named = scripts.flatMap((script) => [...script.matchAll(DATA_SOURCE_ARGUMENT)].map(([, name = '']) => name));
+  const named = Object.values(scripts).flatMap((script) =>
+    [...script.matchAll(DATA_SOURCE_ARGUMENT)].map(([, name = '']) => name),
+  );
   const names = [...readdirSync(directory), ...named].map((name) => relative(directory, resolve(directory, name)));
   return [...new Set(names)].filter((name) => /\.[cm]?[jt]s$/.test(name));
 }

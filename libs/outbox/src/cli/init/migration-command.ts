@@ -1,0 +1,34 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Project } from './project.js';
+import { DATA_SOURCE_ARGUMENT, descendants, type Sources, type SourceText } from './source-text.js';
+
+/** Scripts that do more than migrate, or migrate another database. */
+const OTHER_PURPOSE = /start|serve|deploy|build|test|e2e|seed|reset|fresh|prod|staging|install/i;
+
+/** The command that runs the migrations in this project: its own script if it has one, and otherwise this library's. */
+export function migrationCommand({ directory, scripts }: Project, { all }: Sources): string {
+  const has = (file: string): boolean => existsSync(join(directory, file));
+  const manager = (has('pnpm-lock.yaml') && 'pnpm') || (has('yarn.lock') && 'yarn') || 'npm';
+  const [own] = Object.entries(scripts)
+    .filter(([name, text]) => !OTHER_PURPOSE.test(name) && [name, text].some((one) => /\bmigrations?:run\b/.test(one)))
+    .map(([name]) => name)
+    .sort((one, other) => Number(other.includes('migration:run')) - Number(one.includes('migration:run')));
+  if (own !== undefined) return `${manager} run ${own}`;
+
+  const file = all.find(exportsDataSource)?.path;
+  const typeorm = `${manager} run typeorm${manager === 'npm' ? ' --' : ''} migration:run`;
+  if (scripts.typeorm?.match(DATA_SOURCE_ARGUMENT)) return typeorm;
+  if (file === undefined) return 'npx outbox migrate --inbox --url <database URL>';
+  return scripts.typeorm === undefined ? `npx outbox migrate --inbox --config ${file}` : `${typeorm} -d ${file}`;
+}
+
+/** Whether the file creates a DataSource when it is loaded, as TypeORM's CLI requires. */
+function exportsDataSource({ compiler, tree }: SourceText): boolean {
+  return descendants(tree).some(
+    (node) =>
+      compiler.isNewExpression(node) &&
+      node.expression.getText() === 'DataSource' &&
+      compiler.findAncestor(node, compiler.isFunctionLike) === undefined,
+  );
+}
