@@ -17,7 +17,12 @@ const subpaths = Object.entries(library.exports).flatMap(([name, target]) =>
 );
 
 const TESTS = ['test/**/*.spec.ts', 'bench/test/**/*.spec.ts', 'apps/*/test/**/*.spec.ts'];
-const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'test/package/compat/template/**'];
+const NO_TESTS = [
+  '**/node_modules/**',
+  '**/dist/**',
+  'test/package/compat/template/**',
+  'test/package/grown/application/**',
+];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
 const PATCHES_TYPEORM = 'test/core/transaction/*-other-libraries.spec.ts';
 /** They create millions of promises, and every AsyncLocalStorage that earlier files have used makes each one slower. */

@@ -6,6 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  */
 const LONGEST = [
   'test/package/compat/',
+  'test/package/grown/',
   'test/package/sign-up/',
   'test/system/faults/kafka-under-load.spec.ts',
   'test/system/faults/endurance.spec.ts',

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import library from '../../../libs/outbox/package.json' with { type: 'json' };
+import grown from '../grown/application/package.json' with { type: 'json' };
 import { Application } from './application.mjs';
 import { applications } from './matrix.mjs';
 import { signUpApplication } from './sign-up-guide.mjs';
@@ -10,15 +11,22 @@ import { QUIET } from './workshop.mjs';
 
 const UPDATE_COMMAND = 'node test/package/compat/update-locks.mjs';
 
-/** The applications that `npm test` installs. Each has a lock file, so that no release of another package changes a test. */
+/**
+ * The applications that `npm test` installs. Each has a lock file, so that no release of another package changes a test.
+ * One with `files` is copied from that folder instead of being generated.
+ */
 export const lockedApplications = {
-  'nest-11': applications['nest-11'],
+  grown: {
+    files: fileURLToPath(new URL('../grown/application', import.meta.url)),
+    // With every client, so that its Jest can load every entry of the library.
+    dependencies: { ...applications['nest-11'].dependencies, ...grown.dependencies, ...grown.devDependencies },
+  },
   'git-url': applications['git-url'],
   'sign-up': signUpApplication,
 };
 
 /**
- * Installs the locked packages and the library, then generates the application with the schematics among those packages.
+ * Installs the locked packages and the library, then copies the application, or generates it with the schematics among those packages.
  *
  * @param source the library's tarball or git URL.
  */
@@ -31,7 +39,8 @@ export async function installLocked(workshop, name, source) {
   await application.run('npm', ['install', source, '--prefer-offline', ...QUIET]);
 
   const { dependencies, devDependencies } = await readJson(manifest);
-  const generated = await workshop.generate(application.folder, name, application.definition);
+  const { definition } = application;
+  const generated = definition.files ?? (await workshop.generate(application.folder, name, definition));
   await cp(generated, application.folder, { recursive: true });
   await writeJson(manifest, { ...(await readJson(manifest)), dependencies, devDependencies });
   return application;
@@ -65,7 +74,7 @@ async function readLock(name) {
 /** A lock file is valid until one of these changes. */
 function requestedBy(name) {
   const { cli, dependencies } = lockedApplications[name];
-  return { cli, application: dependencies, library: library.dependencies };
+  return { ...(cli && { cli }), application: dependencies, library: library.dependencies };
 }
 
 function lockFileOf(name) {

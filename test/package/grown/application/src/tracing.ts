@@ -1,0 +1,3 @@
+process.once('SIGTERM', () => {
+  console.log('Flushing traces');
+});
