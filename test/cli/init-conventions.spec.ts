@@ -35,6 +35,11 @@ describe('outbox init with packages that come through a framework', () => {
     expect(await init(application({}, manifest))).toMatchObject({ code: 0, err: '' });
   });
 
+  it('fails for an application without TypeORM', async () => {
+    const result = await init(application({}, { dependencies: { '@nestjs/core': '*' } }, []));
+    expect(result).toMatchObject({ code: 2, err: expect.stringContaining('npm install @nestjs/typeorm typeorm pg') });
+  });
+
   it('asks only for those that are missing', async () => {
     const { err } = await init(application({}, manifest, NEEDED.slice(0, -1)));
     expect(err).toContain('run npm install pg,');

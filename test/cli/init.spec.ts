@@ -262,12 +262,6 @@ describe('outbox init', () => {
 
   it.each<[string, Files, string[], RegExp]>([
     ['a folder that is not an application', { 'package.json': '' }, ['--module', 'x.ts'], /is not valid JSON/],
-    [
-      'an application without TypeORM',
-      { 'package.json': '{"dependencies":{"@nestjs/core":"*"}}' },
-      [],
-      /npm install @nestjs\/typeorm typeorm pg/,
-    ],
     ['a missing root module', {}, [], /src\/app\.module\.ts does not exist.*--module/],
     ['a root module elsewhere', NEST_11, ['--module', 'src/main.module.ts'], /src\/main\.module\.ts does not exist/],
   ])('fails for %s', async (name, files, args, reason) => {
