@@ -65,14 +65,14 @@ export class SchemaStartup {
   }
 }
 
-/** Provides SchemaStartup. Nest initializes modules from the farthest to the nearest, so this one is last. */
+/** Provides SchemaStartup. Nest initializes modules from the farthest to the nearest, so this one follows the application's. */
 @Module({ providers: [SchemaStartup], exports: [SchemaStartup] })
 export class OutboxStartupModule implements OnModuleInit {
   constructor(
     @Inject(SchemaStartup) private readonly startup: SchemaStartup,
     @Inject(ModulesContainer) modules: ModulesContainer,
   ) {
-    setDistance(modules, OutboxStartupModule, Number.NEGATIVE_INFINITY);
+    setDistance(modules, OutboxStartupModule, -Number.MAX_VALUE);
   }
 
   onModuleInit(): Promise<void> {
