@@ -121,6 +121,19 @@ describe('a replaced listener', () => {
     expect(warnings).toEqual([expect.stringContaining('TwoMails.onNoted')]);
   });
 
+  it('gets only the arguments that the listener declares', async () => {
+    @Injectable()
+    class Plain {
+      @OnOutboxEvent('mail', ItemSold)
+      onSold(_event: ItemSold): void {
+        throw new Error('The original was called.');
+      }
+    }
+    const onSold = vi.fn();
+    await start((builder) => builder.overrideProvider(Plain).useValue({ onSold }), {}, [Plain]);
+    expect(onSold.mock.calls).toEqual([[{ sku: 'lamp' }]]);
+  });
+
   it('starts with a subclass that inherits the method of a listed class', async () => {
     const override: Override = (builder) => builder.overrideProvider(Mail).useClass(class Inheriting extends Mail {});
     expect((await start(override, { listeners: { classes: [Mail] } })).destinations).toEqual(['mail']);

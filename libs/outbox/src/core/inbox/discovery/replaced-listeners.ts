@@ -47,8 +47,10 @@ export function isImplemented({ method, provider }: ReplacedListener): boolean {
  */
 export function standInFor(replaced: ReplacedListener, whenMissing: () => never): object {
   const { method, provider } = replaced;
+  // A mock records every argument, so omit the context that a listener gets without declaring it.
+  const count = Reflect.get(method.method, 'length') === 1 ? 1 : undefined;
   const forward = (...args: unknown[]): unknown =>
-    isImplemented(replaced) ? provider.instance[method.name](...args) : whenMissing();
+    isImplemented(replaced) ? provider.instance[method.name](...args.slice(0, count)) : whenMissing();
   return Object.create(method.controller.prototype, { [method.name]: { value: forward } });
 }
 
