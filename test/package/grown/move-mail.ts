@@ -10,6 +10,17 @@ export class UserRegistered {
 }
 `;
 
+const WITH_LANGUAGE = `
+OutboxModule.forRootAsync({
+  inject: [I18nService],
+  useFactory: (i18n: I18nService) => ({
+    listeners: true,
+    headers: () => ({ language: I18nContext.current()?.lang }),
+    aroundHandler: ({ headers }, next) => I18nContext.createAsync(new I18nContext(headers.language || 'en', i18n), next),
+  }),
+}),
+`;
+
 /** Changes a file of the application. @throws if it lacks a text that is to be replaced. */
 export function replace(application: Application, file: string, replacements: Record<string, string>): Promise<void> {
   return application.edit(file, (before) =>
@@ -39,14 +50,7 @@ export async function moveMailToListener(application: Application): Promise<void
   });
   await replace(application, 'src/app.module.ts', {
     '  I18nModule,': '  I18nContext,\n  I18nModule,\n  I18nService,',
-    'OutboxModule.forRoot({ listeners: true }),': `OutboxModule.forRootAsync({
-  inject: [I18nService],
-  useFactory: (i18n: I18nService) => ({
-    listeners: true,
-    headers: () => ({ language: I18nContext.current()?.lang }),
-    aroundHandler: ({ headers }, next) => I18nContext.createAsync(new I18nContext(headers.language || 'en', i18n), next),
-  }),
-}),`,
+    'OutboxModule.forRoot({ listeners: true }),': WITH_LANGUAGE,
   });
   await replace(application, 'src/users/users.service.spec.ts', {
     "import { MailService } from '../mail/mail.service';":
