@@ -1,5 +1,6 @@
 // The import rules that CONTRIBUTING.md describes. test/architecture plants a violation of each.
 
+const { peerDependenciesMeta } = require('./libs/outbox/package.json');
 const subpaths = require('./libs/outbox/subpaths.json');
 
 const SOURCE = '^libs/outbox/src/';
@@ -115,8 +116,12 @@ const rules = [
     name: 'only-declared-packages',
     comment: 'Declare the package in libs/outbox/package.json, as a dependency or a peer.',
     from: { path: SOURCE },
-    // An optional peer is also found in `peerDependenciesMeta`, which dependency-cruiser does not count as a declaration.
-    to: { dependencyTypes: ['npm-no-pkg', 'npm-unknown', 'npm-dev', 'unknown'], dependencyTypesNot: ['npm-peer'] },
+    // An optional peer is only in `peerDependenciesMeta`, which dependency-cruiser does not count as a declaration.
+    to: {
+      dependencyTypes: ['npm-no-pkg', 'npm-unknown', 'npm-dev', 'unknown'],
+      dependencyTypesNot: ['npm-peer'],
+      pathNot: `(^|node_modules/)(${Object.keys(peerDependenciesMeta).join('|')})(/|$)`,
+    },
   },
 ];
 
