@@ -108,6 +108,15 @@ describe('outbox init prints the command that runs the migrations', () => {
       source,
       { 'start:prod': 'typeorm migration:run -d x && node dist/main', 'db:up': 'typeorm migration:run -d x' },
     ],
+    ['npm run migrate', source, { migrate: 'npm run build && typeorm migration:run -d x' }],
+    [
+      'npx outbox migrate --inbox --config src/data-source.ts',
+      source,
+      {
+        'db:recreate': 'typeorm schema:drop -d x && typeorm migration:run -d x',
+        'db:redo': 'typeorm migration:revert -d x; typeorm migration:run -d x',
+      },
+    ],
     ['yarn run migration:run', { ...source, 'yarn.lock': '' }, { 'migration:run': 'typeorm migration:run -d x' }],
     ['npm run typeorm -- migration:run', source, { typeorm: 'typeorm-ts-node-commonjs -d src/data-source.ts' }],
     ['npm run typeorm -- migration:run -d src/data-source.ts', source, { typeorm: 'typeorm-ts-node-commonjs' }],
