@@ -79,4 +79,5 @@ const RETENTION_FLAG = 'Delivered events will be kept forever. To delete them af
 const RETENTION_OPTIONS = `Delivered events are kept forever. To delete them after 30 days, add these options:
   OutboxModule: ${RETENTION.OutboxModule}
   InboxModule, if you import it: ${RETENTION.InboxModule}`;
-const TRY = 'Start the application, then run: curl -X POST http://localhost:3000/greetings/ada';
+const TRY =
+  'Start the application, then run, with your port and any global prefix: curl -X POST http://localhost:3000/greetings/ada';
