@@ -64,12 +64,19 @@ describe('a database without the tables', () => {
     );
   });
 
+  it('starts with the advice for tests if only a separate data source file lists migrations', async () => {
+    await expect(start(typeOrm(), outbox())).rejects.toThrow(
+      /are missing\. If tests build this database with synchronize, set migrate: 'auto' in OutboxModule during tests\./,
+    );
+    expect(await mailsOf(await start(typeOrm(), outbox({ migrate: 'auto' })))).toEqual(['lamp']);
+  });
+
   it.each([
     [[], outboxAndInboxMigrations],
     [outboxMigrations(), inboxMigrations],
     [inboxMigrations(), outboxMigrations],
   ])('asks for all missing migrations at once (%#)', async (listed, advised) => {
-    await expect(start(typeOrm({ migrations: listed }), outbox())).rejects.toThrow(`Add ...${advised.name}() to the`);
+    await expect(start(typeOrm({ migrations: listed }), outbox())).rejects.toThrow(` ...${advised.name}() to the`);
     const app = await start(typeOrm({ migrations: [...listed, ...advised()], migrationsRun: true }), outbox());
     expect(await mailsOf(app)).toEqual(['lamp']);
   });

@@ -34,6 +34,10 @@ function adviceFor(dataSource: DataSource, tables: readonly OutdatedTables[]): s
     const otherwise = unlisted.length === 0 ? `run ${COMMAND}` : `add ${add}`;
     return `"synchronize" creates only the tables of entities. Set migrate: 'auto' in ${modules} where it is on. ${afterReset} For a database that migrations build, ${otherwise}.`;
   }
+  // The migrations may be listed in a separate data source file, and the tests may synchronize over another connection.
+  if (dataSource.migrations.length === 0 && tables.every(({ version }) => version === 0)) {
+    return `If tests build this database with synchronize, set migrate: 'auto' in ${modules} during tests. Otherwise add ${add}.`;
+  }
   if (unlisted.length > 0) return `Add ${add}, or set migrate: 'auto' for development.`;
   return `Their migrations are listed, but have not run. If this database is built with synchronize, set migrate: 'auto' in ${modules}. ${afterReset} Otherwise run ${COMMAND}.`;
 }
