@@ -1,7 +1,23 @@
-import { Injectable, type Provider } from '@nestjs/common';
-import { APP_GUARD } from '@nestjs/core';
+import {
+  type CallHandler,
+  type ExecutionContext,
+  Injectable,
+  type Provider,
+  Scope,
+  UseGuards,
+  UseInterceptors,
+} from '@nestjs/common';
+import { APP_GUARD, APP_PIPE, REQUEST } from '@nestjs/core';
 import { Test, type TestingModuleBuilder } from '@nestjs/testing';
-import { InboxModule, OnOutboxEvent, OutboxModule, type OutboxRootOptions } from 'nestjs-transactional-outbox';
+import {
+  InboxEnvelope,
+  InboxModule,
+  OnOutboxEvent,
+  OutboxModule,
+  type OutboxRootOptions,
+  type ReceivedEvent,
+  receivedEventOf,
+} from 'nestjs-transactional-outbox';
 import { drain, emittedEvents, OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -158,6 +174,20 @@ describe('a replaced listener', () => {
     expect(destinations).toEqual(['letters']);
   });
 
+  it('gets its events where global pipes apply to listeners', async () => {
+    const onSold = vi.fn();
+    const pipe = { provide: APP_PIPE, useValue: { transform: (value: unknown) => value } };
+    const inbox = [InboxModule.forRoot({ globalEnhancers: true })] as never[];
+    const { left } = await start(
+      (builder) => builder.overrideProvider(Mail).useValue({ onSold }),
+      {},
+      [Mail, pipe],
+      inbox,
+    );
+    expect(left).toEqual([]);
+    expect(onSold).toHaveBeenCalledOnce();
+  });
+
   it.each(['replaced', 'spied on'])('can be %s where global guards apply to listeners', async (how) => {
     const onSold = vi.fn();
     const override: Override = (builder) => builder.overrideProvider(Mail).useFactory({ factory: () => ({ onSold }) });
@@ -169,5 +199,109 @@ describe('a replaced listener', () => {
     await sell(app);
     expect((await drain(app)).left).toEqual([]);
     expect(spy).toHaveBeenCalledOnce();
+  });
+});
+
+describe('a custom provider of a listener', () => {
+  const unchanged: Override = (builder) => builder;
+
+  @Injectable()
+  class Letters extends Mail {
+    @OnOutboxEvent('letters', ItemSold)
+    override async onSold({ sku }: ItemSold): Promise<void> {
+      this.seen.push(sku);
+    }
+  }
+
+  it.each<[string, Provider]>([
+    ['an alias', { provide: Mail, useExisting: Letters }],
+    ['a factory', { provide: Mail, useFactory: (letters) => letters, inject: [Letters] }],
+  ])('does not call another listener twice as %s of it', async (_, provider) => {
+    const { app, ...result } = await start(unchanged, {}, [Letters, provider]);
+    expect(app.get(Letters).seen).toEqual(['lamp']);
+    expect(result).toEqual({ destinations: ['letters'], left: [], warnings: [] });
+  });
+
+  it.each<[string, object]>([
+    ['depends on the request', { inject: [REQUEST] }],
+    ['is transient', { scope: Scope.TRANSIENT }],
+  ])('keeps the events if its factory %s', async (_, options) => {
+    const { left, warnings } = await start(unchanged, {}, [
+      { provide: Mail, useFactory: () => new Mail(), ...options },
+    ]);
+    expect(left).toMatchObject([{ destination: 'mail' }]);
+    expect(warnings[0]).toMatch(/Mail\.onSold will fail for every event/);
+  });
+
+  it('passes a parameter that has a default', async () => {
+    const types: unknown[] = [];
+    class Defaulted {
+      @OnOutboxEvent('mail', ItemSold)
+      onSold(_event: ItemSold, @InboxEnvelope() envelope: Partial<ReceivedEvent> = {}): void {
+        types.push(envelope.type);
+      }
+    }
+    await start(unchanged, {}, [{ provide: Defaulted, useValue: new Defaulted() }]);
+    expect(types).toEqual(['item.sold']);
+  });
+
+  function guardedMail(guardOf: (steps: string[]) => Parameters<typeof UseGuards>[0]) {
+    const steps: string[] = [];
+    const interceptor = {
+      intercept(context: ExecutionContext, next: CallHandler) {
+        steps.push(`interceptor of ${receivedEventOf(context)?.type}`);
+        return next.handle();
+      },
+    };
+    @Injectable()
+    class GuardedMail {
+      @UseGuards(guardOf(steps))
+      @UseInterceptors(interceptor)
+      @OnOutboxEvent('mail', ItemSold)
+      onSold(_event: ItemSold): void {
+        steps.push('listener');
+      }
+    }
+    return { GuardedMail, steps };
+  }
+  const guardClass = (steps: string[]) =>
+    class TenantGuard {
+      canActivate = () => steps.push('guard') > 0;
+    };
+  const ALL_STEPS = ['guard', 'interceptor of item.sold', 'listener'];
+
+  it('runs the guards and interceptors of an instance of the class', async () => {
+    const { GuardedMail, steps } = guardedMail((seen) => new (guardClass(seen))());
+    const global = { provide: APP_GUARD, useValue: { canActivate: () => steps.push('global') > 0 } };
+    const providers = [{ provide: GuardedMail, useFactory: () => new GuardedMail() }, global];
+    const { app } = await start(unchanged, {}, providers, [InboxModule.forRoot({ globalEnhancers: true })] as never[]);
+    expect(steps).toEqual(['global', ...ALL_STEPS]);
+    expect(await app.get(DataSource).query('select from processed_events')).toHaveLength(1);
+  });
+
+  it('runs the guards of a class that a test replaces with a subclass', async () => {
+    const { GuardedMail, steps } = guardedMail(guardClass);
+    const override: Override = (builder) =>
+      builder.overrideProvider(GuardedMail).useValue(new (class extends GuardedMail {})());
+    await start(override, {}, [GuardedMail]);
+    expect(steps).toEqual(ALL_STEPS);
+  });
+
+  it('keeps the events, with a warning, if Nest has not created a guard', async () => {
+    const { GuardedMail, steps } = guardedMail(guardClass);
+    const { left, warnings } = await start(unchanged, {}, [
+      { provide: GuardedMail, useFactory: () => new GuardedMail() },
+    ]);
+    expect(steps).toEqual([]);
+    expect(left).toMatchObject([{ destination: 'mail' }]);
+    expect(warnings[0]).toMatch(/GuardedMail\.onSold will fail for every event.*TenantGuard.*"providers"/);
+  });
+
+  it('calls a mock without the guards', async () => {
+    const { GuardedMail, steps } = guardedMail(guardClass);
+    const onSold = vi.fn();
+    await start(unchanged, {}, [{ provide: GuardedMail, useValue: { onSold } }]);
+    expect(onSold).toHaveBeenCalledOnce();
+    expect(steps).toEqual([]);
   });
 });

@@ -1,10 +1,17 @@
+import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { BatchDelivery, BatchOutcome, EventHandlers, HandlerAttempt, HandlerSlots } from '../event/handlers.js';
 import type { InboxHandlers, RegisteredHandler } from '../inbox/discovery/inbox-handlers.js';
-import { standInFor } from '../inbox/discovery/replaced-listeners.js';
+import {
+  findMissingEnhancers,
+  isInstanceOfClass,
+  isSingleton,
+  type ReplacedListener,
+  standInFor,
+} from '../inbox/discovery/replaced-listeners.js';
 import type { HandlerCall, HandlerCaller } from '../inbox/nest/handler-caller.js';
 import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';
-import { RetryLaterError } from '../support/errors.js';
+import { ConfigurationError, RetryLaterError } from '../support/errors.js';
 import { BatchRun } from './batch-run.js';
 import { IsolatingBatchRun } from './isolating-batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
@@ -121,11 +128,36 @@ export class InProcessHandlers implements EventHandlers {
       const instance = this.handlers.instanceOf(method.controller);
       return instance && this.caller.prepare(instance, method, { skipsEnhancers: handler.isBackground });
     }
+    return this.prepareReplacement(replaced);
+  }
+
+  private prepareReplacement(replaced: ReplacedListener): HandlerCall {
+    const { method, provider } = replaced;
+    if (!isSingleton(provider)) return failingCall(method.where, 'its provider is transient. Make it a singleton.');
     const standIn = standInFor(replaced, () => {
       // Another process has queued the event, and may have the real listener.
       throw new RetryLaterError(`the replacement of ${method.where} lacks that method in this process.`, 60_000);
     });
-    // Nest may not have created the guards and interceptors of a class that it does not provide.
-    return this.caller.prepare(standIn, method, { skipsEnhancers: true });
+    if (!isInstanceOfClass(replaced)) return this.caller.prepare(standIn, method, { skipsEnhancers: true });
+    const missing = findMissingEnhancers(replaced);
+    if (missing.length > 0) {
+      return failingCall(
+        method.where,
+        `Nest does not create ${missing.join(' and ')} for a custom provider. List the listener's class itself in "providers".`,
+      );
+    }
+    const call = this.caller.prepare(standIn, method);
+    const admitAndCall: HandlerCall = (message, data, context) => {
+      message.admit(); // Nest may not have created InboxGuard either.
+      return call(message, data, context);
+    };
+    return Object.assign(admitAndCall, { hasEnhancers: call.hasEnhancers });
   }
+}
+
+/** Warns at startup, and fails each event, which stays queued or becomes a dead letter. */
+function failingCall(where: string, cause: string): HandlerCall {
+  const problem = `${where} will fail for every event, because ${cause}`;
+  new Logger('OutboxListeners').warn(problem);
+  return () => Promise.reject(new ConfigurationError(problem));
 }

@@ -55,8 +55,9 @@ export class ListenerExplorer implements OnModuleInit {
 
   /** Rejects listeners from `useFactory` or `useValue` that their token does not declare: routes are already fixed. */
   onModuleInit(): void {
-    for (const { where, isImplemented } of this.replaced) {
-      if (isImplemented?.()) continue;
+    for (const replaced of findReplacedListeners(this.discovery)) {
+      const { where, controller } = replaced.method;
+      if (isImplemented(replaced) || this.listed.includes(controller)) continue;
       new Logger('OutboxListeners').warn(
         `${where} is a listener, but the provider that replaces its class lacks that method, so it gets no events. Add the method to the replacement if it should get them.`,
       );
@@ -139,7 +140,11 @@ export class ListenerExplorer implements OnModuleInit {
   private describeReplaced(replaced: ReplacedListener): FoundListener[] {
     return this.listenersOf(replaced.method.controller)
       .filter(({ methodName }) => methodName === replaced.method.name)
-      .map((listener) => ({ ...listener, isProvided: true, isImplemented: () => isImplemented(replaced) }));
+      .map((listener) => ({
+        ...listener,
+        isProvided: true,
+        isImplemented: () => isImplemented(replaced) && !replaced.isSuperseded(),
+      }));
   }
 
   private listenersOf(candidate: unknown): FoundListener[] {

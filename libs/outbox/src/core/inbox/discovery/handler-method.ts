@@ -98,6 +98,17 @@ export function guardsOf(target: object): readonly unknown[] {
   return (Reflect.getMetadata(GUARDS_METADATA, target) as readonly unknown[] | undefined) ?? [];
 }
 
+/** Gives a spy or stand-in the metadata of a method, by which Nest finds its enhancers and the inbox its message. */
+export function withMetadataOf(declared: object, method: (...args: unknown[]) => unknown): typeof method {
+  function decorated(this: unknown, ...args: unknown[]): unknown {
+    return method.apply(this, args);
+  }
+  for (const key of Reflect.getMetadataKeys(declared)) {
+    Reflect.defineMetadata(key, Reflect.getMetadata(key, declared), decorated);
+  }
+  return decorated;
+}
+
 function isInboxGuard(guard: unknown): boolean {
   return (
     guard === InboxGuard || guard instanceof InboxGuard || (isClass(guard) && guard.prototype instanceof InboxGuard)

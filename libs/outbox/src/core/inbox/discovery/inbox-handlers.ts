@@ -81,6 +81,7 @@ export class InboxHandlers {
     const callable = replaced
       .map(({ method }) => method)
       .filter((method) => tokens.includes(wantedInbox(consumerOf(method)?.dataSource, tokens)));
+    for (const { method } of callable) addInboxInterceptor(method);
     const own = [...this.guardedMethods, ...callable]
       .filter((method) => isCalled(method) || consumerOf(method) !== undefined)
       .filter((method) => chooseInbox(method.where, consumerOf(method)?.dataSource, tokens) === this.dataSource)

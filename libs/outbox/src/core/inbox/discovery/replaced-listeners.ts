@@ -1,7 +1,9 @@
+import { GUARDS_METADATA, INTERCEPTORS_METADATA, PIPES_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import { findEventDefinition } from '../../event/definition.js';
+import { InboxGuard } from '../nest/inbox.guard.js';
 import { consumerOf } from './describe-handler.js';
-import { type HandlerMethod, methodsOf } from './handler-method.js';
+import { type HandlerMethod, methodsOf, withMetadataOf } from './handler-method.js';
 
 export type ProviderWrapper = ReturnType<DiscoveryService['getProviders']>[number];
 
@@ -10,6 +12,8 @@ export interface ReplacedListener {
   /** The method of the replaced class. Its decorators declare the listener. */
   readonly method: HandlerMethod;
   readonly provider: ProviderWrapper;
+  /** Whether an alias or a factory has led to a provided class that makes this method a listener itself. */
+  isSuperseded(): boolean;
 }
 
 /** Leaves out the listeners whose events a provided class takes with its own or inherited decorators. */
@@ -24,19 +28,42 @@ export function findReplacedListeners(discovery: DiscoveryService): ReplacedList
     listenersOf(token).map((method) => ({ method, provider })),
   );
   const declared = replaced.length === 0 ? [] : [...provided].flatMap(listenersOf);
-  return replaced.filter(
-    (one) => !declared.some((other) => isReplacementOf(one, other) || sharesEvents(one.method, other)),
-  );
+  return replaced
+    .map((one) => ({ ...one, isSuperseded: () => declared.some((other) => isReplacementOf(one, other)) }))
+    .filter((one) => !one.isSuperseded() && !declared.some((other) => sharesEvents(one.method, other)));
 }
 
-/** Whether `other` is the method of the replacing class. */
-export function isReplacementOf({ method, provider }: ReplacedListener, other: HandlerMethod): boolean {
-  return other.controller === provider.metatype && other.name === method.name;
+/** Whether `other` is the method of the replacing class. That of an alias or a factory is known once it is resolved. */
+export function isReplacementOf(
+  { method, provider }: Pick<ReplacedListener, 'method' | 'provider'>,
+  other: HandlerMethod,
+): boolean {
+  return other.name === method.name && [provider.metatype, provider.instance?.constructor].includes(other.controller);
 }
 
-/** Whether the replacement has the method. Call it when all providers exist. */
+/** Whether the replacement has the method, or may have it and cannot be inspected. Call it when all providers exist. */
 export function isImplemented({ method, provider }: ReplacedListener): boolean {
-  return typeof provider.instance?.[method.name] === 'function';
+  return !isSingleton(provider) || typeof provider.instance?.[method.name] === 'function';
+}
+
+export function isSingleton(provider: ProviderWrapper): boolean {
+  return provider.isDependencyTreeStatic() && !provider.isTransient;
+}
+
+/** Whether the replacement is an instance of the class or of a subclass, and so runs with its guards and interceptors. */
+export function isInstanceOfClass({ method, provider }: ReplacedListener): boolean {
+  return Object.prototype.isPrototypeOf.call(method.controller.prototype, provider.instance);
+}
+
+/** The names of the guards, interceptors and pipes that Nest would skip, because it creates them only for a plain provider. */
+export function findMissingEnhancers({ method, provider }: ReplacedListener): string[] {
+  return [GUARDS_METADATA, INTERCEPTORS_METADATA, PIPES_METADATA]
+    .flatMap((key) =>
+      [method.controller, method.method].flatMap((one): unknown[] => Reflect.getMetadata(key, one) ?? []),
+    )
+    .filter((one) => typeof one === 'function')
+    .filter((one) => one !== InboxGuard && !provider.host?.injectables.has(one))
+    .map(({ name }) => name);
 }
 
 /**
@@ -48,10 +75,12 @@ export function isImplemented({ method, provider }: ReplacedListener): boolean {
 export function standInFor(replaced: ReplacedListener, whenMissing: () => never): object {
   const { method, provider } = replaced;
   // A mock records every argument, so omit the context that a listener gets without declaring it.
-  const count = Reflect.get(method.method, 'length') === 1 ? 1 : undefined;
+  const count = !isInstanceOfClass(replaced) && Reflect.get(method.method, 'length') === 1 ? 1 : undefined;
   const forward = (...args: unknown[]): unknown =>
     isImplemented(replaced) ? provider.instance[method.name](...args.slice(0, count)) : whenMissing();
-  return Object.create(method.controller.prototype, { [method.name]: { value: forward } });
+  return Object.create(method.controller.prototype, {
+    [method.name]: { value: withMetadataOf(method.method, forward) },
+  });
 }
 
 function sharesEvents(one: HandlerMethod, other: HandlerMethod): boolean {

@@ -12,7 +12,7 @@ import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { concatWith, defer, EMPTY, isObservable, lastValueFrom, mergeAll, tap } from 'rxjs';
 import { ConfigurationError, OutboxError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
-import { guardsOf, type HandlerMethod } from '../discovery/handler-method.js';
+import { guardsOf, type HandlerMethod, withMetadataOf } from '../discovery/handler-method.js';
 import { attachMessages, type InboundMessage, messagesOf, methodOf } from '../inbound-message.js';
 import { InboxGuard, RequestReceiver } from './inbox.guard.js';
 import { hasOtherInterceptors, valuesOf } from './inbox.interceptor.js';
@@ -143,17 +143,6 @@ export class HandlerCaller {
         .map((enhancer) => (typeof enhancer?.[method] === 'function' ? wrap(enhancer) : enhancer));
     return Object.assign(Object.create(creator), { getGlobalMetadata });
   }
-}
-
-/** A spy replaces a method without its metadata, from which Nest reads the guards and interceptors. */
-function withMetadataOf(declared: object, method: (...args: unknown[]) => unknown): typeof method {
-  function decorated(this: unknown, ...args: unknown[]): unknown {
-    return method.apply(this, args);
-  }
-  for (const key of Reflect.getMetadataKeys(declared)) {
-    Reflect.defineMetadata(key, Reflect.getMetadata(key, declared), decorated);
-  }
-  return decorated;
 }
 
 /** Whether a class or method has a guard or interceptor of the application. A subclass of InboxGuard is one. */
