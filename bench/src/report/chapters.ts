@@ -64,6 +64,11 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     ids: ['webhook-backlog', 'webhook-log'],
   },
   {
+    title: 'Does a backfill disturb the application?',
+    text: 'A [backfill](../guides/changing-listeners.md) queues the stored events for one destination, while another keeps receiving new ones.',
+    ids: ['backfill'],
+  },
+  {
     title: 'What does a long outage leave behind?',
     text: "The aim for an operator's view is about a second. Three miss it: the failures and a rare cause match a pattern in every error, and the delivered events lie behind the whole backlog.",
     ids: ['long-outage'],
@@ -112,6 +117,8 @@ tools for contributors, and their figures are not published.`;
 export const MISSED = `- **whole-job.** The Node process is the limit on two shared cores, even with the delay, and its profile is flat. A default listener needs
   one round trip less than a task with an inbox, but about twice its CPU time in Node. Every listener builds and validates each event,
   which the job queues do not. The slowest events wait for a new connection or in the business transaction, on both sides.
+- **unrelated-find.** On Node 24, almost none of the cost is \`AsyncLocalStorage\`. In a profile, the patches' own code is about a third of it, led by
+  the accessor that each query runner's manager gets. The rest is not attributed.
 - **webhook-rate.** With batches, sending is the limit: the bare transport itself is only three to five times as fast as the module without them.
 - **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
 - **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row. Sending the
