@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type DynamicModule, Injectable, Module, type ModuleMetadata } from '@nestjs/common';
 import {
+  BackfillService,
   BacklogService,
   BlockedKeyService,
   ConfigurationError,
@@ -167,6 +168,7 @@ describe('OutboxModule', () => {
     expect(exported).toEqual([
       OutboxService,
       OutboxDispatcher,
+      BackfillService,
       BacklogService,
       BlockedKeyService,
       DeadLetterService,

@@ -36,6 +36,7 @@ export function callbackOptions(): string[] {
     const [declaration] = property.declarations ?? [];
     if (declaration === undefined || declaration.getSourceFile().fileName.includes('/node_modules/')) return;
     if (!ts.isPropertySignature(declaration) && !ts.isMethodSignature(declaration)) return;
+    if (property.getJsDocTags().some(({ name }) => name === 'internal')) return;
     const type = checker.getTypeOfSymbol(property);
     if (holdsFunction(checker, type) || mayBeForeignFunction(checker, declaration.type)) {
       found.add(`${ownerOf(declaration)}.${property.name}`);

@@ -104,6 +104,23 @@ export const INBOX_CASES: readonly CallbackCase[] = [
   },
 
   {
+    title: 'a listener of the built-in inbox',
+    callbacks: ['listener', 'OutboxRootOptions.aroundHandler'],
+    async run(probe) {
+      @Injectable()
+      class Listener {
+        @OnOutboxEvent('listener', OrderNoted)
+        async onNoted(@InboxEnvelope() { headers }: ReceivedEvent): Promise<void> {
+          probe.expectContext('listener', headers?.tenant);
+          requests.enterWith('left by a listener');
+        }
+      }
+      const aroundHandler = probe.background('OutboxRootOptions.aroundHandler', restoreTenant);
+      await serveTenants({ outbox: { aroundHandler, listeners: true as never }, providers: [Listener] });
+    },
+  },
+
+  {
     title: 'a listener without a transaction, and the backoff beside it',
     callbacks: ['listener', 'DestinationOptions.backoff'],
     async run(probe) {

@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { EmitsEvent, InboxModule, OutboxModule, type PublishOutcome, ReplayService } from 'nestjs-transactional-outbox';
+import {
+  BackfillService,
+  EmitsEvent,
+  InboxModule,
+  OutboxModule,
+  type PublishOutcome,
+  ReplayService,
+} from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
@@ -8,7 +15,7 @@ import { startDashboardApp } from '../../dashboard/dashboard-app.js';
 import { OrderNoted, OrderStep, step } from '../../support/outbox-app.js';
 import { KEY } from '../../webhooks/webhook-app.js';
 import type { CallbackCase } from './context-probe.js';
-import { asEachTenant, emitAsEachTenant, requests, serveTenants, startInRequest } from './tenants.js';
+import { asEachTenant, emitAsEachTenant, requests, serveTenants, startInRequest, TENANTS } from './tenants.js';
 
 const HOOKS = ['onDelivered', 'onFailed', 'onDeadLettered', 'onCircuitOpened', 'onCircuitClosed'];
 const ENDPOINT_HOOKS = ['onEndpointCircuitOpened', 'onEndpointCircuitClosed'];
@@ -164,6 +171,28 @@ export const OUTBOX_CASES: readonly CallbackCase[] = [
             { destination: 'memory', type: 'order.noted' },
             { by: tenant, reason: 'test' },
             { onProgress: () => probe.expectContext('ReplayOptions.onProgress', tenant) },
+          ),
+      );
+    },
+  },
+
+  {
+    title: 'the progress of a backfill',
+    callbacks: ['BackfillOptions.onProgress'],
+    async run(probe) {
+      const destinations = Object.fromEntries(
+        ['memory', ...TENANTS].map((name) => [name, { transport: new MemoryTransport() }]),
+      );
+      const app = await startInRequest({ outbox: { destinations, dispatcher: { schedule: false } } });
+      onTestFinished(() => app.close());
+      await emitAsEachTenant(app);
+      await asEachTenant((tenant) =>
+        app.module
+          .get(BackfillService)
+          .backfill(
+            { destination: tenant, types: ['order.noted'] },
+            { by: tenant, reason: 'test' },
+            { onProgress: () => probe.expectContext('BackfillOptions.onProgress', tenant) },
           ),
       );
     },

@@ -7,7 +7,7 @@ import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '..
 /** The application's request context, which the library knows nothing about. */
 export const requests = new AsyncLocalStorage<string>();
 
-const TENANTS = ['north', 'south', 'east', 'west'];
+export const TENANTS = ['north', 'south', 'east', 'west'];
 const EVENTS_PER_TENANT = 3;
 export const EVENT_COUNT = TENANTS.length * EVENTS_PER_TENANT;
 

@@ -77,6 +77,7 @@ it('an in-process delivery rejects if the handler ran without the inbox guard', 
     register: () => undefined,
     all: [{ handler, method: { isInProcess: true } }],
     instanceOf: () => ({}),
+    wrapperOf: () => undefined,
   };
   const inProcess = new InProcessHandlers(handlers as never, { prepare: () => async () => undefined } as never, {
     limit: 1,
