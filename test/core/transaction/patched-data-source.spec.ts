@@ -189,8 +189,8 @@ describe('a patch that is made after the module has started', () => {
 
   it('finds the names and lengths of the methods of EntityManager', async () => {
     await start();
-    const { save, getRepository } = EntityManager.prototype;
-    expect([save.name, save.length, getRepository.name, getRepository.length]).toEqual(['save', 3, 'getRepository', 1]);
+    const { save, insert } = EntityManager.prototype;
+    expect([save.name, save.length, insert.name, insert.length]).toEqual(['save', 3, 'insert', 2]);
   });
 });
 
