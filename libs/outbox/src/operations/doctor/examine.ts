@@ -20,7 +20,7 @@ import { namesInWords } from './in-words.js';
 import { dedupeWindowCheck, oldDeadLettersCheck, partitionsCheck, retentionCheck } from './retention-checks.js';
 import { clockCheck, durabilityCheck, poolerCheck, poolShareCheck, vacuumCheck } from './server-checks.js';
 
-/** Not run at startup, where `ensureSchema` makes the same check. */
+/** Not run at startup, where SchemaStartup makes the same check. */
 const outboxSchemaCheck: Check = {
   name: 'outbox tables',
   runsAtStartup: false,
@@ -28,7 +28,7 @@ const outboxSchemaCheck: Check = {
     outbox && checkSchemaVersion(outbox.component, await versionOf(outbox.component)),
 };
 
-/** Not run at startup, where `ensureSchema` makes the same check. */
+/** Not run at startup, where SchemaStartup makes the same check. */
 const inboxSchemaCheck: Check = {
   name: 'inbox tables',
   runsAtStartup: false,
