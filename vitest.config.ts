@@ -1,8 +1,10 @@
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
 import library from './libs/outbox/package.json' with { type: 'json' };
 import { CONDITION_TIMEOUT_MS } from './test/support/eventually.js';
 import { LongestFirst } from './test/support/longest-first.js';
+import { countWorkers, readConnectionLimit } from './test/support/runner/workers.js';
 
 const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
@@ -66,8 +68,7 @@ export default defineConfig({
     globalSetup: ['test/support/global-setup.ts'],
     reporters: ['default', './test/support/slowest-files-reporter.ts', './test/support/closing-line-reporter.ts'],
     pool: 'forks',
-    // More than cores: many tests wait for a lease, a poll or a process.
-    maxWorkers: 3,
+    maxWorkers: countWorkers(availableParallelism(), await readConnectionLimit(process.env.DATABASE_URL)),
     sequence: { sequencer: LongestFirst },
     projects: [
       shared,

@@ -14,12 +14,13 @@ const execute = promisify(execFile);
 const START_ATTEMPTS = 5;
 const STOP_TIMEOUT_MS = 10_000;
 const KEPT_LOG_LINES = 30;
+export const MAX_CONNECTIONS = 300;
 
 /** For a server that is thrown away: no durability against a power cut, plenty of connections. */
 const DEFAULT_SETTINGS = {
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '', // a socket file would be left behind by a crash, and nobody needs it
-  max_connections: '300',
+  max_connections: String(MAX_CONNECTIONS),
   fsync: 'off',
   full_page_writes: 'off',
   wal_level: 'logical', // tests and the demo read it
