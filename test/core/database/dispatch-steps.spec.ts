@@ -149,24 +149,34 @@ describe('a dispatcher with a poll interval of one hour', () => {
     }
   });
 
-  it('retries two events with different deferrals, each when it is due', async () => {
+  it('retries events with different deferrals, each when it is due', async () => {
+    const HOUR_MS = 3_600_000;
     const delays = [100, 400];
-    const deferred = new Set<string>();
+    const deferredAt = new Map<number, number>();
+    const waitedMs: number[] = [];
     const memory = new MemoryTransport({
       respond: ({ envelope }) => {
-        const { amountCents } = envelope.payload as { amountCents: number };
-        if (deferred.has(envelope.id)) return { kind: 'delivered' };
-        deferred.add(envelope.id);
-        return { kind: 'defer', reason: 'not yet', delayMs: delays[amountCents - 1] ?? 0 };
+        const index = (envelope.payload as { amountCents: number }).amountCents - 1;
+        const since = deferredAt.get(index);
+        if (since === undefined) {
+          deferredAt.set(index, performance.now());
+          return { kind: 'defer', reason: 'not yet', delayMs: delays[index] ?? HOUR_MS };
+        }
+        waitedMs[index] = performance.now() - since;
+        return { kind: 'delivered' };
       },
     });
     const app = await startOutboxApp({
       memory,
-      outbox: { dispatcher: { schedule: 'loop', wakeUp: false, pollIntervalMs: 3_600_000 } },
+      outbox: { dispatcher: { schedule: 'loop', wakeUp: false, pollIntervalMs: HOUR_MS } },
     });
     try {
-      await app.outbox.transaction(() => app.outbox.emit([noted(randomUUID(), 1), noted(randomUUID(), 2)]));
+      // The third event waits for an hour, so the others cannot be waiting for the longest deferral.
+      await app.outbox.transaction(() => app.outbox.emit([1, 2, 3].map((amount) => noted(randomUUID(), amount))));
       await memory.waitForCount(2, 20_000);
+      expect(waitedMs).toHaveLength(2);
+      expect(waitedMs[0]).toBeGreaterThanOrEqual(100);
+      expect(waitedMs[1]).toBeGreaterThanOrEqual(400);
     } finally {
       await app.close();
     }
