@@ -1,8 +1,12 @@
-import { DestinationUnavailableError } from 'nestjs-transactional-outbox';
+import { DestinationUnavailableError, RetryLaterError } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { resolveDestination } from '../../../../libs/outbox/src/core/config/resolve-destination.js';
 import { decideRetry, failureOf } from '../../../../libs/outbox/src/core/dispatch/retry/retry-rule.js';
-import { outcomeOfThrown, type PublishOutcome } from '../../../../libs/outbox/src/core/transport/publish-outcome.js';
+import {
+  lateRetry,
+  outcomeOfThrown,
+  type PublishOutcome,
+} from '../../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { classifyResponse } from '../../../../libs/outbox/src/http/transport/response-outcome.js';
 import { MemoryTransport } from '../../../../libs/outbox/src/testing/memory/memory-transport.js';
 
@@ -23,6 +27,8 @@ const response = (status: number, retryAfter?: string) =>
 const NO_CONNECTION: PublishOutcome = { kind: 'unreachable', error: '', scope: 'host' };
 const TIMEOUT: PublishOutcome = { kind: 'retry', error: '', mayBeOutage: true };
 
+const late = (error: Error) => lateRetry(outcomeOfThrown(error, ''), '');
+
 function decide(outcome: PublishOutcome, circumstances = {}, options = {}) {
   const destination = resolveDestination('mail', { transport: new MemoryTransport(), ...options });
   return decideRetry(failureOf(outcome) ?? expect.unreachable(), { ...FIRST, ...circumstances }, destination);
@@ -38,6 +44,14 @@ describe('decideRetry', () => {
     ['a timeout or reset', [TIMEOUT], true, 'leave', 'report'],
     ['another status', [401, 403, 404, 408, 410, 500, 502].map((status) => response(status)), true, 'leave', 'report'],
     ['another 5xx with Retry-After', [500, 502, 504].map((status) => response(status, '60')), true, 'leave', 'report'],
+    [
+      'DestinationUnavailableError after the abort',
+      [late(new DestinationUnavailableError(''))],
+      true,
+      'leave',
+      'leave',
+    ],
+    ['RetryLaterError after the abort', [late(new RetryLaterError('', HOUR))], true, 'leave', 'leave'],
     ['any other error', [outcomeOfThrown(new Error(), '')], true, 'leave', 'leave'],
   ])('follows the manual: %s', (_, outcomes, spendsAttempt, afterOne, afterFive) => {
     for (const outcome of outcomes) {

@@ -70,6 +70,15 @@ export interface RetryDecision {
  * 1. A call that may have reached the receiver spends an attempt, and the next one waits for the backoff.
  * 2. A call that certainly did nothing spends none, for up to `maxOutageMs`.
  * 3. The circuit breaker only slows calls down. It never decides whether an attempt is spent.
+ *
+ * Other files of core make these exceptions:
+ *
+ * - A listener's error after its signal has aborted arrives as an ordinary failure, unless it is a NonRetryableError
+ *   (listeners/transport/in-process-transport.ts).
+ * - A listener whose inbox tables are inaccessible arrives as an outage (listeners/listener.ts).
+ * - The attempts that crashes interrupted are refunded with the next outcome (dispatch/finalize/finalize.sql.ts), and
+ *   `attempt` does not count them (dispatch/finalize/settle-outcomes.ts).
+ * - A startup or a recovery can shorten the delay afterwards (dispatch/retry/early-retrier.ts).
  */
 export function decideRetry(
   failure: CallFailure,
