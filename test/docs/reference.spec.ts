@@ -64,6 +64,16 @@ describe('the reference', () => {
     expect(named.filter(({ said, applied }) => said !== applied)).toEqual([]);
   });
 
+  it.each([
+    ...['retryBaseMs', 'retryCapMs', 'publishTimeoutMs', 'timeoutMs', 'batchesInFlight', 'concurrency'],
+    ...['databaseTimeoutMs', 'pollIntervalMs', 'globalEnhancers', 'listenerConcurrency'],
+  ])('%s acts by being present, so it has no default but says what applies without it', (name) => {
+    const row = new RegExp(`^\\| \`${name}\` \\|.*`, 'm').exec(configurationPage(api))?.[0];
+    expect(row).toMatch(/\| unset \|.*If unset/);
+    const { applied } = OPTION_TYPES.flatMap((type) => documentedOptions(api, type)).find((o) => o.name === name) ?? {};
+    if (typeof applied === 'number') expect(row).toContain(`it is ${applied.toLocaleString('en')}`);
+  });
+
   it('api.md matches the sources', () => expect(apiPage(api)).toMatchFileSnapshot(page('api.md')));
 
   it('configuration.md matches the options that the library applies', () =>

@@ -2,12 +2,12 @@ import ts from 'typescript';
 import { generated } from './markdown.js';
 import { baseOf, type PublicApi, type Subpath } from './public-api.js';
 
-const KINDS = ['Classes', 'Decorators', 'Functions', 'Constants', 'Errors', 'Types'] as const;
+const KINDS = ['Classes', 'Decorators', 'Functions', 'Constants', 'Errors'] as const;
 
-/** Every public name by the subpath that exports it. */
+/** Every public value by the subpath that exports it. */
 export function apiPage(api: PublicApi): string {
   const introduction =
-    'This page lists the exports of each entry point. Your editor shows their signatures and doc comments, as does the site that `npm run docs` builds in a checkout.';
+    'This page lists the values that each entry point exports. Your editor shows the types, signatures and doc comments, as does the site that `npm run docs` builds in a checkout.';
   return `${[generated('API', introduction), ...api.subpaths.map(sectionOf)].join('\n\n')}\n`;
 }
 
@@ -19,8 +19,8 @@ function sectionOf({ name, exports }: Subpath): string {
   return `## ${name}\n\n${lines.join('\n')}`;
 }
 
-function kindOf({ flags, name, valueDeclaration }: ts.Symbol): (typeof KINDS)[number] {
-  if (valueDeclaration === undefined) return 'Types';
+function kindOf({ flags, name, valueDeclaration }: ts.Symbol): (typeof KINDS)[number] | undefined {
+  if (valueDeclaration === undefined) return undefined;
   if (ts.isClassDeclaration(valueDeclaration)) {
     return /(Error|Exception)$/.test(baseOf(valueDeclaration) ?? '') ? 'Errors' : 'Classes';
   }

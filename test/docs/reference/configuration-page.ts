@@ -12,6 +12,7 @@ const USUAL_OPTIONS = [
   ['OutboxRootOptions', 'dispatcher', '{ schedule: false }', 'Deliver only on request, in tests and scripts'],
   ['OutboxRootOptions', 'destinations', '{ name: { transport } }', 'Reach another service or a broker'],
   ['OutboxRootOptions', 'routes', '[{ events, to }]', 'Choose the events for those destinations'],
+  ['DestinationOptions', 'timeoutMs', '60_000', 'State how long a listener may take'],
   ['DestinationOptions', 'maxAttempts', '5', 'Give up on a failing event sooner or later'],
   ['DestinationOptions', 'rateLimit', '{ limit: 10 }', "Stay within a provider's quota"],
   ['EmitOptions', 'delayMs', '60_000', 'Deliver an event later'],
@@ -29,7 +30,7 @@ const PLACES = {
 export function configurationPage(api: PublicApi): string {
   const introduction = [
     'An option with a range must be an integer within it, or startup fails.',
-    'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. See [Configuration](../guides/configuration.md) for how to choose values.',
+    'The suffixes `Ms`, `Seconds` and `Bytes` give the unit. If the default is "unset", any value changes the behavior, even the one that the description names.',
   ].join(' ');
   const firstSections = new Map<string, string>();
   const sections = OPTION_TYPES.map((type) => sectionOf(api, type, firstSections));
@@ -78,6 +79,8 @@ function sectionOf(api: PublicApi, optionType: OptionType, firstSections: Map<st
 function defaultOf(option: DocumentedOption): string {
   const { applied, isRequired, comment } = option;
   if (isRequired) return 'required';
+  // No value has the effect of leaving such an option out, so its description says what happens.
+  if (/\bunset\b/i.test(comment)) return 'unset';
   if (typeof applied === 'number' && isWithinBounds(applied, option)) return thousands(applied);
   if (typeof applied === 'boolean' && !/default: \w+ if /i.test(comment)) return String(applied);
   if (typeof applied === 'string' && comment.includes(`\`${applied}\``)) return `\`${applied}\``;

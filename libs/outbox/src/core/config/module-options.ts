@@ -80,13 +80,13 @@ export interface DestinationOptions {
    */
   readonly batchBytes?: number;
   /**
-   * Maximum concurrent claims, and concurrent calls of a batch transport; 1 to 16, default 2. A batch listener gets
-   * concurrent calls only if this is set.
+   * Maximum concurrent claims, and concurrent calls of a batch transport; 1 to 16. If unset, it is 2, but a batch listener
+   * gets one call at a time.
    */
   readonly batchesInFlight?: number;
   /**
-   * A transport without batching receives up to `concurrency` × `batchesInFlight` concurrent calls; 1 to 256, default
-   * 16. With several endpoints, the default is 256.
+   * A transport without batching receives up to `concurrency` × `batchesInFlight` concurrent calls; 1 to 256. If unset,
+   * it is 16, or 256 with several endpoints.
    */
   readonly concurrency?: number;
   /** The most events that all dispatchers together publish per interval. Waiting spends no attempt. Default: no limit. */
@@ -94,23 +94,27 @@ export interface DestinationOptions {
   /** How long a claim is valid unless renewed; default 30,000 ms. It is renewed every `leaseMs` / 3 during a publish. */
   readonly leaseMs?: number;
   /**
-   * The time limit of a listener or background route. The call is then given up, and its signal aborts. It
-   * replaces `publishTimeoutMs`, and can exceed `leaseMs`. Default: one minute, growing to 15 as an event keeps timing out.
+   * The time limit of a listener or background route. The call is then given up, and its signal aborts. It replaces
+   * `publishTimeoutMs`, and can exceed `leaseMs`. If unset, the signal aborts after 10 seconds, and the call is given up
+   * after one minute, growing to 15 as an event keeps timing out.
    */
   readonly timeoutMs?: number;
   /**
-   * When the signal of a transport call aborts; default 10,000 ms, and shorter than `leaseMs`. A call that continues is
-   * awaited until six times as long has passed. For a listener, use `timeoutMs`.
+   * When the signal of a transport call aborts; shorter than `leaseMs`. A call that continues is awaited until six times as
+   * long has passed. If unset, it is 10,000, and a listener's limit can grow. For a listener, use `timeoutMs`.
    */
   readonly publishTimeoutMs?: number;
   /** Attempts before an event becomes a dead letter; default 12. A call that certainly did nothing spends none. */
   readonly maxAttempts?: number;
   /**
-   * Setting this or `retryCapMs` replaces the default schedule of two days: the delay before attempt n+1 is then uniform in
-   * 0 to min(cap, base × 2^n). Default 1,000 ms.
+   * Setting this or `retryCapMs` replaces the schedule of two days with an exponential backoff: the delay before attempt
+   * n+1 is uniform in 0 to min(cap, base × 2^n). If unset beside `retryCapMs`, it is 1,000.
    */
   readonly retryBaseMs?: number;
-  /** Maximum delay of that exponential backoff; default 300,000 ms. */
+  /**
+   * Maximum delay of that backoff. If unset beside `retryBaseMs`, it is 300,000, and 12 attempts take about 12 minutes. If
+   * both are unset, they take two days.
+   */
   readonly retryCapMs?: number;
   /** Returns the milliseconds until the next attempt, up to 30 days, or undefined for the built-in backoff. */
   readonly backoff?: (failure: FailureReport) => number | undefined;
@@ -185,8 +189,8 @@ export interface DispatcherOptions {
    */
   readonly wakeUp?: boolean;
   /**
-   * Maximum time between polls; 10 to 3,600,000, default 5,000 ms. Jitter shortens each wait by up to 25%. If unset, it
-   * is 1,000 ms with `wakeUp: false` and while the listening connection is down.
+   * Maximum time between polls; 10 to 3,600,000. Jitter shortens each wait by up to 25%. If unset, it is 5,000, or 1,000
+   * with `wakeUp: false` and while the listening connection is down.
    */
   readonly pollIntervalMs?: number;
   /** Size of the dispatcher's dedicated pool, which is in addition to the application's pool; default 3. */
@@ -263,9 +267,9 @@ export interface OutboxRootOptions {
   /** Enables automatic pruning. If unset, events are pruned only on request, through RetentionService. */
   readonly retention?: OutboxRetentionOptions;
   /**
-   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If set, it also
-   * replaces the five minutes that work may wait for an idle transaction. If modules share a DataSource,
-   * the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   * Longest wait for a stalled pool, a silent connection, an idle transaction, or a lock in one of the library's
+   * statements; 1,000 to 3,600,000. If unset, it is 30,000, but five minutes for an idle transaction. If modules share a
+   * DataSource, the lowest value set applies to all.
    */
   readonly databaseTimeoutMs?: number;
   /** Observers of deliveries, failures, dead letters and circuit breakers. */
@@ -369,11 +373,11 @@ export interface FailureReport extends DeliveryReport {
 export interface OutboxHooks {
   /** The destination acknowledged the event. */
   readonly onDelivered?: (report: DeliveryReport) => unknown;
-  /** An attempt failed, and the event will be retried. Deferrals are not reported. */
+  /** A call failed, and the event will be retried, whether or not an attempt was spent. Deferrals are not reported. */
   readonly onFailed?: (report: FailureReport) => unknown;
   /** The event became a dead letter. */
   readonly onDeadLettered?: (report: FailureReport) => unknown;
-  /** This process found the destination down. */
+  /** This process found the destination down. If its failures spend attempts, the circuit breaker stays closed. */
   readonly onCircuitOpened?: (report: { readonly destination: string; readonly error: unknown }) => unknown;
   /** The destination that this process reported as down has accepted an event, or could be connected. */
   readonly onCircuitClosed?: (report: { readonly destination: string }) => unknown;

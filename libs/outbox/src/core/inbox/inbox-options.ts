@@ -79,21 +79,21 @@ export interface InboxModuleOptions {
   readonly preparedStatements?: boolean;
   /**
    * Whether global guards, interceptors and pipes apply to `@OnOutboxEvent` listeners and redriven parked messages, which have
-   * no HTTP request; default true. With `listeners: true` in OutboxModule, they apply only if this is set. Enhancers on the
-   * class or method always apply.
+   * no HTTP request. If unset, they apply, except with `listeners: true` in OutboxModule. Enhancers on the class or method
+   * always apply.
    */
   readonly globalEnhancers?: boolean;
   /**
-   * Maximum number of listeners with a transaction that run at once, each on one connection; 1 to 10,000. Default: half of
-   * the DataSource's pool, and more for a consumer that would otherwise wait for the slow calls of others.
+   * Maximum number of listeners with a transaction that run at once, each on one connection; 1 to 10,000. If unset, it is
+   * half of the DataSource's pool, and more for a consumer that would otherwise wait for the slow calls of others.
    */
   readonly listenerConcurrency?: number;
   /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */
   readonly isolation?: IsolationLevel;
   /**
-   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements. If set, it also
-   * replaces the five minutes that work may wait for an idle transaction. If modules share a DataSource,
-   * the lowest value set applies to all; 1,000 to 3,600,000, default 30,000 ms.
+   * Longest wait for a stalled pool, a silent connection, an idle transaction, or a lock in one of the library's
+   * statements; 1,000 to 3,600,000. If unset, it is 30,000, but five minutes for an idle transaction. If modules share a
+   * DataSource, the lowest value set applies to all.
    */
   readonly databaseTimeoutMs?: number;
   /** Wraps every handler, inside its transaction if it has one, to restore context such as the tenant from the event's headers. */
