@@ -13,11 +13,6 @@ export const USER_CHAPTERS: readonly Chapter[] = [
     ids: ['whole-job'],
   },
   {
-    title: 'How fast does an event reach another service?',
-    text: 'The baseline saves the orders and does nothing else, so the ratio shows what delivering and applying them costs on the same cores.',
-    ids: ['end-to-end'],
-  },
-  {
     title: 'What does an event add to my transaction?',
     text: `The business transaction inserts one row with TypeORM, so an event's relative cost is lower in a transaction that does more.
 With several writers, a duration is the elapsed time divided by the number of transactions.`,
@@ -30,11 +25,6 @@ so the table separates their shares.`,
     ids: ['unrelated-find'],
   },
   {
-    title: 'How fast are customer webhooks?',
-    text: 'The [module](guides/sending-webhooks.md) also stores a message for each endpoint, reads the endpoint before each request, and logs the attempt.',
-    ids: ['webhook-rate'],
-  },
-  {
     title: 'What does an event cost the database?',
     text: '[Sizing](operations/scaling.md#sizing) applies these figures.',
     ids: ['sizing'],
@@ -43,6 +33,16 @@ so the table separates their shares.`,
 
 /** The chapters of docs/contributing/benchmarks.md. */
 export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
+  {
+    title: 'Is the library slower than its last release?',
+    text: 'The workloads are those of [whole-job](../performance.md#whole-job). No median may be worse than every round of the last release.',
+    ids: ['last-release'],
+  },
+  {
+    title: 'How fast does an event reach another service?',
+    text: 'The baseline saves the orders and does nothing else, so the ratio shows what delivering and applying them costs on the same cores.',
+    ids: ['end-to-end'],
+  },
   {
     title: 'What does the inbox add to my handler?',
     text: 'The effect is one insert. A duplicate does not reach it.',
@@ -54,13 +54,18 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     ids: ['large-body'],
   },
   {
+    title: 'How fast are customer webhooks?',
+    text: 'The [module](../guides/sending-webhooks.md) also stores a message for each endpoint, reads the endpoint before each request, and logs the attempt.',
+    ids: ['webhook-rate'],
+  },
+  {
     title: 'Does a broken receiver delay the others?',
     text: 'One destination [sends webhooks](../guides/sending-webhooks.md) to many endpoints.',
     ids: ['endpoints'],
   },
   {
     title: 'Do customer webhooks stay fast at scale?',
-    text: 'These add a large backlog and a long log to the [usual rates](../performance.md#webhook-rate).',
+    text: 'These add a large backlog and a long log to the [usual rates](#webhook-rate).',
     ids: ['webhook-backlog', 'webhook-log'],
   },
   {
@@ -94,7 +99,9 @@ export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `The figures come from [one virtual machine](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
 by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
-other results, such as CPU time per event, and the cost of the inbox, of ordering and of more dispatchers.`;
+other results, such as the cost of the inbox and of ordering, and the rates of
+<a id="how-fast-does-an-event-reach-another-service"></a><a id="end-to-end"></a>[delivery to another service](contributing/benchmarks.md#end-to-end) and of
+<a id="how-fast-are-customer-webhooks"></a><a id="webhook-rate"></a>[customer webhooks](contributing/benchmarks.md#webhook-rate).`;
 
 export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. A target is a bound for the ratio of a
 measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;

@@ -32,11 +32,12 @@ import type { Target } from './target.js';
 import { unrelatedFind } from './unrelated-find.js';
 import { webhookLog } from './webhook-log.js';
 import { webhookBacklog, webhookRate } from './webhook-rate.js';
-import { defaultListener, wholeJob } from './whole-job.js';
+import { besideLastRelease, defaultListener, wholeJob } from './whole-job.js';
 
 export const targets: readonly Target[] = [
   wholeJob,
   defaultListener,
+  besideLastRelease,
   endToEnd,
   rawLoop,
   peers,

@@ -2,9 +2,10 @@ import { type Bound, type Comparison, compare, type Figure, figure } from '../me
 import { median } from '../measure/statistics.js';
 import { packageLabel } from '../sides/package-label.js';
 import { MAIL_CALL_MS, MAIL_CALLS, POOL_SIZE } from '../whole-job/job.js';
+import { lastRelease } from '../whole-job/last-release.js';
 import { LEAD_IN_ORDERS, measureSides, type Results, type Workload } from '../whole-job/measure-sides.js';
 import { MAX_LAG, PACED_PER_SECOND, type RoundResult, WRITERS } from '../whole-job/rounds.js';
-import type { SideName } from '../whole-job/sides.js';
+import { OF_LAST_RELEASE, type ShopName, type SideName } from '../whole-job/sides.js';
 import type { Bench, Table, Target } from './target.js';
 
 interface Pair {
@@ -61,7 +62,7 @@ export const wholeJob: Target = {
   },
 };
 
-/** A shorter run, for comparing two versions of the library. */
+/** A shorter run, for work on the default listener. */
 export const defaultListener: Target = {
   id: 'default-listener',
   title: 'The part of whole-job that compares a default listener with a job queue and an inbox',
@@ -81,6 +82,35 @@ export const defaultListener: Target = {
       ],
       tables: [costTable({ sustained, backlog, ...distant.byWorkload })],
     };
+  },
+};
+
+export const besideLastRelease: Target = {
+  id: 'last-release',
+  title: 'The listeners of whole-job, beside the same listeners with the last release of the library',
+  async run(bench) {
+    const { paced, distant, sustained, backlog, slow } = workloadsOf(bench);
+    const forms: readonly ShopName[] = ['listener', 'listener, no transaction', 'batch listener'];
+    const cases: readonly (readonly [name: string, workload: Workload, shops: readonly ShopName[]])[] = [
+      ['latency', paced, forms],
+      [`${DISTANT}, latency`, distant.paced, ['listener']],
+      [`${DISTANT}, sustained`, distant.sustained, ['listener']],
+      [`${DISTANT}, backlog`, distant.backlog, ['listener', 'listener, whole pool']],
+      ['sustained', sustained, forms],
+      ['backlog', backlog, [...forms, 'batch listener, one statement']],
+      ['slow call', slow, ['listener, no transaction']],
+    ];
+    const comparisons: Comparison[] = [];
+    for (const [name, workload, shops] of cases) {
+      const pairs = shops.map((shop): Pair => ({ name: shop, sides: [shop, `${shop}${OF_LAST_RELEASE}`] }));
+      const allSides = pairs.flatMap(({ sides }) => sides);
+      const results = await measureSides(bench, workload, allSides);
+      if (workload.load === 'paced') {
+        comparisons.push(...comparePairs(`${name}, median`, pairs, results, 'p50Ms'));
+        comparisons.push(...comparePairs(`${name}, p99`, pairs, results, 'p99Ms'));
+      } else comparisons.push(...comparePairs(name, pairs, results, 'perSecond'));
+    }
+    return { comparisons, notes: [`The last release is the library in \`test/release/${lastRelease()}\`.`] };
   },
 };
 

@@ -1,7 +1,8 @@
 import type { StartShop } from './job.js';
+import { useLastRelease } from './last-release.js';
 
 /** Loaded on demand, so that a side's process has only its own packages. */
-export const SIDES = {
+const SIDES = {
   listener: async () => (await import('./listener-shop.js')).startListener,
   'listener, whole pool': async () => (await import('./listener-shop.js')).startListenerWithWholePool,
   'listener, no transaction': async () => (await import('./listener-shop.js')).startListenerWithoutTransaction,
@@ -14,4 +15,13 @@ export const SIDES = {
   'hand-written': async () => (await import('./hand-written-shop.js')).startHandWritten,
 } satisfies Record<string, () => Promise<StartShop>>;
 
-export type SideName = keyof typeof SIDES;
+/** After the name of a listener's side, this selects the library of the last release. */
+export const OF_LAST_RELEASE = ', last release';
+
+export type ShopName = keyof typeof SIDES;
+export type SideName = ShopName | `${ShopName}${typeof OF_LAST_RELEASE}`;
+
+export function loadSide(side: SideName): Promise<StartShop> {
+  if (side.endsWith(OF_LAST_RELEASE)) useLastRelease();
+  return SIDES[side.replace(OF_LAST_RELEASE, '') as ShopName](); // what remains without the suffix
+}
