@@ -560,7 +560,7 @@ describe('the query cache', () => {
   });
 });
 
-// docs/guides/existing-applications.md quotes the first function and describes the second.
+// The two remedies in docs/guides/transaction-rules.md.
 
 function limitInContext(limit: Limit, job: Work): Promise<unknown> {
   return limit(AsyncResource.bind(job));

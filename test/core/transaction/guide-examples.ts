@@ -23,7 +23,7 @@ import {
 } from 'typeorm';
 import { Transactional } from 'typeorm-transactional';
 
-// The methods that docs/guides/existing-applications.md and docs/guides/emitting.md quote.
+// The methods that docs/guides/existing-applications.md quotes.
 
 @Entity('users')
 export class User {

@@ -14,12 +14,12 @@ import { run, Workshop } from './workshop.mjs';
 
 const USAGE = `npm run compat                     every row, as a table
 npm run compat -- --only ROW       one row; may be given again
-npm run compat -- --page           every row, written to docs/compatibility.md
+npm run compat -- --page           every row, written to docs/contributing/tested-versions.md
 npm run compat -- --local URL      use this Node, the existing build and the PostgreSQL at URL; needs no micromamba
 npm run compat -- --locked         with --only: install from the committed lock file, as npm test does
 
 Rows: ${rows.map(({ name }) => name).join(', ')}`;
-const PAGE = fileURLToPath(new URL('../../../docs/compatibility.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../../docs/contributing/tested-versions.md', import.meta.url));
 const EXPECTED = { emitted: 1, processed: 1, shipped: 1 };
 
 const { only, page, local, locked } = readArguments();

@@ -26,7 +26,9 @@ export async function buildApplication(workshop: Workshop): Promise<Application>
   const { tarball } = await workshop.pack({ isBuilt: true });
   const application = await installLocked(workshop, 'sign-up', tarball);
 
-  for (const { note, text } of [...guideBlocks('ts'), ...guideBlocks('js')]) {
+  // The production guide continues the application.
+  const blocks = [...codeBlocks('ts'), ...codeBlocks('js')];
+  for (const { note, text } of blocks.filter((block) => block.note.startsWith('tutorial=accounts/'))) {
     await writeFile(join(application.folder, note.replace('tutorial=accounts/', '')), text);
   }
   const health = codeBlocks('ts').find(({ text }) => text.includes('providers: [OutboxHealthIndicator]'));
