@@ -90,14 +90,14 @@ function forUsers(result: StoredResult): StoredResult {
 
 function targetsOfUserPage(results: StoredResults): string {
   const sections = USER_IDS.flatMap((id) => {
-    const comparisons = results[id]?.comparisons ?? [];
-    if (comparisons.length === 0) return [];
-    const bounded = comparisons.filter(({ bound }) => bound !== undefined);
+    const result = results[id];
+    if (result === undefined) return [];
+    const bounded = result.comparisons.filter(({ bound }) => bound !== undefined);
     return [
       `### ${id}`,
       `[Performance](../performance.md#${id}) has all comparisons and their conditions.`,
       bounded.length === 0 ? 'This benchmark has no target.' : comparisonTable(bounded),
-      ...(results[id]?.tables ?? []).filter(({ isProfile }) => isProfile).map(titledTable),
+      ...(result.tables ?? []).filter(({ isProfile }) => isProfile).map(titledTable),
     ];
   });
   return sections.length === 0 ? '' : ['## Targets of the performance page', ...sections].join('\n\n');

@@ -83,6 +83,7 @@ async function measureSizes(bench: Bench): Promise<{ readonly table: Table; read
   return {
     table: {
       title: 'Events per second by payload size',
+      isProfile: true,
       columns: ['payload', 'emitted', ...ofBatches, 'Node CPU ms per 1,000 events, batch 100'],
       rows,
     },
@@ -116,6 +117,7 @@ async function measureDestinations(bench: Bench): Promise<Table> {
     const rates = await ratesOf(sides, bench);
     return {
       title: 'Deliveries per second by number of destinations',
+      isProfile: true,
       columns: ['destinations', 'deliveries per second', 'events per second', 'Node CPU ms per 1,000 deliveries'],
       rows: counts.map((count, index) => {
         const rate = rates[index] ?? Number.NaN;

@@ -38,7 +38,7 @@ export interface Table {
   readonly rows: readonly (readonly (string | number)[])[];
   /** Conditions that apply to this table alone. */
   readonly note?: string;
-  /** The table explains where the time goes, and appears only on the contributors' page. */
+  /** The table has details for tuning the library, and appears only on the contributors' page. */
   readonly isProfile?: boolean;
 }
 

@@ -73,7 +73,7 @@ describe('the examples of the rules for transactions', () => {
 
 describe('the examples of listeners', () => {
   const newsletter = () =>
-    database.query(`select state, s.attempts, d.available_at > now() + '59 minutes' as "waitsAnHour"
+    database.query(`select state, s.attempts, d.available_at > now() + '30 seconds' as "waitsAMinute"
       from outbox_event_status s join outbox_delivery d using (event_id, destination) where destination = 'newsletter'`);
 
   async function signUpActivated(port: number) {
@@ -102,10 +102,10 @@ describe('the examples of listeners', () => {
     expect(await newsletter()).toMatchObject([{ state: 'dead', attempts: 1 }]);
   });
 
-  it('the event of a user who has not activated waits an hour and keeps its attempts', async () => {
+  it('the event of a user who has not activated waits a minute and uses no attempt', async () => {
     await accounts.signUp(ADA);
     await drain(app);
-    expect(await newsletter()).toEqual([{ state: 'pending', attempts: 0, waitsAnHour: true }]);
+    expect(await newsletter()).toEqual([{ state: 'pending', attempts: 0, waitsAMinute: true }]);
   });
 
   it('an error response counts as an attempt', async () => {
@@ -113,12 +113,12 @@ describe('the examples of listeners', () => {
     onTestFinished(() => void service.close());
     await once(service, 'listening');
     await signUpActivated((service.address() as AddressInfo).port);
-    expect(await newsletter()).toEqual([{ state: 'pending', attempts: 1, waitsAnHour: false }]);
+    expect(await newsletter()).toEqual([{ state: 'pending', attempts: 1, waitsAMinute: false }]);
   });
 
   it('a refused connection does not count as an attempt', async () => {
     await signUpActivated(await findFreePort());
-    expect(await newsletter()).toEqual([{ state: 'pending', attempts: 0, waitsAnHour: false }]);
+    expect(await newsletter()).toEqual([{ state: 'pending', attempts: 0, waitsAMinute: false }]);
     expect(await database.query("select last_error from outbox_delivery where destination = 'newsletter'")).toEqual([
       { last_error: expect.stringContaining('The newsletter service is down.') },
     ]);

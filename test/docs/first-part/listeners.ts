@@ -61,7 +61,7 @@ export class Newsletter {
   async subscribe({ userId }: UserSignedUp, @InboxAttempt() { signal }: ListenerAttempt): Promise<void> {
     const user = await this.users.findOneBy({ id: userId });
     if (!user) throw new NonRetryableError('The user does not exist.');
-    if (!user.activated) throw new RetryLaterError('The user has not activated the account.', 3_600_000);
+    if (!user.activated) throw new RetryLaterError('The user has not activated the account.', 60_000);
     try {
       const response = await fetch(this.url, { method: 'POST', body: user.email, signal });
       if (!response.ok) throw new Error(await response.text());

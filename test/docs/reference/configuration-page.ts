@@ -70,7 +70,7 @@ function sectionOf(api: PublicApi, optionType: OptionType, firstSections: Map<st
   return [
     `## ${name}`,
     `\`${where}\`.${summary}`,
-    ...(rows.length === 0 ? [] : [table(['option', 'type or range', 'default', 'description'], rows)]),
+    ...(rows.length === 0 ? [] : [table(['option', 'values', 'default', 'description'], rows)]),
     ...(links.length === 0 ? [] : [`Shared options: ${links.join(', ')}.`]),
   ].join('\n\n');
 }
