@@ -1,0 +1,52 @@
+# Tests of version 0.4.0 that are expected to fail. See docs/contributing/releasing.md.
+# The kinds and reasons are model-labelled.
+
+- kind: corrected
+  reason: >-
+    All listeners shared one turn for their longest calls, so one that hung kept the others from recovering. Each now has its own.
+  tests:
+    - file: test/core/listeners/hard-limit.spec.ts
+      test: the retries of several events that have timed out > take turns at the longest limit, so that new events are delivered while one hangs
+      failure: to have a length of 9 but got 8
+
+- kind: corrected
+  reason: >-
+    `reason` says why a webhook message is not delivered, but a message that waited for an unreachable endpoint had none.
+    Its `state` and `failures` are unchanged.
+  tests:
+    - file: test/webhooks/incidents.spec.ts
+      test: enable() also paces the messages that wait behind a circuit breaker, and they show no failure
+      failure: to deeply equal [ undefined, undefined, 'connection' ]
+
+- kind: internal
+  reason: >-
+    A listener from a factory provider was refused at startup, and now works.
+  tests:
+    - file: test/core/listeners/routing.spec.ts
+      test: automatic listeners > fail at startup when a factory provides a listener
+      failure: instead of rejecting
+
+- kind: internal
+  reason: >-
+    OutboxModule also exports BackfillService.
+  tests:
+    - file: test/application/module-registration.spec.ts
+      test: OutboxModule > exports the services that applications use, and nothing else
+      failure: to deeply equal [ [Function OutboxService]
+
+- kind: internal
+  reason: >-
+    The advice for missing tables and the messages of `outbox init` are reworded. Error classes and exit codes are unchanged.
+  tests:
+    - file: test/core/schema/schema-start.spec.ts
+      test: application startup > reports missing tables in one message, with the command that creates them
+      failure: but got 'the outbox tables in schema "public"
+    - file: test/core/schema/schema-start.spec.ts
+      test: application startup > does not mistake another set of outbox tables in the schema for the configured one
+      failure: but got 'the outbox tables in schema "public"
+    - file: test/cli/init.spec.ts
+      test: outbox init > prints whether startup or the application's migration command creates the tables
+      failure: to contain 'npx typeorm migration:run'
+    - file: test/cli/init.spec.ts
+      test: outbox init > fails for an application without TypeORM
+      failure: "expected { code: 2, …(1) } to deeply equal { code: 2, err: StringMatching"
