@@ -36,6 +36,7 @@ const ours = {
     alias: [
       ...subpaths,
       { find: /^nestjs-transactional-outbox$/, replacement: source('libs/outbox/src/index.ts') },
+      { find: /^orders-app\/(.*)\.js$/, replacement: source('apps/orders/src/$1.ts') },
       { find: /^order-events$/, replacement: source('support/order-events/src/index.ts') },
     ],
   },

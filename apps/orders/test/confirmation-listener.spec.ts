@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { Test } from '@nestjs/testing';
 import { createEvent } from 'nestjs-transactional-outbox';
 import { OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
-import { OrderPlaced } from 'order-events';
 import { expect, it, vi } from 'vitest';
 import { ConfirmationListener } from '../src/orders/confirmation-listener.js';
+import { OrderPlaced } from '../src/orders/orders.events.js';
 import { StandInMailer } from '../src/orders/stand-in-mailer.js';
 
 it('an order is confirmed once, even if its event is delivered twice', async () => {

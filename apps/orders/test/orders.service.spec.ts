@@ -7,10 +7,10 @@ import {
   OutboxTestingModule,
   RecordingOutbox,
 } from 'nestjs-transactional-outbox/testing';
-import { OrderPlaced } from 'order-events';
 import type { Repository } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { Order } from '../src/orders/order.entity.js';
+import { OrderPlaced } from '../src/orders/orders.events.js';
 import { OrdersService } from '../src/orders/orders.service.js';
 
 const id = randomUUID();

@@ -1,3 +1,1 @@
-export { OrderCancelled } from './order-cancelled.event.js';
-export { OrderPaid } from './order-paid.event.js';
-export { OrderPlaced } from './order-placed.event.js';
+export { OrderCancelled, OrderPaid, OrderPlaced } from 'orders-app/orders/orders.events.js';

@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
-import { Environment as Orders } from '../../../apps/orders/src/environment.js';
-import { outboxOptions } from '../../../apps/orders/src/outbox-options.js';
+import { Environment as Orders } from '../../../apps/orders-extended/src/environment.js';
+import { outboxOptions } from '../../../apps/orders-extended/src/outbox-options.js';
 import { Environment as Shipping } from '../../../apps/shipping/src/environment.js';
 import { openDatabase } from '../../../support/sample-support/src/database/open-database.js';
 import { readEnvironment } from '../../../support/sample-support/src/environment/read-environment.js';

@@ -148,7 +148,7 @@ describe('the demo', () => {
 
   // A bundler accepts imports that Node rejects, such as some named imports from CommonJS packages.
   it('loads the modules of every transport without a bundler', async () => {
-    const folders = ['demo/dist/brokers', 'orders/dist/transports', 'shipping/dist/servers'];
+    const folders = ['demo/dist/brokers', 'orders-extended/dist/transports', 'shipping/dist/servers'];
     const modules = folders
       .flatMap((path) => {
         const folder = new URL(`../../../apps/${path}/`, import.meta.url);

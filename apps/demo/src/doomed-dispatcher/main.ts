@@ -1,6 +1,7 @@
 import { NestFactory } from '@nestjs/core';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
-import { appModule, Environment, outboxOptions, PaymentOverdue } from 'orders-app';
+import { PaymentOverdue } from 'orders-app/orders/orders.events.js';
+import { appModule, Environment, outboxOptions } from 'orders-extended';
 import { readEnvironment } from 'sample-support';
 import { DeadlyTransport } from './deadly-transport.js';
 

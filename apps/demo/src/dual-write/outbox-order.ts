@@ -1,7 +1,7 @@
 import { NestFactory } from '@nestjs/core';
 import { createEvent, OutboxService } from 'nestjs-transactional-outbox';
 import { OrderPlaced } from 'order-events';
-import { appModule, Environment, outboxOptions } from 'orders-app';
+import { appModule, Environment, outboxOptions } from 'orders-extended';
 import { readEnvironment } from 'sample-support';
 import type { EntityManager } from 'typeorm';
 import { crash, readPath } from './paths.js';

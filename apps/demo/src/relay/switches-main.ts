@@ -1,6 +1,6 @@
 import { NestFactory } from '@nestjs/core';
 import { type Relay, RelayService } from 'nestjs-transactional-outbox';
-import { appModule, Environment, outboxOptions } from 'orders-app';
+import { appModule, Environment, outboxOptions } from 'orders-extended';
 import { quietUntilStarted, readEnvironment } from 'sample-support';
 
 // Program: changes how events get from the log into the queue to each of RELAYS in turn, as `outbox relay switch` does, and

@@ -1,14 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import { InboxEvent, OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { PaymentOverdue } from './orders.events.js';
 import { OrdersService } from './orders.service.js';
-import { PaymentOverdue } from './payment-overdue.event.js';
 
 @Injectable()
 export class ExpiryListener {
   constructor(private readonly orders: OrdersService) {}
 
-  @OnOutboxEvent('expiry', PaymentOverdue)
-  expire(@InboxEvent(PaymentOverdue) { orderId }: PaymentOverdue): Promise<void> {
+  /** Runs in a transaction, so its writes take effect once. */
+  @OnOutboxEvent('expiry', PaymentOverdue, { timeoutMs: 30_000 })
+  expire({ orderId }: PaymentOverdue): Promise<void> {
     return this.orders.expire(orderId);
   }
 }

@@ -1,9 +1,7 @@
 import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
-import { CancelOrderDto } from './cancel-order.dto.js';
-import { ListOrdersDto } from './list-orders.dto.js';
 import type { Order } from './order.entity.js';
+import { CancelOrderDto, ListOrdersDto, PlaceOrderDto } from './orders.dto.js';
 import { OrdersService } from './orders.service.js';
-import { PlaceOrderDto } from './place-order.dto.js';
 
 @Controller('orders')
 export class OrdersController {

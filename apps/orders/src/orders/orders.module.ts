@@ -11,6 +11,6 @@ import { StandInMailer } from './stand-in-mailer.js';
   imports: [TypeOrmModule.forFeature([Order])],
   controllers: [OrdersController],
   providers: [OrdersService, ExpiryListener, ConfirmationListener, StandInMailer],
-  exports: [OrdersService],
+  exports: [OrdersService, StandInMailer],
 })
 export class OrdersModule {}

@@ -1,12 +1,12 @@
 import { ConflictException, Injectable, NotFoundException } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { EmitsEvent, OutboxService } from 'nestjs-transactional-outbox';
-import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
 import { Repository } from 'typeorm';
-import type { ListOrdersDto } from './list-orders.dto.js';
 import { Order, type OrderStatus } from './order.entity.js';
-import { PAYMENT_PERIOD_MS, PaymentOverdue } from './payment-overdue.event.js';
-import type { PlaceOrderDto } from './place-order.dto.js';
+import type { ListOrdersDto, PlaceOrderDto } from './orders.dto.js';
+import { OrderCancelled, OrderPaid, OrderPlaced, PaymentOverdue } from './orders.events.js';
+
+export const PAYMENT_PERIOD_MS = 30 * 60_000;
 
 @Injectable()
 export class OrdersService {
@@ -15,6 +15,7 @@ export class OrdersService {
     private readonly outbox: OutboxService,
   ) {}
 
+  /** The order and both events commit together. The second event is delivered later, unless it is canceled. */
   @EmitsEvent(OrderPlaced, ({ id, sku, quantity, amountCents }: Order, { customerId }: PlaceOrderDto) => ({
     orderId: id,
     sku,

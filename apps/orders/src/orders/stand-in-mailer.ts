@@ -5,6 +5,7 @@ const REMEMBERED_KEYS = 10_000;
 export interface Mail {
   readonly subject: string;
   readonly idempotencyKey: string;
+  readonly signal: AbortSignal;
 }
 
 /**
@@ -16,7 +17,8 @@ export class StandInMailer {
   private readonly logger = new Logger(StandInMailer.name);
   private readonly keys = new Set<string>();
 
-  async send({ subject, idempotencyKey }: Mail): Promise<void> {
+  async send({ subject, idempotencyKey, signal }: Mail): Promise<void> {
+    signal.throwIfAborted();
     if (this.keys.has(idempotencyKey)) return;
     if (this.keys.size >= REMEMBERED_KEYS) this.keys.clear();
     this.keys.add(idempotencyKey);

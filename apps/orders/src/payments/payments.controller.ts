@@ -1,7 +1,21 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
-import { Inbox, InboxEvent, type InboxSourceFactory, standardWebhooksSource } from 'nestjs-transactional-outbox';
+import { Controller, HttpCode, Post, UseGuards } from '@nestjs/common';
+import { IsUUID } from 'class-validator';
+import {
+  InboxConsumer,
+  InboxEvent,
+  InboxGuard,
+  type InboxSourceFactory,
+  OutboxEvent,
+  standardWebhooksSource,
+} from 'nestjs-transactional-outbox';
 import { OrdersService } from '../orders/orders.service.js';
-import { PaymentSucceeded } from './payment-succeeded.event.js';
+
+/** The `data` of the payment provider's webhook. */
+@OutboxEvent('payment.succeeded', { aggregate: 'order' })
+class PaymentSucceeded {
+  @IsUUID()
+  orderId: string;
+}
 
 export const PAYMENT_WEBHOOK_SECRET = Symbol('PAYMENT_WEBHOOK_SECRET');
 
@@ -14,10 +28,14 @@ const source: InboxSourceFactory = {
 export class PaymentsController {
   constructor(private readonly orders: OrdersService) {}
 
-  /** The inbox record, the order's status and the OrderPaid event commit together. */
+  /**
+   * InboxGuard verifies the signature, and the method does not run again for a known `webhook-id`. The inbox record, the
+   * order's status and the OrderPaid event commit together.
+   */
   @Post()
   @HttpCode(200)
-  @Inbox('payments', { source })
+  @UseGuards(InboxGuard)
+  @InboxConsumer('payments', { source })
   async onSucceeded(@InboxEvent(PaymentSucceeded) { orderId }: PaymentSucceeded): Promise<void> {
     await this.orders.pay(orderId);
   }

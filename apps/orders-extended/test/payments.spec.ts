@@ -1,10 +1,10 @@
 import { Test } from '@nestjs/testing';
 import { enableInboxRoutes } from 'nestjs-transactional-outbox';
+import { OrdersService } from 'orders-app/orders/orders.service.js';
 import { expect, it, onTestFinished } from 'vitest';
 import { OTHER_SECRET, SECRET, signature } from '../../../test/core/inbox/inbox-app.js';
 import { createTestDatabase } from '../../../test/support/database.js';
 import { appModule, Environment, outboxOptions } from '../src/index.js';
-import { OrdersService } from '../src/orders/orders.service.js';
 
 it('a signed payment webhook pays an order once', async () => {
   const database = await createTestDatabase();

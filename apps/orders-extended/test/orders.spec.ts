@@ -12,13 +12,12 @@ import {
   rollBackAfter,
 } from 'nestjs-transactional-outbox/testing';
 import { OrderCancelled, OrderPaid, OrderPlaced } from 'order-events';
+import { CreateOrders1764300000000 } from 'orders-app/database/1764300000000-create-orders.js';
+import { Order } from 'orders-app/orders/order.entity.js';
+import { OrdersModule } from 'orders-app/orders/orders.module.js';
+import { OrdersService, PAYMENT_PERIOD_MS } from 'orders-app/orders/orders.service.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.js';
-import { CreateOrders1764300000000 } from '../src/database/1764300000000-create-orders.js';
-import { Order } from '../src/orders/order.entity.js';
-import { OrdersModule } from '../src/orders/orders.module.js';
-import { OrdersService } from '../src/orders/orders.service.js';
-import { PAYMENT_PERIOD_MS } from '../src/orders/payment-overdue.event.js';
 
 const ORDER = { sku: 'LAMP-1', quantity: 2, amountCents: 4200 };
 

@@ -1,18 +1,22 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import { InboxModule, OutboxModule, type OutboxRootOptions } from 'nestjs-transactional-outbox';
+import { OrdersModule } from 'orders-app/orders/orders.module.js';
 import { databaseModule } from 'sample-support';
 import { customerWebhooks } from './customer-webhooks/customer-webhooks.js';
 import { dashboard } from './dashboard/dashboard.js';
 import { dataSourceOptions } from './database/data-source-options.js';
 import type { Environment } from './environment.js';
 import { HealthModule } from './health/health.module.js';
-import { OrdersModule } from './orders/orders.module.js';
 import { payments } from './payments/payments.module.js';
 
 @Module({})
 class AppModule {}
 
-/** @param surroundings modules that a process adds. */
+/**
+ * Composes the modules of apps/orders with those that the environment asks for.
+ *
+ * @param surroundings modules that a process adds.
+ */
 export async function appModule(
   environment: Environment,
   outbox: OutboxRootOptions,

@@ -1,7 +1,7 @@
 import { type DynamicModule, Module } from '@nestjs/common';
+import { OrdersModule } from 'orders-app/orders/orders.module.js';
+import { PAYMENT_WEBHOOK_SECRET, PaymentsController } from 'orders-app/payments/payments.controller.js';
 import type { Environment } from '../environment.js';
-import { OrdersModule } from '../orders/orders.module.js';
-import { PAYMENT_WEBHOOK_SECRET, PaymentsController } from './payments.controller.js';
 
 @Module({ imports: [OrdersModule], controllers: [PaymentsController] })
 class PaymentsModule {}
