@@ -34,8 +34,8 @@ export async function appModule(
         migrationLock: 1_764_300_000,
       }),
       OutboxModule.forRoot(outbox),
-      // For the payment provider's webhook. Listeners do not need it.
-      InboxModule.forRoot({}),
+      // For the payment provider's webhook. Listeners do not need it. Its records are kept until they are pruned manually.
+      InboxModule.forRoot({ retention: undefined }),
       OrdersModule,
       ...customerWebhooks(environment),
       ...(monolith?.modulesInside() ?? []),
