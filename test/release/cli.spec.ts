@@ -47,6 +47,27 @@ const STATES = {
     priced: ['pending'],
     'large-request': ['pending'],
   },
+  '690a90cd': {
+    'invoice-logged': ['delivered', 'delivered'],
+    'invoice-reported': ['dead', 'delivered'],
+    'invoice-mended': ['delivered', 'delivered'],
+    'invoice-resent': ['delivered', 'pending'],
+    'invoice-unsubscribed': ['delivered', 'pending'],
+    'invoice-skipped': ['dead', 'delivered'],
+    'invoice-not-skipped': ['dead', 'delivered'],
+    'invoice-sealed': ['delivered', 'retrying'],
+    'invoice-early': ['pending'],
+    // With those of 4a6c54e3.
+    'webhook.endpoint-changed': ['pending', 'pending', 'scheduled', 'scheduled'],
+    'webhook.endpoint-failing': ['pending', 'pending'],
+    'webhook.endpoint-recovered': ['pending'],
+    cause: ['delivered'],
+    caused: ['delivered'],
+    'caused-twice': ['pending'],
+    untraced: ['pending'],
+    'retry-after': ['retrying'],
+    parsed: ['pending'],
+  },
 };
 
 describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released) => {

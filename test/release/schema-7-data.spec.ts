@@ -23,6 +23,8 @@ import { releasesSince, sent, upgradeFrom } from './released-files.js';
 
 const KEY = Buffer.alloc(32, 1).toString('base64');
 const SECRET = `whsec_${Buffer.alloc(32, 2).toString('base64')}`;
+/** Later writers add others. */
+const TENANTS = ['rotated', 'disabled', 'enabled', 'failing', 'gone'];
 
 @OutboxEvent('invoice.paid', { aggregate: 'invoice', aggregateId: 'id' })
 class InvoicePaid {
@@ -121,11 +123,12 @@ describe.each(releasesSince('4a6c54e3'))('outbox schema 7 and the webhook endpoi
     const [disabled] = await endpointsOf('disabled').list();
     await endpointsOf('disabled').enable(String(disabled?.id));
     await app.makeDue();
+    const requests = () => receiver.requests.filter(({ url }) => TENANTS.includes(url.slice(1)));
     await eventually(async () => {
       await app.dispatcher.drain();
-      expect(receiver.requests).toHaveLength(4);
+      expect(requests()).toHaveLength(4);
     });
-    const verified = receiver.requests.map(({ url, body, headers }) => [
+    const verified = requests().map(({ url, body, headers }) => [
       url,
       new Webhook(SECRET).verify(body, headers as Record<string, string>),
     ]);

@@ -68,14 +68,24 @@ it('the migrations up to outbox schema 6 and inbox schema 3 create the same cata
   expect(await database.query(CATALOG)).toEqual(expected);
 });
 
-it('the migrations up to outbox schema 7 and the endpoint table create the same catalog as commit 4a6c54e3', async () => {
-  for (const name of ['outbox', 'inbox', 'webhooks']) await database.query(script(name, '4a6c54e3'));
-  const expected = await database.query(CATALOG);
-  await database.query('drop schema public cascade; create schema public');
-  const migrations = [outboxMigrations().slice(0, 7), inboxMigrations().slice(0, 3), webhookMigrations().slice(0, 1)];
-  await (await connect(migrations.flat())).runMigrations();
-  expect(await database.query(CATALOG)).toEqual(expected);
-});
+it.each([
+  [1, '4a6c54e3'],
+  [2, '690a90cd'],
+])(
+  'the migrations up to outbox schema 7 and webhook schema %i create the same catalog as commit %s',
+  async (version, release) => {
+    for (const name of ['outbox', 'inbox', 'webhooks']) await database.query(script(name, release));
+    const expected = await database.query(CATALOG);
+    await database.query('drop schema public cascade; create schema public');
+    const migrations = [
+      outboxMigrations().slice(0, 7),
+      inboxMigrations().slice(0, 3),
+      webhookMigrations().slice(0, version),
+    ];
+    await (await connect(migrations.flat())).runMigrations();
+    expect(await database.query(CATALOG)).toEqual(expected);
+  },
+);
 
 it('a migration stops waiting for a reader that never finishes, and names its session', async () => {
   await (await connect(released(3))).runMigrations();
