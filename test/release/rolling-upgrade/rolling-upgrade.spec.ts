@@ -72,16 +72,57 @@ it('an application of 0.3.0 loses no event or webhook in a rolling upgrade, a ro
   await eventually(() => expect(customers.acceptedAt(withApiKey)).not.toEqual([]), PATIENT);
   await expectTraffic('after the second upgrade', upgradedAgain);
 
-  // A dead letter would stay in the queue.
-  await upgradedAgain.stopPaying();
-  await eventually(async () => expect(await database.query('table outbox_delivery')).toEqual([]), PATIENT);
-  await upgradedAgain.stop();
+  await expectNothingLost(upgradedAgain);
+}, 600_000);
 
-  const invoices = await database.query('select id from invoice order by id');
-  expect(await database.query('select invoice_id as id from ledger order by id')).toEqual(invoices);
-  await customers.expectExactlyTheirInvoices();
-  customers.expectStableMessages();
-  customers.expectValidSignatures();
+it('an application of 0.4.0 loses no event or webhook in a rolling upgrade, a rollback and another upgrade', async () => {
+  await setUp('690a90cd');
+
+  // Old only. Both versions send an endpoint's headers, so busy endpoints have them.
+  const original = await start('old', { migrationsRun: true });
+  const acme = await customers.register(original, 'acme', 'a key that the old version sealed');
+  const globex = await customers.register(original, 'globex');
+  await expectTraffic('old only', original);
+  const failedBeforeUpgrade = await failUnder(original, acme);
+
+  // Old and new. There is nothing to migrate.
+  const upgraded = await start('new', { migrationsRun: false });
+  expect(await runMigrations()).toEqual([]);
+  const initech = await customers.register(upgraded, 'initech', 'a key that the new version sealed');
+  await customers.rotateSecret(upgraded, acme);
+  await customers.rotateSecret(original, initech);
+  await expectTraffic('during the upgrade', original, upgraded);
+
+  // New only.
+  await original.stop();
+  await failedBeforeUpgrade.expectRetriedBy(upgraded);
+  await failedBeforeUpgrade.expectAttemptsLoggedIn(upgraded);
+  await customers.rotateSecret(upgraded, globex);
+  await expectTraffic('new only', upgraded);
+  const failedBeforeRollback = await failUnder(upgraded, initech);
+
+  // The rollback.
+  const rolledBack = await start('old', { migrationsRun: true });
+  await expectTraffic('during the rollback', upgraded, rolledBack);
+  await upgraded.stop();
+  await failedBeforeRollback.expectRetriedBy(rolledBack);
+  await failedBeforeRollback.expectAttemptsLoggedIn(rolledBack);
+  await expectTraffic('after the rollback', rolledBack);
+  const failedAfterRollback = await failUnder(rolledBack, globex);
+
+  // The second upgrade.
+  const upgradedAgain = await start('new', { migrationsRun: true });
+  await expectTraffic('during the second upgrade', rolledBack, upgradedAgain);
+  await rolledBack.stop();
+  await failedAfterRollback.expectRetriedBy(upgradedAgain);
+  await expectTraffic('after the second upgrade', upgradedAgain);
+
+  await expectNothingLost(upgradedAgain);
+  const arrivals = customers.endpoints.flatMap((endpoint) => customers.arrivalsAt(endpoint));
+  expect(
+    arrivals.filter(({ status }) => status === 401),
+    'requests without their header',
+  ).toEqual([]);
 }, 600_000);
 
 async function setUp(release: string): Promise<void> {
@@ -129,6 +170,20 @@ async function expectTraffic(phase: string, ...apps: BillingProcess[]): Promise<
   await Promise.all(logs);
 }
 
+/** Lets the last process empty the queue, and stops it. */
+async function expectNothingLost(app: BillingProcess): Promise<void> {
+  // A dead letter would stay in the queue.
+  await app.stopPaying();
+  await eventually(async () => expect(await database.query('table outbox_delivery')).toEqual([]), PATIENT);
+  await app.stop();
+
+  const invoices = await database.query('select id from invoice order by id');
+  expect(await database.query('select invoice_id as id from ledger order by id')).toEqual(invoices);
+  await customers.expectExactlyTheirInvoices();
+  customers.expectStableMessages();
+  customers.expectValidSignatures();
+}
+
 async function expectCompleteLog(phase: string, app: BillingProcess, endpoint: Endpoint): Promise<void> {
   const accepted = customers.acceptedAt(endpoint).map(({ messageId }) => messageId);
   await eventually(async () => {
@@ -155,7 +210,15 @@ async function failUnder(app: BillingProcess, endpoint: Endpoint) {
       expect(logged?.state).toBe('delivered');
       expect(logged?.failures.map(({ error }) => error)).toContainEqual(expect.stringContaining('responded 500'));
     }, PATIENT);
-  return { expectRetriedBy };
+
+  /** The log has the attempts of both versions. */
+  const expectAttemptsLoggedIn = (other: BillingProcess): Promise<void> =>
+    eventually(async () => {
+      const { attempts } = await other.call(endpoint.tenant, 'delivery', endpoint.id, String(refusal.messageId));
+      const timed = attempts.filter(({ durationMs }) => durationMs !== undefined);
+      expect(new Set(timed.map(({ status }) => status))).toEqual(new Set([500, 204]));
+    }, PATIENT);
+  return { expectRetriedBy, expectAttemptsLoggedIn };
 }
 
 /** The old version sends without the endpoint's header. `disable()` takes the place of two days of failures. */
