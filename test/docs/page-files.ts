@@ -32,7 +32,7 @@ export function folderOf(page: string, folder: string): string {
   return join(folder, page.replace(/\.md$/, ''));
 }
 
-const EVENT_FILES = {
+export const EVENT_FILES = {
   'order-placed.event': 'OrderPlaced',
   'order-paid.event': 'OrderPaid',
   'order-cancelled.event': 'OrderCancelled',

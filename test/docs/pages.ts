@@ -29,7 +29,7 @@ function markdownBelow(folder: string): string[] {
     .map((path) => relative(ROOT, join(folder, path)));
 }
 
-function blocksOf(path: string, text: string): CodeBlock[] {
+export function blocksOf(path: string, text: string): CodeBlock[] {
   return [...text.matchAll(/^```(\w+)[ ]?(.*)\n([\s\S]*?)^```$/gm)].map((match) => ({
     place: `${path}:${text.slice(0, match.index).split('\n').length}`,
     language: match[1] ?? '',

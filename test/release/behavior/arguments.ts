@@ -2,7 +2,8 @@ import { UsageError } from './checkout.js';
 
 export const USAGE = `Usage: npm run compat:release -- <commit> [filter...] [--list] [--keep]
 
-Runs the application-level tests of a released commit against the current packed library.
+Runs the application-level tests of a released commit against the current packed library, and compiles its
+typed examples.
 
   filter   runs only the files whose path contains this text
   --list   prints which files are selected, and why the others are not

@@ -4,6 +4,8 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../../support/runner/needs.js';
+import { findBrokenLines, loadExamples } from '../examples/recorded-examples.js';
+import releases from '../releases.json' with { type: 'json' };
 import { type Arguments, applyFilters, parseArguments, USAGE } from './arguments.js';
 import { checkOut, resolveCommit, UsageError } from './checkout.js';
 import { type Difference, readDifferences } from './differences.js';
@@ -57,7 +59,24 @@ async function checkRelease(folder: string, { commit, filters, onlyLists }: Argu
   const { verdict, unsteady } = await runAndConfirm(folder, files, differences);
   print(...summarizeSelection(selection), `Ran ${files.length} of them, and compared with ${differencesFile}.`);
   print(...describeVerdict(verdict, unsteady));
-  return verdict.isCompatible ? 0 : 1;
+  const examplesCompile = checkExamples(commit);
+  return verdict.isCompatible && examplesCompile ? 0 : 1;
+}
+
+/** @returns false if a typed example of the release no longer compiles. */
+function checkExamples(commit: string): boolean {
+  const release = releases.find((name) => commit.startsWith(name));
+  if (release === undefined) {
+    print('No typed example was compiled, because test/release/releases.json does not list this commit.');
+    return true;
+  }
+  const recorded = loadExamples(release);
+  const broken = findBrokenLines(recorded);
+  print(
+    ...broken,
+    `${Object.keys(recorded.examples).length} typed examples compiled, with ${broken.length} new errors`,
+  );
+  return broken.length === 0;
 }
 
 /** A file with an unlisted failure runs once more, alone. It runs whole, because its tests may depend on each other. */
