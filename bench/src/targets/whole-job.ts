@@ -110,9 +110,18 @@ export const besideLastRelease: Target = {
         comparisons.push(...comparePairs(`${name}, p99`, pairs, results, 'p99Ms'));
       } else comparisons.push(...comparePairs(name, pairs, results, 'perSecond'));
     }
-    return { comparisons, notes: [`The last release is the library in \`test/release/${lastRelease()}\`.`] };
+    const slower = comparisons.filter(isWorseThanEveryRound).map(({ name }) => `"${name}"`);
+    const notes = [
+      `The last release is the library in \`test/release/${lastRelease()}\`. Rounds: ${bench.repeats}.`,
+      `Rows whose median is worse than every round of the last release: ${slower.join(', ') || 'none'}.`,
+    ];
+    return { comparisons, notes };
   },
 };
+
+function isWorseThanEveryRound({ ours, against }: Comparison): boolean {
+  return ours.unit === 'ms' ? ours.median > against.max : ours.median < against.min;
+}
 
 type ByWorkload = Readonly<Record<string, Results>>;
 
