@@ -66,7 +66,7 @@ describe('the reference', () => {
 
   it.each([
     ...['retryBaseMs', 'retryCapMs', 'publishTimeoutMs', 'timeoutMs', 'batchesInFlight', 'concurrency'],
-    ...['databaseTimeoutMs', 'pollIntervalMs', 'globalEnhancers', 'listenerConcurrency'],
+    ...['databaseTimeoutMs', 'pollIntervalMs', 'globalEnhancers', 'listenerConcurrency', 'schedule', 'topic', 'stream'],
   ])('%s acts by being present, so it has no default but says what applies without it', (name) => {
     const row = new RegExp(`^\\| \`${name}\` \\|.*`, 'm').exec(configurationPage(api))?.[0];
     expect(row).toMatch(/\| unset \|.*If unset/);

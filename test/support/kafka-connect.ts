@@ -9,7 +9,7 @@ import type { TestDatabase } from './database.js';
 import { eventually } from './eventually.js';
 import { installedServer } from './installed-server.js';
 
-export const CONNECTOR_FILE = new URL('../../docs/guides/debezium-connector.json', import.meta.url);
+const CONNECTOR_FILE = new URL('../../docs/guides/debezium-connector.json', import.meta.url);
 
 const kafka = installedServer('kafka');
 const debezium = installedServer('debezium');

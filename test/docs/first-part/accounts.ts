@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
-import { createEvent, EmitsEvent, OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
+import { createEvent, EmitsEvent, OutboxService } from 'nestjs-transactional-outbox';
 import { Column, DataSource, Entity, PrimaryGeneratedColumn, QueryFailedError, Repository } from 'typeorm';
 import { User, UserSignedUp } from './listeners.js';
 
@@ -71,10 +71,12 @@ export class Accounts {
   }
 
   async signUpAudited(email: string): Promise<void> {
-    await this.outbox.transaction(async () => {
-      await outsideTransaction(() => this.audit.insert({ email }));
-      await this.signUp(email);
-    });
+    try {
+      await this.outbox.transaction(() => this.signUp(email));
+    } catch (error) {
+      await this.audit.insert({ email });
+      throw error;
+    }
   }
 
   private limit<T>(job: () => Promise<T>): Promise<T> {

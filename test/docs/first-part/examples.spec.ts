@@ -64,10 +64,11 @@ describe('the examples of the rules for transactions', () => {
     expect(await stored()).toEqual([ADA, BOB].map((email) => ({ email, hasEvent: true })));
   });
 
-  it('signUpAudited keeps its audit entry after a rollback', async () => {
+  it('signUpAudited records every failure, even of more requests than the pool has connections', async () => {
     await accounts.signUp(ADA);
-    await expect(accounts.signUpAudited(ADA)).rejects.toThrow('duplicate key');
-    expect(await database.query('select email from audit')).toEqual([{ email: ADA }]);
+    const results = await Promise.allSettled(Array.from({ length: 30 }, () => accounts.signUpAudited(ADA)));
+    expect(results.filter(({ status }) => status === 'rejected')).toHaveLength(30);
+    expect(await database.query('select email from audit')).toHaveLength(30);
   });
 });
 
@@ -76,10 +77,10 @@ describe('the examples of listeners', () => {
     database.query(`select state, s.attempts, d.available_at > now() + '30 seconds' as "waitsAMinute"
       from outbox_event_status s join outbox_delivery d using (event_id, destination) where destination = 'newsletter'`);
 
-  async function signUpActivated(port: number) {
+  async function signUpCustomer(port: number) {
     app.get(Newsletter).url = `http://127.0.0.1:${port}`;
     await accounts.signUp(ADA);
-    await database.query('update users set activated = true');
+    await database.query(`update users set "customerId" = 'c1'`);
     await drain(app);
   }
 
@@ -102,7 +103,7 @@ describe('the examples of listeners', () => {
     expect(await newsletter()).toMatchObject([{ state: 'dead', attempts: 1 }]);
   });
 
-  it('the event of a user who has not activated waits a minute and uses no attempt', async () => {
+  it('the event of a user who is not a customer yet waits a minute and uses no attempt', async () => {
     await accounts.signUp(ADA);
     await drain(app);
     expect(await newsletter()).toEqual([{ state: 'pending', attempts: 0, waitsAMinute: true }]);
@@ -112,12 +113,12 @@ describe('the examples of listeners', () => {
     const service = createServer((_, response) => response.writeHead(500).end('broken')).listen(0, '127.0.0.1');
     onTestFinished(() => void service.close());
     await once(service, 'listening');
-    await signUpActivated((service.address() as AddressInfo).port);
+    await signUpCustomer((service.address() as AddressInfo).port);
     expect(await newsletter()).toEqual([{ state: 'pending', attempts: 1, waitsAMinute: false }]);
   });
 
   it('a refused connection does not count as an attempt', async () => {
-    await signUpActivated(await findFreePort());
+    await signUpCustomer(await findFreePort());
     expect(await newsletter()).toEqual([{ state: 'pending', attempts: 0, waitsAMinute: false }]);
     expect(await database.query("select last_error from outbox_delivery where destination = 'newsletter'")).toEqual([
       { last_error: expect.stringContaining('The newsletter service is down.') },

@@ -19,7 +19,7 @@ export class User {
   @PrimaryGeneratedColumn('uuid') id: string;
   @Column('text', { unique: true }) email: string;
   @Column('int', { default: 0 }) credits: number;
-  @Column('boolean', { default: false }) activated: boolean;
+  @Column('text', { nullable: true }) customerId: string | null;
 }
 
 @OutboxEvent('user.signed-up', { aggregate: 'user' })
@@ -61,7 +61,7 @@ export class Newsletter {
   async subscribe({ userId }: UserSignedUp, @InboxAttempt() { signal }: ListenerAttempt): Promise<void> {
     const user = await this.users.findOneBy({ id: userId });
     if (!user) throw new NonRetryableError('The user does not exist.');
-    if (!user.activated) throw new RetryLaterError('The user has not activated the account.', 60_000);
+    if (!user.customerId) throw new RetryLaterError('Billing has not created the customer yet.', 60_000);
     try {
       const response = await fetch(this.url, { method: 'POST', body: user.email, signal });
       if (!response.ok) throw new Error(await response.text());

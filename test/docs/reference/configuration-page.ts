@@ -80,7 +80,7 @@ function defaultOf(option: DocumentedOption): string {
   const { applied, isRequired, comment } = option;
   if (isRequired) return 'required';
   // No value has the effect of leaving such an option out, so its description says what happens.
-  if (/\bunset\b/i.test(comment)) return 'unset';
+  if (comment.includes('If unset')) return 'unset';
   if (typeof applied === 'number' && isWithinBounds(applied, option)) return thousands(applied);
   if (typeof applied === 'boolean' && !/default: \w+ if /i.test(comment)) return String(applied);
   if (typeof applied === 'string' && comment.includes(`\`${applied}\``)) return `\`${applied}\``;

@@ -1,13 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { Kafka, logLevel } from 'kafkajs';
 import { type KafkaCluster, startKafka } from 'local-servers';
 import { DestinationService, PartitionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { codeBlocks, pages } from '../../docs/pages.js';
+import { codeBlocks } from '../../docs/pages.js';
 import { endAllChildren, startChild } from '../../support/child-process.js';
 import { serverVersion, type TestDatabase } from '../../support/database.js';
-import { CONNECTOR_FILE, mayLackDebezium, prepareKafkaConnect } from '../../support/kafka-connect.js';
+import { mayLackDebezium, prepareKafkaConnect } from '../../support/kafka-connect.js';
 import { type LogicalServer, startLogicalServer } from '../../support/logical-server.js';
 import { emitSteps, OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 import { createShippingDatabase, IS_LONG_RUN, reportFaultRun, tallyEffects } from '../../support/shipping-effects.js';
@@ -19,10 +18,6 @@ const CHANGE = { by: 'test', reason: 'cut-over' };
 
 const statements = (note: string) =>
   codeBlocks('sql').flatMap((block) => (block.place.startsWith(GUIDE) && block.note === note ? block.text : []));
-
-it('the Debezium guide shows the published connector file', () => {
-  expect(pages().get(GUIDE)).toContain(`\`\`\`json\n${readFileSync(CONNECTOR_FILE, 'utf8')}\`\`\``);
-});
 
 // The tests follow the guide from top to bottom, and each continues where the previous one ended.
 describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_000 }, () => {

@@ -35,7 +35,7 @@ export interface WebhooksModuleExtras {
    * function uses the transaction is not batched. Default false.
    */
   readonly batch?: boolean;
-  /** Retries and limits of the destination `customer-webhooks`. Unset, `publishTimeoutMs` and `leaseMs` grow to fit `http.timeoutMs`. */
+  /** Retries and limits of the destination `customer-webhooks`. An omitted `publishTimeoutMs` or `leaseMs` fits `http.timeoutMs`. */
   readonly destination?: DestinationSettings;
 }
 

@@ -13,7 +13,10 @@ export interface KafkaTransportOptions {
    * `platformaticProducer()`. The function is called again after a failure and should return a new producer each time.
    */
   readonly kafka: KafkaJsConfig | (() => KafkaProducer);
-  /** The topic. All events of an aggregate must use the same one. Default: `outbox.event.` and the aggregate type. */
+  /**
+   * The topic. All events of an aggregate must use the same one, and its ordered events are then sent one at a time. If
+   * unset, it is `outbox.event.` and the aggregate type.
+   */
   readonly topic?: (event: OutgoingEvent) => string;
   /** Largest payload in bytes. A larger event becomes a dead letter without being sent. Default 1,000,000. */
   readonly maxMessageBytes?: number;

@@ -13,8 +13,8 @@ export interface RedisStreamsTransportOptions {
    */
   readonly redis: string | RedisOptions | (() => Redis | Cluster);
   /**
-   * Name of the stream; default `outbox.event.` and the aggregate type. All events of an aggregate must use the same
-   * stream.
+   * Name of the stream. All events of an aggregate must use the same one, and its ordered events are then sent one at a
+   * time. If unset, it is `outbox.event.` and the aggregate type.
    */
   readonly stream?: (event: OutgoingEvent) => string;
   /** Approximate maximum stream length (`MAXLEN ~`). Older entries are trimmed even if unread. Default: no limit. */

@@ -178,8 +178,9 @@ export interface DispatcherOptions {
   /** False in processes that only emit; default true. */
   readonly enabled?: boolean;
   /**
-   * `loop` (default): drains while there is work, then waits for a wake-up or the poll interval. A cron expression:
-   * drains at those times (needs `@nestjs/schedule`). False: only `dispatchOnce()` and `drain()`.
+   * `loop`: drains while there is work, then waits for a wake-up or the poll interval. A cron expression: drains at those
+   * times (needs `@nestjs/schedule`). False: only `dispatchOnce()` and `drain()`. If unset, it is `loop`. With
+   * `enabled: false`, only false is accepted.
    */
   readonly schedule?: 'loop' | false | (string & {});
   /**
