@@ -155,3 +155,36 @@
     - file: test/webhooks/endpoints.spec.ts
       test: the migration creates the table, and reverting it drops the table
       failure: instead of rejecting
+
+- kind: internal
+  reason: >-
+    A listener from a factory provider was refused at startup, and now works.
+  tests:
+    - file: test/core/listeners/routing.spec.ts
+      test: automatic listeners > fail at startup when a factory provides a listener
+      failure: instead of rejecting
+
+- kind: internal
+  reason: >-
+    OutboxModule also exports BackfillService.
+  tests:
+    - file: test/application/module-registration.spec.ts
+      test: OutboxModule > exports the services that applications use, and nothing else
+      failure: to deeply equal [ [Function OutboxService]
+
+- kind: internal
+  reason: >-
+    The advice for missing tables and the messages of `outbox init` are reworded. Error classes and exit codes are unchanged.
+  tests:
+    - file: test/core/schema/schema-start.spec.ts
+      test: application startup > reports missing tables in one message, with the command that creates them
+      failure: but got 'the outbox tables in schema "public"
+    - file: test/core/schema/schema-start.spec.ts
+      test: application startup > does not mistake another set of outbox tables in the schema for the configured one
+      failure: but got 'the outbox tables in schema "public"
+    - file: test/cli/init.spec.ts
+      test: outbox init > prints whether startup or the application's migration command creates the tables
+      failure: to contain 'npx typeorm migration:run'
+    - file: test/cli/init.spec.ts
+      test: outbox init > fails for an application without TypeORM
+      failure: "expected { code: 2, …(1) } to deeply equal { code: 2, err: StringMatching"
