@@ -320,3 +320,36 @@
     - file: test/cli/init.spec.ts
       test: "outbox init > does not understand a name that is taken: says what to add by hand, and writes nothing"
       failure: "to contain '...outboxMigrations()'"
+
+- kind: internal
+  reason: >-
+    A listener from a factory provider was refused at startup, and now works.
+  tests:
+    - file: test/inbox/listeners/routing.spec.ts
+      test: automatic listeners > fail at startup when a factory provides one
+      failure: instead of rejecting
+
+- kind: internal
+  reason: >-
+    OutboxModule also exports BackfillService.
+  tests:
+    - file: test/application/module-registration.spec.ts
+      test: OutboxModule > exports the services that applications use, and nothing else
+      failure: to deeply equal [ [Function OutboxService]
+
+- kind: internal
+  reason: >-
+    The advice for missing tables and the messages of `outbox init` are reworded. Error classes and exit codes are unchanged.
+  tests:
+    - file: test/migrations/schema-start.spec.ts
+      test: the start of an application > without the tables says so in one message, with the command
+      failure: but got 'the outbox tables in schema "public"
+    - file: test/migrations/schema-start.spec.ts
+      test: the start of an application > with other table names than those in the schema does not take the one set for the other
+      failure: but got 'the outbox tables in schema "public"
+    - file: test/cli/init.spec.ts
+      test: "outbox init > says who makes the tables: the start, or the command that the application migrates with"
+      failure: to contain 'npx typeorm migration:run'
+    - file: test/cli/init.spec.ts
+      test: outbox init > refuses no TypeORM
+      failure: "expected { code: 2, …(1) } to deeply equal { code: 2, err: StringMatching"
