@@ -110,9 +110,9 @@ describe('the dedupe key of scheduled events', () => {
     expect(await remind(app.outbox)).toEqual(first);
   });
 
-  it('is restored by the SQL in the scheduled-events guide after an earlier library version deleted it', async () => {
-    const guide = await readFile(new URL('../../../docs/guides/upgrading.md', import.meta.url), 'utf8');
-    const [statement = ''] = /insert into outbox_event_dedupe[^;]+/.exec(guide) ?? [];
+  it('is restored by the SQL in the changelog after an earlier library version deleted it', async () => {
+    const changelog = await readFile(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
+    const [statement = ''] = /insert into outbox_event_dedupe[^;]+/.exec(changelog) ?? [];
     const first = await remind(app.outbox);
     await app.database.query('delete from outbox_event_dedupe');
     await app.database.query(statement);
