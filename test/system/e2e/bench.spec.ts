@@ -85,8 +85,8 @@ describe('the benchmark command', () => {
   }, 60_000);
 
   it('drops its databases when it is interrupted', async () => {
-    // With many rounds, the first database is still in use when the test looks for it.
-    const child = start(['--quick', '--only', 'P1', '--repeats', '100']);
+    // With many rounds, the run cannot end before it is interrupted.
+    const child = start(['--quick', '--only', 'inbox', '--repeats', '100']);
     await child.waitForLine(/warm-up/, 60_000);
     expect(await leftBehind()).toHaveLength(1);
     await child.kill('SIGINT');
