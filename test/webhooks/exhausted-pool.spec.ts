@@ -1,23 +1,36 @@
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { OutboxModule, type OutboxModuleOptions, OutboxService } from 'nestjs-transactional-outbox';
+import {
+  DatabaseUnreachableError,
+  EventLogService,
+  OutboxModule,
+  type OutboxModuleOptions,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource, type EntityManager } from 'typeorm';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
+import { OUTLAST_THE_WAIT, poolOf, wrapConnect } from '../core/transaction/reserve/pool-app.js';
 import { createMigratedDatabase } from '../support/database.js';
 import { gate } from '../support/gate.js';
 import { events, KEY } from './webhook-app.js';
 
-async function start(outboxOptions: Partial<OutboxModuleOptions> = {}) {
+async function start(outboxOptions: Partial<OutboxModuleOptions> = {}, poolSize = 1, hasLimit = true) {
   const database = await createMigratedDatabase();
   const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
   const app = await Test.createTestingModule({
     imports: [
-      TypeOrmModule.forRoot({ type: 'postgres', url: database.url, poolSize: 1 }),
+      TypeOrmModule.forRoot({ type: 'postgres', url: database.url, poolSize }),
       OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false }, ...outboxOptions }),
-      WebhooksModule.forRoot({ keys: [KEY], events, migrate: 'auto', maxEndpointsPerTenant: 5, ...local }),
+      WebhooksModule.forRoot({
+        keys: [KEY],
+        events,
+        migrate: 'auto',
+        maxEndpointsPerTenant: hasLimit ? 5 : undefined,
+        ...local,
+      }),
     ],
   }).compile();
   await app.init();
@@ -88,5 +101,75 @@ describe('a transaction that holds the only connection', () => {
     expect(await read()).toHaveLength(20);
     await dataSource.destroy();
     await expect.poll(() => database.query(`select ${others}`)).toEqual([]);
+  });
+});
+
+describe.each([
+  [1, true],
+  [10, false],
+])('with a pool of %i (limit of endpoints: %s), the webhook methods succeed', (poolSize, hasLimit) => {
+  type Open = (dataSource: DataSource, work: () => Promise<void>) => Promise<void>;
+  const onRunner: Open = async (dataSource, work) => {
+    const runner = dataSource.createQueryRunner();
+    await runner.startTransaction();
+    await work().finally(() => runner.rollbackTransaction().then(() => runner.release()));
+  };
+
+  it.each<[string, Open]>([
+    ['dataSource.transaction()', (dataSource, work) => dataSource.transaction(work)],
+    ["a query runner's transaction", onRunner],
+  ])('in thirty requests that each hold %s', async (_, open) => {
+    const { app, database, dataSource, receiver } = await start({}, poolSize, hasLimit);
+    const full = gate();
+    let started = 0;
+    const request = async (tenant: string) => {
+      if (++started === poolSize) full.open();
+      await full.opened;
+      const own = app.get(WebhookEndpoints).of(tenant);
+      const { id } = await own.create({ url: receiver.url });
+      await own.update(id, { description: 'changed' });
+      await own.rotateSecret(id);
+      await own.disable(id);
+      await own.enable(id);
+      const message = await own.sendTest(id);
+      expect((await own.deliveries(id)).deliveries).toMatchObject([message]);
+      expect(await own.delivery(id, message.id)).toMatchObject(message);
+      expect([await own.retry(id, message.id), await own.resend(id, message.id)]).toEqual([false, false]);
+      expect(await own.list()).toEqual([await own.get(id)]);
+      await own.delete(id);
+    };
+    await Promise.all(Array.from({ length: 30 }, (_, index) => open(dataSource, () => request(`tenant-${index}`))));
+    await open(dataSource, async () => expect(await app.get(WebhookEndpoints).reseal()).toEqual({ unreadable: [] }));
+    expect(await database.query('select tenant from outbox_webhook_endpoint')).toEqual([{ tenant: 'acme' }]);
+  });
+});
+
+it.each([true, false])('create() has a deadline if it cannot borrow (limit of endpoints: %s)', async (hasLimit) => {
+  const { dataSource, receiver, acme } = await start({ databaseTimeoutMs: 2000 }, 1, hasLimit);
+  wrapConnect(dataSource);
+  const created = dataSource.transaction(() => acme.create({ url: receiver.url }));
+  await expect(created).rejects.toThrow(DatabaseUnreachableError);
+  expect(await acme.list()).toHaveLength(1);
+});
+
+describe('while a slow statement holds the only connection, nothing is borrowed', () => {
+  async function countCheckOutsBeside(dataSource: DataSource, work: () => Promise<unknown>): Promise<number> {
+    const clients = new Set();
+    poolOf(dataSource).on('acquire', (client) => clients.add(client));
+    await Promise.all([dataSource.query(OUTLAST_THE_WAIT), work()]);
+    return clients.size;
+  }
+
+  it('for the delivery of a webhook', async () => {
+    const { app, dataSource } = await start();
+    const read = vi.spyOn(app.get(EventLogService).awaitedStatements, 'query').mockResolvedValue({ rows: [] });
+    expect(await countCheckOutsBeside(dataSource, () => drain(app))).toBe(1);
+    await expect.poll(() => read).toHaveBeenCalled();
+  });
+
+  it("for a webhook method if the application has replaced its pool's connect()", async () => {
+    const { dataSource, acme, id } = await start();
+    wrapConnect(dataSource);
+    expect(await countCheckOutsBeside(dataSource, () => Promise.all([acme.list(), acme.disable(id)]))).toBe(1);
   });
 });

@@ -14,6 +14,7 @@ import { createMigratedDatabase, type TestDatabase } from '../../support/databas
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { wrapConnect } from './reserve/pool-app.js';
 
 type Work = () => Promise<unknown>;
 type Limit = (job: Work) => Promise<unknown>;
@@ -38,6 +39,8 @@ beforeAll(async () => {
     create table account as select 0 as balance`);
   const options = { url: database.url, entities: [Order], synchronize: true, cache: true, poolSize: POOL_SIZE };
   dataSource = await new DataSource({ type: 'postgres', ...options }).initialize();
+  // The deadlines of this file apply to code that cannot borrow from the reserve.
+  wrapConnect(dataSource);
   app = await startOutboxApp({ database, dataSource, providers: [Decorated], outbox: { databaseTimeoutMs: 1000 } });
 });
 afterAll(async () => {

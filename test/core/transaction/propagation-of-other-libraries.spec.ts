@@ -110,6 +110,19 @@ describe.each([
   const receive = (work: Work) =>
     app.module.get(InboxService).process({ consumer: 'c', event: { id: randomUUID(), type: 't', payload: {} } }, work);
 
+  it('serves thirty concurrent calls that each await a method with REQUIRES_NEW', async () => {
+    const full = gate();
+    let started = 0;
+    const request = () =>
+      decorated(async () => {
+        if (++started === 10) full.open();
+        await full.opened;
+        await transactional('REQUIRES_NEW', () => write('audit'));
+      });
+    await Promise.all(Array.from({ length: 30 }, request));
+    expect(await effects()).toHaveLength(30);
+  });
+
   if (name === 'nestjs-cls') {
     describe.each<[string, (work: Work) => Promise<unknown>]>([
       ['a call', decorated],

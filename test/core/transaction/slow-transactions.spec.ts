@@ -15,6 +15,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { gate } from '../../support/gate.js';
 import { noted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 import { SkippingClock, sleep } from '../../support/skipping-clock.js';
+import { wrapConnect } from './reserve/pool-app.js';
 
 type Work = () => Promise<unknown>;
 type Call = (work: Work) => Promise<unknown>;
@@ -42,6 +43,8 @@ function useApp(databaseTimeoutMs?: number): void {
       outbox: { databaseTimeoutMs, dispatcher: { enabled: false } },
       imports: [InboxModule.forRoot({ allowUnsigned: true })],
     });
+    // The limits of this file apply to code that cannot borrow from the reserve.
+    wrapConnect(app.dataSource);
     await app.database.query(
       'create table audit (); create table account as select generate_series(1, 2) as id, 0 as balance',
     );

@@ -74,6 +74,15 @@ export interface WebhookServices {
   readonly replays: ReplayService;
 }
 
+/** The caller of such a method may hold a connection, so the method does not wait for an exhausted pool. */
+function UsesReserve(_prototype: object, name: string, descriptor: PropertyDescriptor): void {
+  const method: (...args: unknown[]) => Promise<unknown> = descriptor.value;
+  function withReserve(this: { readonly services: WebhookServices }, ...args: unknown[]): Promise<unknown> {
+    return this.services.events.withReserve(() => method.apply(this, args));
+  }
+  descriptor.value = Object.defineProperties(withReserve, { name: { value: name }, length: { value: method.length } });
+}
+
 /** The webhook endpoints of all customers. */
 export class WebhookEndpoints {
   /** The event types that customers can choose from. */
@@ -93,6 +102,7 @@ export class WebhookEndpoints {
    *
    * @returns the ids of the endpoints with a secret or headers that no key opens. Those are unchanged.
    */
+  @UsesReserve
   async reseal(): Promise<{ readonly unreadable: readonly string[] }> {
     const { store, keys, outbox } = this.services;
     const unreadable = new Set<string>();
@@ -132,6 +142,7 @@ export class TenantWebhooks {
    *
    * @param fields.secret an existing secret, for a move from another system. Default: a generated one.
    */
+  @UsesReserve
   async create(
     fields: WebhookEndpointFields & { readonly secret?: string },
   ): Promise<WebhookEndpoint & { readonly secret: string }> {
@@ -155,11 +166,13 @@ export class TenantWebhooks {
   }
 
   /** Returns the endpoints, oldest first. */
+  @UsesReserve
   async list(): Promise<WebhookEndpoint[]> {
     return (await this.services.store.ofTenant(this.tenant)).map(({ endpoint }) => endpoint);
   }
 
   /** Returns one endpoint. */
+  @UsesReserve
   async get(id: string): Promise<WebhookEndpoint> {
     const stored = isUuid(id) ? await this.services.store.find(id) : undefined;
     if (stored?.endpoint.tenant !== this.tenant) throw new WebhookNotFoundError('endpoint');
@@ -170,6 +183,7 @@ export class TenantWebhooks {
    * Changes the given fields. Unsent messages get the new URL and headers, and fail if their type was removed. A disabled
    * endpoint stays disabled.
    */
+  @UsesReserve
   async update(id: string, fields: Partial<WebhookEndpointFields>): Promise<WebhookEndpoint> {
     const { store, keys } = this.services;
     checkFields(fields, FIELDS);
@@ -192,6 +206,7 @@ export class TenantWebhooks {
   }
 
   /** Deletes the endpoint. Its unsent messages and dead letters are discarded after the commit. */
+  @UsesReserve
   delete(id: string): Promise<void> {
     return this.withLock(id, async ({ endpoint }) => {
       await this.services.store.delete(id);
@@ -204,6 +219,7 @@ export class TenantWebhooks {
    *
    * @param options.overlapMs how long requests are also signed with the earlier secrets; default 24 hours.
    */
+  @UsesReserve
   async rotateSecret(id: string, options: { readonly overlapMs?: number } = {}): Promise<{ readonly secret: string }> {
     const { store, keys } = this.services;
     checkFields(options, ['overlapMs']);
@@ -222,11 +238,13 @@ export class TenantWebhooks {
   }
 
   /** Stops the requests. Messages are kept for `enable()`. */
+  @UsesReserve
   async disable(id: string): Promise<void> {
     await this.withLock(id, ({ endpoint }) => this.services.store.disable(endpoint, 'manual'));
   }
 
   /** Resumes the requests, and sends the failed messages again. */
+  @UsesReserve
   async enable(id: string, options: WebhookEnableOptions = {}): Promise<void> {
     checkFields(options, ['since', 'discardSkipped', 'perSecond']);
     const { since, discardSkipped, perSecond } = options;
@@ -243,6 +261,7 @@ export class TenantWebhooks {
   }
 
   /** Queues a message of the type `webhook.test`, and returns the id of its delivery. */
+  @UsesReserve
   sendTest(id: string): Promise<{ readonly id: string }> {
     return this.withLock(id, async ({ endpoint, now }) => {
       requireEnabled(endpoint);
@@ -253,6 +272,7 @@ export class TenantWebhooks {
   }
 
   /** Returns the endpoint's messages without their bodies, newest first. There may be more as long as `next` is set. */
+  @UsesReserve
   async deliveries(
     id: string,
     options: WebhookDeliveryQuery = {},
@@ -261,6 +281,7 @@ export class TenantWebhooks {
   }
 
   /** Returns one message with its body, its attempts and their responses. No other method returns bodies. */
+  @UsesReserve
   async delivery(id: string, deliveryId: string): Promise<WebhookDeliveryDetails> {
     return this.services.log.details((await this.get(id)).id, deliveryId);
   }
@@ -270,11 +291,13 @@ export class TenantWebhooks {
    *
    * @returns false for a message in any other state.
    */
+  @UsesReserve
   retry(id: string, deliveryId: string): Promise<boolean> {
     return this.sendAgain(id, deliveryId, { includeDelivered: false });
   }
 
   /** Like `retry()`, but also sends a delivered message again. It keeps its id, so a receiver may ignore it as a duplicate. */
+  @UsesReserve
   resend(id: string, deliveryId: string): Promise<boolean> {
     return this.sendAgain(id, deliveryId, { includeDelivered: true });
   }

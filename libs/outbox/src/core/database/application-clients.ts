@@ -1,6 +1,6 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
 import { destroyedError, onDestroy } from '../support/on-destroy.js';
-import type { ReserveUse } from '../transaction/connection/check-out.js';
+import type { ReserveUse } from '../transaction/connection/borrowers.js';
 import { clientBeside, clientOf, poolOf } from '../transaction/connection/pg-client.js';
 import { withConnection } from '../transaction/owned-transaction.js';
 import { rowsOf, type SqlClient, type SqlRow } from './sql.js';

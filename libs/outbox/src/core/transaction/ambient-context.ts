@@ -30,6 +30,8 @@ export interface AmbientContext {
   readonly locals?: ReadonlyMap<object, unknown>;
   /** The StatementOrder whose command, such as COMMIT, is running. TypeORM's subscribers for it inherit this. */
   readonly commandOf?: object;
+  /** The enclosing call of `withReserve()`. */
+  readonly reserveUser?: { readonly isRunning: boolean };
 }
 
 const EMPTY: AmbientContext = { scopes: [], plain: [] };
@@ -42,8 +44,8 @@ export function currentContext(): AmbientContext {
 
 /** A copy of the current context with some of its fields replaced. All contexts have one shape, which keeps this fast. */
 export function contextWith(fields: Partial<AmbientContext>): AmbientContext {
-  const { scopes, plain, isOutside, left, atomic, operation, locals, commandOf } = currentContext();
-  return Object.assign({ scopes, plain, isOutside, left, atomic, operation, locals, commandOf }, fields);
+  const { scopes, plain, isOutside, left, atomic, operation, locals, commandOf, reserveUser } = currentContext();
+  return Object.assign({ scopes, plain, isOutside, left, atomic, operation, locals, commandOf, reserveUser }, fields);
 }
 
 /** @param count -1 takes back a write that has failed. */
@@ -61,8 +63,10 @@ export function runWith<T>(fields: Partial<AmbientContext>, work: () => T): T {
  * or rolls back, and so are those of the timers and queues that it creates.
  */
 export function outsideTransaction<T>(work: () => T): T {
-  if (ambient.getStore() === undefined) return work();
-  return ambient.run({ scopes: [], plain: [], isOutside: true, left: enclosingEntries() }, work);
+  const context = ambient.getStore();
+  if (context === undefined) return work();
+  const { reserveUser } = context;
+  return ambient.run({ scopes: [], plain: [], isOutside: true, left: enclosingEntries(), reserveUser }, work);
 }
 
 /** The open transactions around the running code, including those that it has left. */

@@ -3,7 +3,8 @@ import { ConnectionError } from '../support/errors.js';
 import { untilAborted } from '../support/timing.js';
 import { runAfterRelease } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
-import { checkOut, type ReserveUse, runExclusively } from './connection/check-out.js';
+import type { ReserveUse } from './connection/borrowers.js';
+import { checkOut, runExclusively } from './connection/check-out.js';
 import { ConnectionState } from './connection/connection-state.js';
 import { NO_LIMIT, startWatchdog, withWatchdog } from './connection/connection-watchdog.js';
 import { withDefaultTypes } from './connection/default-types.js';
@@ -25,6 +26,8 @@ interface OwnTransactionOptions {
   readonly firstStatement?: FirstStatement | undefined;
   /** Ends the wait for the callbacks that follow the commit. */
   readonly signal?: AbortSignal | undefined;
+  /** Called before those callbacks. */
+  readonly onEnded?: (() => void) | undefined;
   /** See checkOut. */
   readonly reserveUse?: ReserveUse;
 }
@@ -48,6 +51,7 @@ export async function runOwnTransaction<T>(
       return await runAndEnd(root, work);
     });
   } finally {
+    options.onEnded?.();
     const callbacks = opened && runAfterRelease(opened);
     if (callbacks) await (signal ? untilAborted(callbacks, signal, () => undefined) : callbacks);
   }

@@ -93,7 +93,7 @@ export function secondConnectionError(waitedMs: number | undefined): DatabaseUnr
       : `waited ${waitedMs} ms for a second one, and the pool provided none`;
   return asRefusal(
     new DatabaseUnreachableError(
-      `a transaction that holds a connection ${what}. Concurrent calls that use outsideTransaction() or their own query runner can hold the whole pool. Do that work after the call has ended, or on a separate DataSource.`,
+      `a transaction that holds a connection ${what}. Concurrent calls that use outsideTransaction() or their own query runner can hold the whole pool if the reserve cannot serve them. Do that work after the call has ended, or on a separate DataSource.`,
     ),
   );
 }

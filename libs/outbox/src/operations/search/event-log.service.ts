@@ -13,6 +13,7 @@ import type { Signal } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
+import { withReserve } from '../../core/transaction/connection/borrowers.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import { findTenants } from '../webhook-tenants.js';
@@ -84,6 +85,11 @@ export class EventLogService {
     this.awaitedStatements = new DataSourceClient(dataSource, 0, 'always');
     this.client = withoutJit(dataSource);
     this.searches = new EventSearch(dataSource, names, index);
+  }
+
+  /** @internal Keeps a method of WebhooksModule from waiting for an exhausted pool, which its caller may be holding. */
+  withReserve<T>(work: () => Promise<T>): Promise<T> {
+    return withReserve(work);
   }
 
   /**

@@ -2,36 +2,23 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
 import { resolvesWithin } from '../../support/timing.js';
-import { enclosingEntries } from '../ambient-context.js';
+import { type CheckOutRequest, checkOutRequest, type ReserveUse } from './borrowers.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { startWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
-import { clientOf, destroyConnection, libraryErrorBehind, type PgClient, type PgPool, poolOf } from './pg-client.js';
-import { createRunnerOn, isExhausted, isForwarded, reserveOf } from './reserve-pool.js';
+import { clientOf, destroyConnection, libraryErrorBehind, type PgPool, poolOf } from './pg-client.js';
+import { waitForPool } from './pool-progress.js';
+import { isExhausted } from './reserve-pool.js';
 import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrappers.js';
-
-interface Progress {
-  count: number;
-  /** The transactions that wait for a second connection, by request. */
-  readonly waiting: Map<Promise<unknown>, readonly { readonly isOver: boolean }[]>;
-  /** How many transactions were waiting when one timed out. Unset once the pool's queue is empty. */
-  exhaustedBy?: number;
-  standstill?: { readonly reached: Promise<unknown>; readonly timer: NodeJS.Timeout };
-}
-
-/** `always` is for background work that code inside a transaction may wait for. */
-export type ReserveUse = 'in-transaction' | 'always';
 
 interface CheckOutOptions {
   /** Runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails. */
   readonly begin?: (runner: QueryRunner) => Promise<void>;
   /** Suspends the deadline for the pool while it returns true. */
   readonly hasOtherDeadline?: () => boolean;
-  /** For the library's own statements: when they use the reserve instead of waiting for an exhausted pool. Default: never. */
+  /** For the library's own statements: when they use the reserve. Default: the connection is for the application's code. */
   readonly reserveUse?: ReserveUse | undefined;
 }
-
-const checkOuts = new WeakMap<PgPool, Progress>();
 
 /**
  * Returns a connected runner, which the caller releases. A connection that was returned to the pool inside a transaction
@@ -39,19 +26,14 @@ const checkOuts = new WeakMap<PgPool, Progress>();
  *
  * @throws DatabaseUnreachableError when the pool or the server does not respond in time.
  */
-export async function checkOut(
-  dataSource: DataSource,
-  { begin, hasOtherDeadline = () => false, reserveUse }: CheckOutOptions = {},
-): Promise<QueryRunner> {
+export async function checkOut(dataSource: DataSource, options: CheckOutOptions = {}): Promise<QueryRunner> {
   const pool = poolOf(dataSource);
   for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
-    const reserved = needsReserve(dataSource, pool, reserveUse) ? await connectToReserve(dataSource, pool) : undefined;
-    const runner = reserved ?? dataSource.createQueryRunner();
-    if (pool !== undefined && !reserved) await connect(runner, pool, databaseTimeoutMs(dataSource), hasOtherDeadline);
+    const runner = pool === undefined ? dataSource.createQueryRunner() : await connect(dataSource, pool, options);
     const watchdog = startWatchdog(runner);
     try {
       if (!isKnownToBeIdle(runner)) await requireIdle(dataSource, runner);
-      await begin?.(runner);
+      await options.begin?.(runner);
       return runner;
     } catch (error) {
       await runner.release();
@@ -63,22 +45,24 @@ export async function checkOut(
   }
 }
 
-function needsReserve(dataSource: DataSource, pool: PgPool | undefined, use: ReserveUse | undefined): pool is PgPool {
-  if (use === undefined || pool === undefined || !isExhausted(pool)) return false;
-  return use === 'always' || enclosingEntries().some((entry) => entry.dataSource === dataSource);
-}
-
-/** Undefined if the server allows no further connection. The application's pool may still free one. */
-async function connectToReserve(dataSource: DataSource, pool: PgPool): Promise<QueryRunner | undefined> {
-  const reserve = reserveOf(dataSource, pool);
-  const runner = createRunnerOn(dataSource, reserve);
-  try {
-    await connect(runner, reserve, databaseTimeoutMs(dataSource), () => false);
-    return runner;
-  } catch (error) {
-    if (error instanceof DatabaseUnreachableError) throw error;
-    return undefined;
-  }
+function connect(dataSource: DataSource, pool: PgPool, options: CheckOutOptions): Promise<QueryRunner> {
+  const { reserveUse, hasOtherDeadline } = options;
+  const request: CheckOutRequest = { reserveUse, hasTimedOut: false };
+  const start = (): Promise<QueryRunner> => {
+    const runner = dataSource.createQueryRunner();
+    return waitForPool(pool, {
+      request: () => runner.connect().then(() => runner),
+      timeoutMs: databaseTimeoutMs(dataSource),
+      // Each loan brings a statement of the library forward in the reserve's queue.
+      otherProgress: () => (reserveUse && request.reserve?.lentCount) ?? 0,
+      hasOtherDeadline: reserveUse ? undefined : hasOtherDeadline,
+      onTimeout: (connected) => {
+        request.hasTimedOut = true;
+        return connected.then(() => runner.release());
+      },
+    });
+  };
+  return isExhausted(pool) ? checkOutRequest.run(request, start) : start();
 }
 
 function isKnownToBeIdle(runner: QueryRunner): boolean {
@@ -105,63 +89,6 @@ async function requireIdle(dataSource: DataSource, runner: QueryRunner): Promise
     await destroyConnection(runner, new ConnectionError('the connection is not idle'));
     throw error;
   }
-}
-
-/** The pool serves its queue in order, so the wait continues for as long as that queue moves. */
-async function connect(
-  runner: QueryRunner,
-  pool: PgPool,
-  timeoutMs: number,
-  hasOtherDeadline: () => boolean,
-): Promise<void> {
-  const progress = watchCheckOuts(pool);
-  const connected = runner.connect();
-  while (hasOtherDeadline()) if (await resolvesWithin(timeoutMs, connected)) return;
-  for (let seen = -1; seen !== progress.count; ) {
-    seen = progress.count;
-    if (await resolvesWithin(timeoutMs, connected)) return;
-  }
-  // A pool request cannot be canceled, so release its connection on arrival. The error below covers a failure.
-  connected.then(() => runner.release()).catch(() => undefined);
-  throw new DatabaseUnreachableError(
-    `the pool provided no connection for ${timeoutMs} ms. Check that PostgreSQL is reachable, that query runners are released, and that transactions do not wait for a second connection.`,
-  );
-}
-
-/**
- * Resolves when the pool has handed out no connection for `timeoutMs`. All waiters share the promise, because the first
- * one to give up frees a connection, which the others would take for progress.
- */
-export function standstillOf(pool: PgPool, timeoutMs: number): Promise<unknown> {
-  const progress = watchCheckOuts(pool);
-  if (progress.standstill !== undefined) return progress.standstill.reached;
-  let resolveReached: (value?: unknown) => void;
-  const reached = new Promise((resolve) => {
-    resolveReached = resolve;
-  });
-  const timer = setTimeout(() => {
-    progress.standstill = undefined;
-    resolveReached();
-  }, timeoutMs).unref();
-  progress.standstill = { reached, timer };
-  return reached;
-}
-
-export function watchCheckOuts(pool: PgPool): Progress {
-  const known = checkOuts.get(pool);
-  if (known !== undefined) return known;
-  const progress: Progress = { count: 0, waiting: new Map() };
-  pool.on('acquire', (client: PgClient) => {
-    if (isForwarded(client, pool)) return;
-    progress.count += 1;
-    if (pool.waitingCount === 0) progress.exhaustedBy = undefined;
-    progress.standstill?.timer.refresh();
-    // Add an error listener: the pool removes its own now, and TypeORM adds one only after a promise resolves. An error
-    // in between, from the packet that made the connection available, would end the process.
-    ConnectionState.of(client);
-  });
-  checkOuts.set(pool, progress);
-  return progress;
 }
 
 const POLL_INTERVAL_MS = 5;

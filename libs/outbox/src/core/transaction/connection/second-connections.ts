@@ -1,24 +1,27 @@
 import type { DataSource, QueryRunner } from 'typeorm';
 import { type Around, wrapMethod } from '../../support/wrap-method.js';
-import { ambient, enclosingEntries } from '../ambient-context.js';
+import { ambient, currentContext, enclosingEntries } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
 import { unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { noteStatement } from '../watch/watched-calls.js';
-import { standstillOf, watchCheckOuts } from './check-out.js';
+import { borrowerOf, checkOutRequest } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
-import { clientOf, dataSourceOf, hasState, isSameRunner, poolOf } from './pg-client.js';
+import { clientOf, dataSourceOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
+import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
+import { type Connection, isExhausted, Reserve } from './reserve-pool.js';
 
 const QUERY_CANCELED = '57014';
 
-type ConnectionRequest = Promise<[connection: unknown, release: () => void]>;
+type ConnectionRequest = Promise<Connection>;
 
 /**
- * Limits two waits of code that uses a second connection while its transaction holds the first: for the pool, and for a
+ * Handles two waits of code that uses a second connection while its transaction holds the first: for the pool, and for a
  * lock of that transaction. PostgreSQL cannot see these deadlocks, because the transaction is waiting in the application.
- * The library cannot see whether the transaction awaits that code either, so both waits last until the stall limit.
+ * The reserve usually ends the first. Otherwise both last until the stall limit, because the library cannot see whether
+ * the transaction awaits that code.
  */
 export function secondConnectionHooks(dataSource: DataSource): Hook[] {
   const watchQuery: Around<QueryRunner> = (query, runner, args) => {
@@ -31,11 +34,14 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
   };
   return [
     hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
-      const request = obtain.apply(driver, args) as ConnectionRequest; // as PostgresDriver declares it
-      const holders = holdersBeside(dataSource, undefined);
+      const from = (self: object): ConnectionRequest => obtain.apply(self as typeof driver, args) as ConnectionRequest; // as PostgresDriver declares it
+      const pool = ambient.getStore() && poolOf(dataSource);
       // A copy of the driver may have a pool of its own.
-      const isOfPool = holders.length > 0 && Reflect.get(driver, 'master') === poolOf(dataSource);
-      return isOfPool ? limitPoolWait(dataSource, holders, request) : request;
+      if (pool === undefined || Reflect.get(driver, 'master') !== pool) return from(driver);
+      // A wrapper of this method also prepares a connection of the reserve.
+      return requestConnection(dataSource, pool, (master) =>
+        from(master === pool ? driver : Object.create(driver, { master: { value: master } })),
+      );
     }),
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
@@ -50,13 +56,36 @@ export function holdsConnection(dataSource: DataSource): boolean {
   return holdersBeside(dataSource, undefined).length > 0;
 }
 
+function requestConnection(
+  dataSource: DataSource,
+  pool: PgPool,
+  obtain: (pool: PgPool) => ConnectionRequest,
+): ConnectionRequest {
+  const holders = holdersBeside(dataSource, undefined);
+  const checkOut = checkOutRequest.getStore();
+  const borrower = isExhausted(pool) && borrowerOf(dataSource, pool, { libraryHoldsFirst: holders.length > 0 });
+  const start = (): ConnectionRequest => {
+    if (!borrower) return obtain(pool);
+    const reserve = Reserve.of(dataSource, pool);
+    if (checkOut !== undefined) checkOut.reserve = reserve;
+    return reserve.race(obtain(pool), borrower, obtain);
+  };
+  // The library's own statements have the deadline of checkOut().
+  if (holders.length > 0 && !checkOut?.reserveUse) return limitPoolWait(dataSource, pool, holders, start());
+  if (checkOut !== undefined || !currentContext().reserveUser?.isRunning) return start();
+  return waitForPool(pool, { request: start, timeoutMs: stallLimitMs(dataSource), onTimeout: releaseOnArrival });
+}
+
+function releaseOnArrival(request: ConnectionRequest): Promise<void> {
+  return request.then(([, release]) => release());
+}
+
 async function limitPoolWait(
   dataSource: DataSource,
+  pool: PgPool,
   holders: TrackedTransaction[],
   request: ConnectionRequest,
-): Promise<unknown> {
-  const pool = poolOf(dataSource);
-  if (pool === undefined) return request;
+): ConnectionRequest {
   const limitMs = stallLimitMs(dataSource);
   const progress = watchCheckOuts(pool);
   const countWaiting = (): number =>
@@ -77,7 +106,7 @@ async function limitPoolWait(
     progress.waiting.delete(request);
   }
   // A pool request cannot be canceled, so release its connection on arrival. The error below covers a failure.
-  request.then(([, release]) => release()).catch(() => undefined);
+  releaseOnArrival(request).catch(() => undefined);
   throw secondConnectionError(mayWait ? limitMs : undefined);
 }
 

@@ -1,0 +1,190 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { randomUUID } from 'node:crypto';
+import { DatabaseUnreachableError, OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
+import type pg from 'pg';
+import type { DataSource, EntityManager } from 'typeorm';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createMigratedDatabase } from '../../../support/database.js';
+import { eventually } from '../../../support/eventually.js';
+import { gate } from '../../../support/gate.js';
+import { noted } from '../../../support/outbox-app.js';
+import { mayLackPgBouncer, startPgBouncer } from '../../../support/pgbouncer.js';
+import { withRestrictedRole } from '../../../support/restricted-role.js';
+import { OUTLAST_THE_WAIT, type PoolApp, poolOf, startPoolApp, type Work, wrapConnect } from './pool-app.js';
+
+// Correct programs that a connection of the reserve could harm.
+
+/** Runs `work` in a call, while slow transactions hold the other connections. */
+async function besideSlowTransactions(app: PoolApp, work: Work, open = app.call): Promise<unknown> {
+  const [result] = await Promise.all(
+    app.fill(open, (manager, index) => (index === 0 ? work() : manager.query(OUTLAST_THE_WAIT))),
+  );
+  return result;
+}
+
+async function migratedDatabase() {
+  const database = await createMigratedDatabase();
+  onTestFinished(() => database.drop());
+  return database;
+}
+
+describe('a second connection has the tenant of its request', () => {
+  const tenant = new AsyncLocalStorage<string>();
+  const setTenant = (client: Pick<pg.PoolClient, 'query'>, name = tenant.getStore()) =>
+    client.query("select set_config('app.tenant', $1, false)", [name ?? '']);
+
+  function replaceConnect(dataSource: DataSource): void {
+    const pool = poolOf(dataSource);
+    const connect = pool.connect.bind(pool) as () => Promise<pg.PoolClient>;
+    Reflect.set(pool, 'connect', async (callback: (...args: unknown[]) => void) => {
+      const client = await connect();
+      await setTenant(client);
+      callback(undefined, client, client.release);
+    });
+  }
+
+  const wrapDriver = (binds: boolean) => (dataSource: DataSource) => {
+    const { driver } = dataSource;
+    const obtain = driver.obtainMasterConnection;
+    driver.obtainMasterConnection = async function () {
+      const connection = await obtain.call(binds ? driver : this);
+      await setTenant(connection[0]);
+      return connection;
+    };
+  };
+
+  describe.each(['before', 'after'])('if, %s the startup, the application', (when) => {
+    it.each<[string, (dataSource: DataSource) => void]>([
+      ['replaces connect() of its pool', replaceConnect],
+      ['wraps the driver', wrapDriver(false)],
+      ['wraps a bound method of the driver', wrapDriver(true)],
+      ['prepares each new connection', (source) => poolOf(source).on('connect', (client) => setTenant(client, 'acme'))],
+    ])('%s', async (_, patch) => {
+      const database = await migratedDatabase();
+      await database.query(`create table notes as select unnest(array['acme', 'globex']) as tenant;
+        alter table notes enable row level security; create table audit ();
+        create policy own on notes using (tenant = coalesce(current_setting('app.tenant', true), tenant))`);
+      await withRestrictedRole(
+        database,
+        () => '',
+        async (url) => {
+          const app = await startPoolApp({
+            database,
+            url,
+            poolSize: 3,
+            prepare: when === 'before' ? patch : undefined,
+          });
+          if (when === 'after') patch(app.dataSource);
+          await app.onRunner(async ({ queryRunner }) => setTenant(await queryRunner?.connect(), 'acme'));
+          const read = () => outsideTransaction(() => app.dataSource.query('select tenant from notes'));
+          const rows = await tenant.run('acme', () => besideSlowTransactions(app, read)).finally(app.close);
+          expect(rows).toEqual([{ tenant: 'acme' }]);
+        },
+      );
+    });
+  });
+});
+
+describe('an application stays within its pool', () => {
+  it('during a short burst of calls that need a second connection', async () => {
+    const app = await startPoolApp();
+    const waiting = gate();
+    const calls = app.fill(app.call, async (_, index) => {
+      if (index > 2) return waiting.opened;
+      const audit = outsideTransaction(app.audit);
+      void eventually(() => expect(app.pool.waitingCount).toBe(3)).finally(waiting.open);
+      return audit;
+    });
+    await Promise.all(calls);
+    expect([await app.countAudits(), app.connections.most]).toEqual([3, 10]);
+  });
+
+  it('if its calls need one connection each', async () => {
+    const app = await startPoolApp({ poolSize: 3 });
+    await Promise.all(app.fill(app.call, (manager, index) => manager.query(index < 3 ? OUTLAST_THE_WAIT : ''), 9));
+    expect(app.connections.most).toBe(3);
+  });
+
+  it.each<[string, (app: PoolApp) => Promise<unknown>]>([
+    ['a statement', (app) => app.audit()],
+    ['a transaction', (app) => app.plain(app.audit)],
+  ])('if a plain transaction awaits %s of plain TypeORM', async (_, write) => {
+    const app = await startPoolApp({ poolSize: 3 });
+    await besideSlowTransactions(app, () => write(app), app.plain);
+    expect([await app.countAudits(), app.connections.most]).toEqual([1, 3]);
+  });
+
+  it('if work that was not awaited still waits after its call has ended', async () => {
+    const app = await startPoolApp({ poolSize: 2 });
+    const slow = () => app.dataSource.query(OUTLAST_THE_WAIT);
+    const others: Promise<unknown>[] = [];
+    await app.call(async () => {
+      outsideTransaction(() => others.push(slow(), slow(), app.audit()));
+      await eventually(() => expect(app.pool.waitingCount).toBe(2));
+    });
+    await Promise.all(others);
+    expect([await app.countAudits(), app.connections.most]).toEqual([1, 2]);
+  });
+
+  it('and keeps the settings of its session if the pool has one connection', async () => {
+    const app = await startPoolApp({ poolSize: 1 });
+    await app.dataSource.query("set app.tenant = 'acme'");
+    let read: Promise<unknown> | undefined;
+    await app.call((manager) => {
+      read = outsideTransaction(() => app.dataSource.query("select current_setting('app.tenant', true) as tenant"));
+      return manager.query(OUTLAST_THE_WAIT);
+    });
+    expect([await read, app.connections.most]).toEqual([[{ tenant: 'acme' }], 1]);
+  });
+});
+
+describe('code that gets no further connection from the server gets the next one of the pool', () => {
+  it('at the connection limit of its role', async () => {
+    const database = await migratedDatabase();
+    await database.query('create table audit ()');
+    await withRestrictedRole(
+      database,
+      (role) => `alter role ${role} connection limit 3`,
+      async (url) => {
+        const app = await startPoolApp({ database, url, poolSize: 3 });
+        await besideSlowTransactions(app, () => outsideTransaction(app.audit)).finally(app.close);
+        expect(await app.countAudits()).toBe(1);
+      },
+    );
+  });
+
+  it.skipIf(mayLackPgBouncer).each<[string, (app: PoolApp) => Promise<unknown>]>([
+    ['the application', (app) => outsideTransaction(app.audit)],
+    ['the library', (app) => app.module.get(OutboxHealthService).check()],
+  ])('behind PgBouncer in session mode, for a statement of %s', async (_, work) => {
+    const database = await migratedDatabase();
+    const bouncer = await startPgBouncer(database.url, 'pool_mode = session\ndefault_pool_size = 3');
+    onTestFinished(() => bouncer.close());
+    const app = await startPoolApp({ database, url: bouncer.through(database.url), poolSize: 3 });
+    // An idle connection that closes would free a session for the reserve.
+    app.pool.options.idleTimeoutMillis = 0;
+    await besideSlowTransactions(app, () => work(app));
+    await eventually(() => expect(app.pool.idleCount).toBe(3));
+  });
+});
+
+describe('transactions that cannot borrow, and hold the pool while they await a second connection,', () => {
+  const start = () => startPoolApp({ poolSize: 3, prepare: wrapConnect, outbox: { databaseTimeoutMs: 1000 } });
+
+  it('fail at the deadline, which is not repeated for each group of queued transactions', async () => {
+    const app = await start();
+    const emitAndAudit = (manager: EntityManager) =>
+      app.outbox.emit(manager, noted(randomUUID())).then(() => app.audit());
+    const results = await Promise.allSettled(app.fill(app.plain, emitAndAudit, 30));
+    const errors = results.flatMap((result) => (result.status === 'rejected' ? result.reason : []));
+    expect(errors[0]).toBeInstanceOf(DatabaseUnreachableError);
+    expect(errors.filter(({ message }) => message.includes('waited 1000 ms')).length).toBeLessThanOrEqual(3);
+    expect(app.connections.most).toBe(3);
+  });
+
+  it('can still read the health', async () => {
+    const app = await start();
+    const reports = await Promise.all(app.fill(app.call, () => app.module.get(OutboxHealthService).check()));
+    expect(reports).toMatchObject(Array(3).fill({ status: 'up' }));
+  });
+});
