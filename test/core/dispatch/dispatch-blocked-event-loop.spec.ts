@@ -73,4 +73,43 @@ describe('a dispatcher whose event loop was blocked past its lease, while anothe
       expect(dispatcher.logger.countLostLeases()).toBe(4);
     },
   );
+
+  it('says with its first lost lease how long it was blocked, and which settings to change', async () => {
+    let blockedMs = 0;
+    const dispatcher = new BareDispatcher({
+      store: queue.openStore(),
+      leaseMs: 3000,
+      publishTimeoutMs: 2999,
+      transport: {
+        capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
+        publish: async () => {
+          const startMs = performance.now();
+          blockUntilTakenOver();
+          blockedMs ||= performance.now() - startMs;
+          return [delivered];
+        },
+      },
+    });
+    for (let round = 0; round < 2; round += 1) {
+      await queue.emitUnordered(1);
+      expect(await dispatcher.dispatchOnce()).toMatchObject({ leaseLost: 1 });
+    }
+    const [first, second] = dispatcher.logger.lines.filter((line) => line.includes('lease lost'));
+    expect(first).toMatch(/count=1\. The event loop was blocked .*"leaseMs".*"concurrency"/);
+    expect(Number(/blocked for (\d+) ms/.exec(first ?? '')?.[1])).toBeGreaterThanOrEqual(Math.floor(blockedMs));
+    expect(second).toMatch(/count=1$/);
+  });
+
+  it('does not blame the event loop for a delivery that was removed during its call', async () => {
+    await queue.emitUnordered(1);
+    const dispatcher = new BareDispatcher({
+      store: queue.openStore(),
+      transport: {
+        capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
+        publish: () => queue.database.query('delete from outbox_delivery').then(() => [delivered]),
+      },
+    });
+    await dispatcher.dispatchOnce();
+    expect(dispatcher.logger.lines).toEqual([expect.stringMatching(/lease lost .* count=1$/)]);
+  });
 });

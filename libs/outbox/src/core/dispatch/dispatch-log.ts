@@ -16,6 +16,7 @@ export class DispatchLog {
   /** Whether the most recent query failed. */
   isDatabaseDown = false;
   private isPausedByOperator = false;
+  private hasExplainedBlock = false;
   private readonly givenAdvice = new Set<string>();
   private readonly retries = new LogThrottle();
   private respondedAt = Number.NEGATIVE_INFINITY;
@@ -44,8 +45,12 @@ export class DispatchLog {
     }
   }
 
-  leaseLost(claim: Claim, count: number): void {
-    this.logger.warn(logLine('lease lost', { ...this.where(), token: claim.token, count }));
+  /** @param blockedMs how long the event loop was blocked, if that is a likely cause. The first such line explains it. */
+  leaseLost(claim: Claim, count: number, blockedMs?: number): void {
+    const line = logLine('lease lost', { ...this.where(), token: claim.token, count });
+    const explains = blockedMs !== undefined && !this.hasExplainedBlock;
+    this.hasExplainedBlock ||= explains;
+    this.logger.warn(explains ? `${line}. ${blockAdvice(blockedMs)}` : line);
   }
 
   adviseOnce(advice: string): void {
@@ -141,6 +146,10 @@ export class DispatchLog {
   private where(receiver?: Receiver): Record<string, string> {
     return { destination: this.destination, ...(receiver && { [receiver.kind]: receiver.name }) };
   }
+}
+
+function blockAdvice(blockedMs: number): string {
+  return `The event loop was blocked for ${blockedMs} ms, so the lease was not renewed and these events can run twice. Set "leaseMs" to more than twice that time for each listener and destination of this process. The synchronous work of concurrent calls adds up, so a lower "concurrency" shortens the block.`;
 }
 
 /** The id is masked if it is also a sensitive value, such as an email address. */

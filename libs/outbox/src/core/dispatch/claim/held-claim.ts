@@ -4,6 +4,7 @@ import { monotonicMs } from '../../support/timing.js';
 import type { Published } from '../finalize/settle-outcomes.js';
 import type { Claim, ClaimedDelivery, DispatchStore } from '../queue/delivery-store.js';
 import type { Visit } from '../retry/receiver-store.js';
+import { EventLoopWatch } from './event-loop-watch.js';
 
 /** A claim, from its arrival until its last outcome is written. */
 export interface HeldClaim {
@@ -49,7 +50,9 @@ export class LeaseKeeper {
   private readonly timer: NodeJS.Timeout;
   /** The aggregates and unordered deliveries that must not start any more. */
   private readonly lost = new Set<string>();
+  private readonly eventLoop: EventLoopWatch;
   private renewals = 0;
+  private isLost = false;
   private isSuspended = false;
   private isRenewalDue = false;
   private deadline: number;
@@ -69,12 +72,24 @@ export class LeaseKeeper {
     cutOff.addEventListener('abort', this.onCutOff, { once: true });
     if (cutOff.aborted) this.onCutOff();
     this.deadline = claimedAt + leaseMs;
-    this.timer = setInterval(() => this.startRenewal(), leaseMs / 3);
+    this.eventLoop = new EventLoopWatch(leaseMs / 3);
+    this.timer = setInterval(() => {
+      this.eventLoop.check();
+      this.startRenewal();
+    }, leaseMs / 3);
   }
 
   /** Aborts when the lease is lost or the process is about to end. */
   get signal(): AbortSignal {
     return this.interruption.signal;
+  }
+
+  /** How long the event loop was blocked, if that was long enough to endanger the lease. */
+  blockedMs(): number | undefined {
+    // After the loss there are no ticks, so the time since then is no delay.
+    if (!this.isLost) this.eventLoop.check();
+    const { longestBlockMs } = this.eventLoop;
+    return longestBlockMs >= this.leaseMs / 2 ? Math.ceil(longestBlockMs) : undefined;
   }
 
   /** False once the lease is lost, or may have ended without our noticing (a blocked event loop, a stopped process). */
@@ -136,6 +151,8 @@ export class LeaseKeeper {
   }
 
   private lose(reason: string): void {
+    if (!this.isLost) this.eventLoop.check();
+    this.isLost = true;
     this.stop();
     this.interruption.abort(new LeaseLost(reason));
   }

@@ -208,7 +208,7 @@ export class OutcomeWriter {
     for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
     const stored = storedPart(group, unstored);
     if (isListener(this.parts.destination)) logRetries(this.parts, deliveries, stored.outcomes);
-    if (leaseLost > 0) this.parts.log.leaseLost(claim, leaseLost);
+    if (leaseLost > 0) this.parts.log.leaseLost(claim, leaseLost, held.lease.blockedMs());
     this.parts.telemetry.leaseLost(leaseLost);
     reportOutcomes(this.parts, stored);
     this.onWritten(summarize(group, stored.outcomes, leaseLost));
