@@ -275,9 +275,9 @@ describe('concurrent deliveries of one event', () => {
 
     await app.dataSource.transaction(async (manager) => {
       await manager.query("set local lock_timeout = '1234ms'");
-      expect(await store.record(manager, entry, 50)).toEqual({ isRecorded: true });
+      expect(await store.record(manager, entry, { waitMs: 50 })).toEqual({ isRecorded: true });
       expect(await manager.query('show lock_timeout')).toEqual([{ lock_timeout: '1234ms' }]);
-      expect(await store.record(manager, entry, 50)).toMatchObject({ isRecorded: false });
+      expect(await store.record(manager, entry, { waitMs: 50 })).toMatchObject({ isRecorded: false });
       expect(await manager.query('show lock_timeout')).toEqual([{ lock_timeout: '1234ms' }]);
     });
   });

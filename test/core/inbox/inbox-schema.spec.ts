@@ -49,10 +49,10 @@ describe('The table of processed events', () => {
 
       const store = new PostgresInboxStore(resolveInboxNames(names), { preparesStatements: true });
       await source.transaction(async (manager) => {
-        expect(await store.record(manager, entry, 1000)).toEqual({ isRecorded: true });
+        expect(await store.record(manager, entry, { waitMs: 1000 })).toEqual({ isRecorded: true });
         await store.keepResult(manager, 'c', 'e', '{"a":[1,null]}');
         const earlier = { contentDigest: entry.contentDigest, result: { a: [1, null] } };
-        expect(await store.record(manager, entry, 1000)).toEqual({ isRecorded: false, earlier });
+        expect(await store.record(manager, entry, { waitMs: 1000 })).toEqual({ isRecorded: false, earlier });
         expect(await store.find(manager, 'c', 'e')).toEqual(earlier);
         expect(await store.find(manager, 'c', 'other')).toBeUndefined();
       });

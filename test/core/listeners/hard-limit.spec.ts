@@ -238,14 +238,15 @@ describe('the turns of events that have timed out three times', () => {
 
   it('leave the application a connection if more listeners hang than the pool has connections', async () => {
     const listeners = Array.from({ length: 12 }, (_, index) => recordingListener(`import-${index}`));
-    const { query, queue, dispatch } = await startWith(...listeners);
+    const { query, queue, dispatch, untilDeferred } = await startWith(...listeners);
     const finishes = listeners.map((listener) => listener.block());
     await queue(1);
     const retries = dispatch();
-    await eventually(() => expect(listeners.filter(({ running }) => running > 0)).toHaveLength(9));
+    await untilDeferred(4);
+    await eventually(() => expect(listeners.filter(({ running }) => running > 0)).toHaveLength(8));
     expect(await query('select 1 as one')).toEqual([{ one: 1 }]);
     for (const finish of finishes) finish();
-    expect(await retries).toMatchObject({ delivered: 12 });
+    expect(await retries).toMatchObject({ delivered: 8, deferred: 4 });
   });
 });
 

@@ -50,6 +50,8 @@ export class Mail {
 export interface Setup extends ModuleMetadata {
   readonly outbox?: Partial<OutboxModuleOptions>;
   readonly inbox?: InboxModuleOptions;
+  /** Further options of the DataSource. */
+  readonly typeOrm?: { readonly poolSize?: number; readonly extra?: object };
 }
 
 /** Explicit in-process destinations for ItemSold. */
@@ -84,11 +86,11 @@ export function useApplications(): { start(setup: Setup): Promise<TestingModule>
     await Promise.allSettled(apps.splice(0).map((app) => app.close()));
     await database.drop();
   });
-  const start = async ({ outbox, inbox = {}, imports = [], ...metadata }: Setup): Promise<TestingModule> => {
+  const start = async ({ outbox, inbox = {}, typeOrm, imports = [], ...metadata }: Setup): Promise<TestingModule> => {
     const app = await Test.createTestingModule({
       ...metadata,
       imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0 }),
+        TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0, ...typeOrm }),
         InboxModule.forRoot({ migrate: 'auto', ...inbox }),
         OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { schedule: false }, ...outbox }),
         ...imports,

@@ -7,7 +7,7 @@ import {
   type ErasureRequest,
   type InboxErasureResult,
 } from '../manual-changes/erasure.js';
-import { unlessAbandoned } from '../support/abandonment.js';
+import { statedLimitOf, unlessAbandoned } from '../support/abandonment.js';
 import {
   ConnectionError,
   InboxConflictError,
@@ -21,7 +21,7 @@ import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';
 import { interruptStatement } from '../transaction/connection/connection-watchdog.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
-import type { TransactionContext } from '../transaction/transaction-context.js';
+import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
 import type { WatchedCall } from '../transaction/watch/warnings.js';
 import { watchCall } from '../transaction/watch/watched-calls.js';
 import { toUnavailableError } from './failure.js';
@@ -34,6 +34,7 @@ import {
   type InboxStore,
   type ProcessedEntry,
   type ProcessedEvent,
+  type RecordLimits,
   type RecordOutcome,
 } from './store/inbox-store.js';
 
@@ -44,8 +45,8 @@ interface Limits extends Pick<ResolvedInboxOptions, 'isolation' | 'aroundHandler
   readonly retryAfterSeconds: number;
 }
 
-/** Records the event and runs its handler. `waitMs` is the remaining time to wait for a concurrent delivery. */
-type Apply<T> = (manager: EntityManager, waitMs: number, first?: FirstStatement) => Promise<InboxResult<T>>;
+/** Records the event and runs its handler. */
+type Apply<T> = (manager: EntityManager, limits: RecordLimits, first?: FirstStatement) => Promise<InboxResult<T>>;
 
 /** Applies each event once per consumer, by committing the inbox record and the handler's writes in one transaction. */
 export class InboxService {
@@ -90,8 +91,8 @@ export class InboxService {
       const entry = toProcessedEntry(message);
       const watched = (manager: EntityManager): Promise<T> =>
         watchCall(handlerCall(message.consumer, options.method), () => handler(manager));
-      const apply: Apply<T> = (manager, waitMs, first) =>
-        this.apply(manager, entry, this.store.record(manager, entry, waitMs, first), message, watched);
+      const apply: Apply<T> = (manager, limits, first) =>
+        this.apply(manager, entry, this.store.record(manager, entry, limits, first), message, watched);
       const outer = this.outerManager(options.manager);
       return outer === undefined
         ? this.inOwnTransaction(message, entry, apply, options.signal)
@@ -137,10 +138,15 @@ export class InboxService {
   ): Promise<void> {
     const message = { consumer, event: events[0] as Event }; // a batch is not empty; the errors name its first event
     const batch = events.map((event) => ({ event, entry: toProcessedEntry({ consumer, event }) }));
+    // A transaction that is only joined may have other work, which the listener's limit does not cover.
+    const idleLimitMs = this.context.current() ? undefined : statedLimitOf(signal)?.idleLimitMs;
     const apply = async (manager: EntityManager): Promise<number> => {
       const entries = batch.map(({ entry }) => entry);
       const recorded = new Set(
-        await this.recording(message, this.store.recordAll(manager, entries, this.limits.waitMs)),
+        await this.recording(
+          message,
+          this.store.recordAll(manager, entries, { waitMs: this.limits.waitMs, idleLimitMs }),
+        ),
       );
       for (const entry of entries) if (!recorded.has(entry.eventId)) await this.duplicate(manager, entry, undefined);
       // A replay can put an event into a batch twice.
@@ -150,7 +156,7 @@ export class InboxService {
       return 1 + others.length;
     };
     await this.telemetry.processingBatch(consumer, events, () =>
-      this.withTransientAsUnavailable(message, () => this.inNewTransaction(message, apply, signal)),
+      this.withTransientAsUnavailable(message, () => this.inNewTransaction(message, apply, { signal })),
     );
   }
 
@@ -174,9 +180,12 @@ export class InboxService {
     const leave = this.inFlight.tryEnter(key) ?? (await this.inFlight.enter(key, deadlineMs));
     if (leave === undefined) throw this.unavailable(message);
     try {
-      const waitMs = (): number => deadlineMs - monotonicMs();
-      const first = this.store.recordAtBegin?.(entry, waitMs);
-      return await this.inNewTransaction(message, (manager) => apply(manager, waitMs(), first), signal, first);
+      const idleLimitMs = statedLimitOf(signal)?.idleLimitMs;
+      const limits = (): RecordLimits => ({ waitMs: deadlineMs - monotonicMs(), idleLimitMs });
+      const firstStatement = this.store.recordAtBegin?.(entry, limits);
+      // The next delivery does not wait for the callbacks of `afterCommit()`, which may hang.
+      const options = { signal, firstStatement, onEnded: leave };
+      return await this.inNewTransaction(message, (manager) => apply(manager, limits(), firstStatement), options);
     } finally {
       leave();
     }
@@ -185,8 +194,7 @@ export class InboxService {
   private async inNewTransaction<T>(
     message: InboxMessage,
     work: (manager: EntityManager) => Promise<T>,
-    signal: AbortSignal | undefined,
-    firstStatement?: FirstStatement,
+    { signal, firstStatement, onEnded }: Pick<RunOptions, 'signal' | 'firstStatement' | 'onEnded'>,
   ): Promise<T> {
     let opened: EntityManager | undefined;
     try {
@@ -195,7 +203,7 @@ export class InboxService {
           opened = manager;
           return untilAbandoned(manager, () => work(manager), signal);
         },
-        { isolationIfOpened: this.limits.isolation, firstStatement, signal },
+        { isolationIfOpened: this.limits.isolation, firstStatement, signal, onEnded },
       );
     } catch (error) {
       // If the connection or BEGIN failed, the event was never tried and is not at fault.
@@ -212,7 +220,8 @@ export class InboxService {
     signal: AbortSignal | undefined,
   ): Promise<InboxResult<T>> {
     const runner = outer.queryRunner;
-    const work = (manager: EntityManager) => untilAbandoned(manager, () => apply(manager, this.limits.waitMs), signal);
+    const work = (manager: EntityManager) =>
+      untilAbandoned(manager, () => apply(manager, { waitMs: this.limits.waitMs }), signal);
     try {
       return await this.context.run(work, { managers: [outer], isolationIfOpened: this.limits.isolation });
     } catch (error) {
@@ -315,12 +324,13 @@ class InFlight {
   /** For each key that is held, the deliveries that wait for it. */
   private readonly waiting = new Map<string, AbortController[]>();
 
-  /** @returns a function that releases the key; undefined if the key is held. */
+  /** @returns a function that releases the key and may be called twice; undefined if the key is held. */
   tryEnter(key: string): (() => void) | undefined {
     if (this.waiting.has(key)) return undefined;
     const waiting: AbortController[] = [];
     this.waiting.set(key, waiting);
     return () => {
+      if (this.waiting.get(key) !== waiting) return;
       this.waiting.delete(key);
       for (const wait of waiting) wait.abort();
     };

@@ -10,7 +10,7 @@ import { trackCopy } from '../event/quotable-values.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { runAround, runInEventContext } from '../inbox/handler-context.js';
 import { positionOf } from '../inbox/stale-events.js';
-import { abandon } from '../support/abandonment.js';
+import { abandon, hasCommitted } from '../support/abandonment.js';
 import { runIsolated } from '../support/background.js';
 import {
   ConfigurationError,
@@ -38,7 +38,8 @@ interface Item extends BatchDelivery, Plannable {
  * - The later events of that event's aggregate are held, and its retries run alone.
  * - An outage has no culprit, and smaller calls would meet it too. The whole call gets the error, and the rest is held.
  * - When the time is up, the running call is rolled back and the rest is held. That call's events run in calls of half the
- *   size next time, and only an event that has had the whole time alone gets the timeout.
+ *   size next time, and only an event that has had the whole time alone gets the timeout. A call that has committed
+ *   by then has succeeded, even if it has not returned.
  *
  * With `batch.isolate`, the events of a call that fails are held instead of halved. IsolatingBatchRun takes them from there.
  */
@@ -50,6 +51,7 @@ export class BatchRun {
   readonly eventWork: ReceivedEvent[] = [];
   private readonly failedAggregates = new Set<string | undefined>();
   private running: readonly Item[] = [];
+  private noteRunningCommitted: () => void = () => undefined;
   private calls = 0;
 
   /** @param smallerSizes the reduced batch size of each event that failed or timed out. Shared by all runs. */
@@ -107,11 +109,14 @@ export class BatchRun {
         payloads.splice(0, payloads.length, ...fresh.map(({ payload }) => payload));
       });
       const context = new InProcessContext(events[0] as ReceivedEvent, attempt);
+      this.noteRunningCommitted = () => {
+        for (const [index, item] of items.entries()) {
+          item.outcome = recorded?.has(events[index] as ReceivedEvent) ? 'processed' : 'duplicate';
+          this.smallerSizes.delete(item.event.id);
+        }
+      };
       await runIsolated(() => this.listener.call(context, payloads, apply));
-      for (const [index, item] of items.entries()) {
-        item.outcome = recorded?.has(events[index] as ReceivedEvent) ? 'processed' : 'duplicate';
-        this.smallerSizes.delete(item.event.id);
-      }
+      this.noteRunningCommitted();
       return [];
     } catch (error) {
       if (this.signal.aborted) return [];
@@ -186,6 +191,7 @@ export class BatchRun {
     const { signal } = this;
     return new Promise((resolve) => {
       const abort = (): void => {
+        if (hasCommitted(signal)) this.noteRunningCommitted();
         resolve(false);
         abandon(signal);
       };

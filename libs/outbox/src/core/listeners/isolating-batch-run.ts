@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { BatchDelivery, BatchOutcome, HandlerSlots } from '../event/handlers.js';
 import { positionOf } from '../inbox/stale-events.js';
-import { hasStatedLimit, markStatedLimit } from '../support/abandonment.js';
+import { markStatedLimit, statedLimitOf } from '../support/abandonment.js';
 import { DeliveryError } from '../support/errors.js';
 import { monotonicMs } from '../support/timing.js';
 import { BatchRun } from './batch-run.js';
@@ -110,7 +110,7 @@ export class IsolatingBatchRun {
     const { signal } = controller;
     const abort = (): void => controller.abort(this.signal.reason);
     this.signal.addEventListener('abort', abort);
-    if (hasStatedLimit(this.signal)) markStatedLimit(signal);
+    markStatedLimit(signal, statedLimitOf(this.signal));
     const run = new BatchRun(this.listener, this.smallerSizes, signal);
     this.runs.push(run);
     const outcomes = await run.run(deliveries);

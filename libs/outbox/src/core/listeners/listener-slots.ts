@@ -1,5 +1,6 @@
 import type { HandlerSlots } from '../event/handlers.js';
 import { runDetached } from '../support/background.js';
+import { SharedTurns, type SlotRelease } from '../support/shared-turns.js';
 import { monotonicMs } from '../support/timing.js';
 
 /** A call that has run this long no longer keeps another consumer from starting. */
@@ -22,6 +23,7 @@ interface ConsumerState {
  *
  * - A free slot goes to the consumer that has the fewest, and one of several consumers never takes all of them.
  * - If slow calls fill the slots, there are extra ones up to the ceiling, for consumers that have less than an equal share.
+ * - Calls that have timed out again and again take turns, which leave one slot to the others.
  */
 export class ListenerSlots implements HandlerSlots {
   /** Least recently served first. */
@@ -30,6 +32,7 @@ export class ListenerSlots implements HandlerSlots {
   private readonly calls = new Set<{ readonly slowAtMs: number }>();
   private readonly limitPerConsumer: number;
   private readonly equalShare: number;
+  private readonly turns: SharedTurns;
   private recheck: NodeJS.Timeout | undefined;
 
   constructor(
@@ -38,6 +41,7 @@ export class ListenerSlots implements HandlerSlots {
   ) {
     this.limitPerConsumer = consumerCount > 1 ? Math.max(1, limits.limit - 1) : limits.limit;
     this.equalShare = Math.max(1, Math.floor(limits.ceiling / consumerCount));
+    this.turns = new SharedTurns(Math.max(1, limits.ceiling - 1));
   }
 
   acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined> {
@@ -55,18 +59,20 @@ export class ListenerSlots implements HandlerSlots {
     });
   }
 
-  occupy(consumer: string): () => void {
+  occupy(consumer: string): SlotRelease {
     const state = this.stateOf(consumer);
     this.consumers.delete(consumer);
     this.consumers.set(consumer, state);
     const call = { slowAtMs: monotonicMs() + SLOW_MS };
     state.running += 1;
     this.calls.add(call);
-    return () => {
+    const release = (): void => {
       state.running -= 1;
       this.calls.delete(call);
       this.admit();
     };
+    release.turns = this.turns;
+    return release;
   }
 
   private admit(): void {

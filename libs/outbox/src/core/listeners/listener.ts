@@ -8,14 +8,17 @@ import { ContentionError, DatabaseOutageError, logFailure, maskReceived } from '
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
-import { hasStatedLimit } from '../support/abandonment.js';
+import { hasCommitted, setCommitCheck, statedLimitOf } from '../support/abandonment.js';
 import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
+import { commitCheckOf } from '../transaction/outer-transaction.js';
 import { CallSharing } from './call-sharing.js';
 import { IdleTransactionWatch } from './idle-transaction-watch.js';
 import { ListenerFailureLog } from './listener-failure-log.js';
 import { REQUEST_SCOPE_RECIPE } from './request-scoped.js';
+
+const UNFINISHED_AFTER_COMMIT = 'listener committed, but a callback of afterCommit() or an interceptor did not finish';
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
 export class Listener {
@@ -50,8 +53,20 @@ export class Listener {
         `${where} is request-scoped, or depends on a provider that is. Put it on a singleton provider or controller. ${REQUEST_SCOPE_RECIPE}`,
       );
     }
-    const hasSeveralEvents = this.form.batch !== undefined && Array.isArray(data) && data.length > 1;
+    const { signal } = context.attempt;
+    const payloads: unknown[] = this.form.batch !== undefined && Array.isArray(data) ? data : [data];
+    const hasSeveralEvents = payloads.length > 1;
+    const report = (phrase: string, error: unknown): void => {
+      const events = payloads.map((payload) => ({ ...context.event, payload }));
+      const mask = (text: string): string => maskReceived(text, this.handler, ...events);
+      const event = hasSeveralEvents ? undefined : context.event;
+      this.failures.report(phrase, { handler: this.handler, event, attempt: context.attempt.number, error }, mask);
+    };
     const message = new InboundMessage(this.handler, this.senderFor(context, apply));
+    const reportUnfinished = (): void => {
+      if (hasCommitted(signal)) report(UNFINISHED_AFTER_COMMIT, signal.reason);
+    };
+    signal.addEventListener('abort', reportUnfinished);
     try {
       await this.callHandler(message, data, context);
       if (message.isJoined) await message.confirmCommit();
@@ -59,13 +74,11 @@ export class Listener {
       const error = this.enhancers.explain(thrown, where) ?? thrown;
       const isCommitted = context.outcome !== undefined && !message.isJoined;
       const failure = hasSeveralEvents ? 'batch failed' : 'listener failed';
-      const phrase = isCommitted ? 'interceptor failed after the listener committed' : failure;
-      const payloads: unknown[] = this.form.batch !== undefined && Array.isArray(data) ? data : [data];
-      const events = payloads.map((payload) => ({ ...context.event, payload }));
-      const mask = (text: string): string => maskReceived(text, this.handler, ...events);
-      const event = hasSeveralEvents ? undefined : context.event;
-      this.failures.report(phrase, { handler: this.handler, event, attempt: context.attempt.number, error }, mask);
+      report(isCommitted ? 'interceptor failed after the listener committed' : failure, error);
       if (!isCommitted) throw toDeliveryError(error);
+    } finally {
+      signal.removeEventListener('abort', reportUnfinished);
+      setCommitCheck(signal, undefined);
     }
     if (context.outcome === undefined) {
       throw new ConfigurationError(`${where} was called without its guard, and its event was not recorded.`);
@@ -75,13 +88,14 @@ export class Listener {
 
   private senderFor(context: InProcessContext, apply: ApplyEvent): Sender {
     return {
-      hasTimeout: hasStatedLimit(context.attempt.signal),
+      hasTimeout: statedLimitOf(context.attempt.signal) !== undefined,
       isBatch: this.form.batch !== undefined,
       read: () => context.event,
       apply: (handler, event, call) => {
         let isCalled = false;
         const watched: typeof call = (input) => {
           isCalled = true;
+          setCommitCheck(context.attempt.signal, input.manager && commitCheckOf(input.manager));
           return this.idleWatch.during(handler.where, input.manager, () => call(input));
         };
         return apply(handler, event, watched, context.attempt.signal).catch((error: unknown) => {

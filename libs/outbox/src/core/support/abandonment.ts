@@ -4,15 +4,32 @@ import { setMaxListeners } from 'node:events';
 // signal carries both, so that abandonment also reaches a transport that is wrapped by another.
 
 const reasons = new WeakMap<AbortSignal, unknown>();
-const statedLimits = new WeakSet<AbortSignal>();
+const statedLimits = new WeakMap<AbortSignal, StatedLimit>();
+const commitChecks = new WeakMap<AbortSignal, () => boolean>();
 
-/** Notes that the call is abandoned at a time that the application has stated. Until then it is not stalled. */
-export function markStatedLimit(signal: AbortSignal): void {
-  statedLimits.add(signal);
+export interface StatedLimit {
+  /** A process whose transaction for the call is idle for this long has stopped, or it would have rolled back. */
+  readonly idleLimitMs: number;
 }
 
-export function hasStatedLimit(signal: AbortSignal): boolean {
-  return statedLimits.has(signal);
+/** Notes that the call is abandoned at a time that the application has stated. Until then it is not stalled. */
+export function markStatedLimit(signal: AbortSignal, limit: StatedLimit | undefined): void {
+  if (limit !== undefined) statedLimits.set(signal, limit);
+}
+
+export function statedLimitOf(signal: AbortSignal | undefined): StatedLimit | undefined {
+  return signal && statedLimits.get(signal);
+}
+
+/** Tells how to find out whether the listener of the running call has committed. Pass undefined when it returns. */
+export function setCommitCheck(signal: AbortSignal, check: (() => boolean) | undefined): void {
+  if (check === undefined) commitChecks.delete(signal);
+  else commitChecks.set(signal, check);
+}
+
+/** True if the call is still running after its listener's commit, as in a callback. Abandoning it then undoes nothing. */
+export function hasCommitted(signal: AbortSignal): boolean {
+  return commitChecks.get(signal)?.() === true;
 }
 
 export function abandon(signal: AbortSignal, reason: unknown = signal.reason): void {

@@ -56,6 +56,12 @@ export function rollbackOf({ queryRunner }: EntityManager): Promise<Rollback | u
   });
 }
 
+/** Returns a function that tells whether the work of the running code has been committed by then. */
+export function commitCheckOf({ queryRunner }: EntityManager): () => boolean {
+  const scope = queryRunner && scopeOn(queryRunner);
+  return () => scope?.activeOrOutcome() === 'committed';
+}
+
 /** A live view of the statements that TypeORM sends in one transaction. */
 interface StatementActivity {
   readonly sent: number;

@@ -38,6 +38,8 @@ export interface RunOptions {
   readonly firstStatement?: FirstStatement | undefined;
   /** When it aborts, a new transaction that has committed no longer waits for the callbacks of `afterCommit()`. */
   readonly signal?: AbortSignal | undefined;
+  /** Called when a new transaction has ended, before those callbacks. */
+  readonly onEnded?: (() => void) | undefined;
   /** The first of these that has an active transaction is joined, in preference to the ambient transaction. */
   readonly managers?: readonly EntityManager[];
   /** Also joins an enclosing `dataSource.transaction()`. */

@@ -1,4 +1,6 @@
 import { capabilitiesOf, isListener, type ResolvedDestination } from '../../config/resolve-destination.js';
+import type { StatedLimit } from '../../support/abandonment.js';
+import type { SharedTurns } from '../../support/shared-turns.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
 import { type ClaimedDelivery, TIMEOUT_PHRASE, waitedMs } from '../queue/delivery-store.js';
@@ -24,8 +26,8 @@ export interface CallLimits {
   readonly timeout: TimeLimit;
   /** The call counts as failed, and a listener's transaction is rolled back. */
   readonly hardLimit: TimeLimit;
-  /** Whether the application has stated how long the call may take, with `timeoutMs`. */
-  readonly isStated?: boolean;
+  /** Set if the application has stated how long the call may take, with `timeoutMs`. */
+  readonly stated?: StatedLimit;
   /** Must be called when the call has ended. */
   readonly leave?: (outcome: PublishOutcome | undefined) => void;
 }
@@ -39,7 +41,7 @@ export interface CallLimits {
  *
  * A listener's calls with the longest limit take turns, so that they hold one connection. The turns end when the call
  * that has the turn succeeds, and begin again with the listener's next timeout. Other successes prove nothing, because
- * only some events may hang. ListenerSlots limits the connections of all listeners together.
+ * only some events may hang. Listeners that share slots also need one of their SharedTurns.
  */
 export class CallLimiter {
   /** The listeners that have a call in its turn. */
@@ -47,8 +49,17 @@ export class CallLimiter {
   /** The listeners whose turns have ended. */
   private readonly recovered = new Set<string>();
 
-  /** Returns the limits of the delivery's call, or a deferral if it has to wait for its turn. */
-  enter(destination: ResolvedDestination, delivery: ClaimedDelivery, random: Random): CallLimits | PublishOutcome {
+  /**
+   * Returns the limits of the delivery's call, or a deferral if it has to wait for its turn.
+   *
+   * @param shared the turns of the call's slot, if it has one.
+   */
+  enter(
+    destination: ResolvedDestination,
+    delivery: ClaimedDelivery,
+    shared: SharedTurns | undefined,
+    random: Random,
+  ): CallLimits | PublishOutcome {
     if (destination.timeoutMs !== undefined) return statedLimits(destination, destination.timeoutMs);
     if (!hasGrowingLimit(destination)) return usualLimits(destination);
 
@@ -58,16 +69,17 @@ export class CallLimiter {
     if (limits.hardLimit.ms < LONGEST_LIMIT_MS || this.recovered.has(name) || waitedMs(delivery) >= maxDeferAgeMs) {
       return { ...limits, leave: (outcome) => this.noteTimeout(name, outcome) };
     }
-    if (this.turns.has(name)) {
+    if (this.turns.has(name) || shared?.tryEnter(name) === false) {
       const reason = 'events that keep timing out take turns. Set timeoutMs to allow more time from the start';
       return { kind: 'defer', reason, delayMs: halfJitterMs(TURN_DELAY_MS, random) };
     }
     this.turns.add(name);
-    return { ...limits, leave: (outcome) => this.leaveTurn(name, outcome) };
+    return { ...limits, leave: (outcome) => this.leaveTurn(name, shared, outcome) };
   }
 
-  private leaveTurn(listener: string, outcome: PublishOutcome | undefined): void {
+  private leaveTurn(listener: string, shared: SharedTurns | undefined, outcome: PublishOutcome | undefined): void {
     this.turns.delete(listener);
+    shared?.leave(listener);
     // The listener is not called for a duplicate.
     if (outcome?.kind === 'delivered' && !outcome.duplicate) this.recovered.add(listener);
   }
@@ -88,7 +100,7 @@ function statedLimits(destination: ResolvedDestination, timeoutMs: number): Call
   const timeout = limitOf(timeoutMs, ', which is timeoutMs');
   // A batch gives itself up when its signal aborts. It is awaited, because it then reports which events have committed.
   const hardLimit = capabilitiesOf(destination).batch ? { ...timeout, ms: HARD_LIMIT_FACTOR * timeoutMs } : timeout;
-  return { kind: 'admitted', timeout, hardLimit, isStated: true };
+  return { kind: 'admitted', timeout, hardLimit, stated: { idleLimitMs: timeoutMs + destination.leaseMs } };
 }
 
 function usualLimits(destination: ResolvedDestination): CallLimits {

@@ -1,12 +1,20 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
 import { addQuotableValues, quotableValues } from '../../event/quotable-values.js';
 import { maskText, sensitiveValues } from '../../event/sensitive.js';
-import { abandon, markStatedLimit } from '../../support/abandonment.js';
+import { abandon, hasCommitted, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
+import type { SlotRelease } from '../../support/shared-turns.js';
 import { waitFor, within } from '../../support/timing.js';
-import { held, lateRetry, outcomeOfThrown, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
+import {
+  delivered,
+  held,
+  lateRetry,
+  outcomeOfThrown,
+  type PublishOutcome,
+  withCause,
+} from '../../transport/publish-outcome.js';
 import type { OutgoingEvent, Transport } from '../../transport/transport.js';
 import type { NextClaim } from '../claim/claim-state.js';
 import { type Chain, type HeldClaim, LeaseLost } from '../claim/held-claim.js';
@@ -164,7 +172,7 @@ async function call(
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
   const { acquireSlot } = transport.capabilities.batch ? {} : transport;
   const slot = acquireSlot && Promise.resolve(runIsolated(() => acquireSlot.call(transport, name, lease)));
-  const release = await (slot && mode !== 'once'
+  const release: SlotRelease | 'late' | undefined = await (slot && mode !== 'once'
     ? within(LONGEST_SLOT_WAIT_MS, 'no slot', slot, draining).catch(() => 'late' as const)
     : slot);
   if (release === 'late') return { callOutcomes: [], slotFreed: slot?.then((unused) => unused?.()) };
@@ -175,7 +183,7 @@ async function call(
     }
     if (!mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
     const events = sendables.map(({ event }) => event);
-    const limits = parts.limiter.enter(destination, first.delivery, random);
+    const limits = parts.limiter.enter(destination, first.delivery, release?.turns, random);
     if (limits.kind !== 'admitted') return { callOutcomes: sameForAll(events, limits, false) };
     const running = telemetry.publishing(sendables, () => callTransport(parts, events, limits, { lease, cutOff }));
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
@@ -234,20 +242,23 @@ const LAST_WAIT_MS = 100;
 async function callTransport(
   { destination, log }: RunParts,
   events: readonly OutgoingEvent[],
-  { timeout, hardLimit, isStated }: CallLimits,
+  { timeout, hardLimit, stated }: CallLimits,
   { lease, cutOff }: { readonly lease: AbortSignal; readonly cutOff: AbortSignal },
 ): Promise<readonly CallOutcome[]> {
   const call = new AbortController();
-  if (isStated) markStatedLimit(call.signal);
+  markStatedLimit(call.signal, stated);
   const timers: NodeJS.Timeout[] = [];
   let hasTimedOut = false;
   let end: (callOutcomes: readonly CallOutcome[]) => void = () => undefined;
   const ended = new Promise<readonly CallOutcome[]>((resolve) => {
     end = resolve;
   });
-  const giveUp = (error: string): void => end(sameForAll(events, { kind: 'retry', error }, false));
+  // A batch listener reports its commits itself, because they can cover only some of the events.
+  const isDelivered = (): boolean => events.length === 1 && hasCommitted(call.signal);
+  const giveUp = (error: string): void =>
+    end(sameForAll(events, isDelivered() ? delivered : { kind: 'retry', error }, false));
   const onHardLimit = (): void => {
-    log.callAbandoned(events[0]?.envelope.id, hardLimit.error);
+    if (!isDelivered()) log.callAbandoned(events[0]?.envelope.id, hardLimit.error);
     giveUp(hardLimit.error);
     abandon(call.signal, timeoutError(hardLimit.error));
   };

@@ -15,6 +15,14 @@ export interface ProcessedEntry {
   readonly contentDigest: Buffer;
 }
 
+/** The limits that go with the statement of a record. */
+export interface RecordLimits {
+  /** How long to wait for a transaction that is recording the same event; from 1. */
+  readonly waitMs: number;
+  /** The database ends the transaction when it has been idle for this long, unless its own limit is shorter. */
+  readonly idleLimitMs?: number | undefined;
+}
+
 export interface ProcessedEvent {
   readonly contentDigest: Buffer;
   /** The handler's result, if it was kept. */
@@ -32,18 +40,23 @@ export type RecordOutcome =
  */
 export interface InboxStore {
   /**
-   * Records the event for the consumer. Waits up to `waitMs` (from 1) for a transaction that is recording the same
+   * Records the event for the consumer. Waits up to `waitMs` for a transaction that is recording the same
    * event, and records it if that transaction rolls back. After `waitMs`, the call rejects with a transient error.
    * @param first from `recordAtBegin`, if the transaction was opened with it.
    * @returns `isRecorded: false` for a duplicate; the transaction is usable afterwards.
    */
-  record(manager: EntityManager, entry: ProcessedEntry, waitMs: number, first?: FirstStatement): Promise<RecordOutcome>;
+  record(
+    manager: EntityManager,
+    entry: ProcessedEntry,
+    limits: RecordLimits,
+    first?: FirstStatement,
+  ): Promise<RecordOutcome>;
 
-  /** The statement of `record`, for a transaction that is not open yet. `waitMs` is called when it is sent. */
-  recordAtBegin?(entry: ProcessedEntry, waitMs: () => number): FirstStatement;
+  /** The statement of `record`, for a transaction that is not open yet. `limits` is called when it is sent. */
+  recordAtBegin?(entry: ProcessedEntry, limits: () => RecordLimits): FirstStatement;
 
   /** Like `record`, for several events of one consumer. @returns the ids that were new. */
-  recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], waitMs: number): Promise<string[]>;
+  recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], limits: RecordLimits): Promise<string[]>;
 
   /** The record of an event as this transaction sees it; undefined when there is none. */
   find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined>;

@@ -7,7 +7,15 @@ export const RECORD_PARAMETERS = namedParameters({
   eventType: 'text',
   digest: 'bytea',
   waitMs: 'text',
+  idleLimitMs: 'text',
 });
+
+/** Limits the idle time for the rest of the transaction, unless the parameter is null or the session's limit is shorter. */
+function limitIdleTime(ms: string): string {
+  const name = "'idle_in_transaction_session_timeout'";
+  return `case when ${ms} is null or nullif(current_setting(${name}), '0')::interval <= (${ms} || ' ms')::interval
+    then null else set_config(${name}, ${ms}, true) end`;
+}
 
 /**
  * Records an event for a consumer; `is_recorded` is false if a record already exists. Then `content_digest` and
@@ -22,7 +30,8 @@ export const RECORD_PARAMETERS = namedParameters({
 export function recordProcessedEventSql(names: InboxNames): string {
   const $ = RECORD_PARAMETERS.placeholders;
   return `with bounded as materialized (
-  select current_setting('lock_timeout') as outer_timeout, set_config('lock_timeout', ${$.waitMs}, true) as inner_timeout
+  select current_setting('lock_timeout') as outer_timeout, set_config('lock_timeout', ${$.waitMs}, true) as inner_timeout,
+    ${limitIdleTime($.idleLimitMs)} as idle_limit
 ), recorded as (
   insert into ${names.processed} (consumer_name, event_id, event_type, content_digest)
   select ${$.consumer}, ${$.eventId}, ${$.eventType}, ${$.digest} from bounded
@@ -41,14 +50,16 @@ left join ${names.processed} p on not o.is_recorded and p.consumer_name = ${$.co
  * Records several events for a consumer. One row: `recorded` has the ids that were new, or is null. `backend_pid` is for
  * PreparedSession.
  *
- * $1 consumer, $2 the events as JSON with `id`, `type` and the `digest` in hexadecimal, $3 longest wait in ms, as text.
+ * $1 consumer, $2 the events as JSON with `id`, `type` and the `digest` in hexadecimal, $3 longest wait in ms, as text,
+ * $4 the transaction's idle limit in ms, as text, or null.
  *
  * It waits and sets `lock_timeout` like the statement for one event. Inserting in the order of the ids keeps two batches
  * with the same events from deadlocking.
  */
 export function recordProcessedEventsSql(names: InboxNames): string {
   return `with bounded as materialized (
-  select current_setting('lock_timeout') as outer_timeout, set_config('lock_timeout', $3, true) as inner_timeout
+  select current_setting('lock_timeout') as outer_timeout, set_config('lock_timeout', $3, true) as inner_timeout,
+    ${limitIdleTime('$4::text')} as idle_limit
 ), recorded as (
   insert into ${names.processed} (consumer_name, event_id, event_type, content_digest)
   select $1, e.id, e.type, decode(e.digest, 'hex')

@@ -14,7 +14,7 @@ import {
   positionValues,
 } from './applied-position.js';
 import * as sql from './inbox.sql.js';
-import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
+import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordLimits, RecordOutcome } from './inbox-store.js';
 
 /**
  * Serialization failure, deadlock, lock not available, read-only, connection exception, insufficient resources, shutdown,
@@ -47,33 +47,38 @@ export class PostgresInboxStore implements InboxStore {
   async record(
     manager: EntityManager,
     entry: ProcessedEntry,
-    waitMs: number,
+    limits: RecordLimits,
     first?: FirstStatement,
   ): Promise<RecordOutcome> {
-    const result = first?.result ?? transactionClientOf(manager, waitMs).query(() => this.recordQuery(entry, waitMs));
+    const result =
+      first?.result ?? transactionClientOf(manager, limits.waitMs).query(() => this.recordQuery(entry, limits));
     const { rows } = await result;
     const row = rows[0] as unknown as RecordRow;
     if (row.is_recorded) return { isRecorded: true };
     return { isRecorded: false, earlier: row.content_digest === null ? undefined : toProcessedEvent(row) };
   }
 
-  recordAtBegin(entry: ProcessedEntry, waitMs: () => number): FirstStatement {
+  recordAtBegin(entry: ProcessedEntry, limits: () => RecordLimits): FirstStatement {
     return {
       name: this.recordStatement.name,
       build: () => {
-        const lockLimitMs = waitMs();
-        return { statement: this.recordQuery(entry, lockLimitMs), lockLimitMs };
+        const current = limits();
+        return { statement: this.recordQuery(entry, current), lockLimitMs: current.waitMs };
       },
     };
   }
 
-  async recordAll(manager: EntityManager, entries: readonly ProcessedEntry[], waitMs: number): Promise<string[]> {
+  async recordAll(
+    manager: EntityManager,
+    entries: readonly ProcessedEntry[],
+    { waitMs, idleLimitMs }: RecordLimits,
+  ): Promise<string[]> {
     const events = entries.map((entry) => ({
       id: entry.eventId,
       type: entry.eventType,
       digest: entry.contentDigest.toString('hex'),
     }));
-    const values = [entries[0]?.consumer, JSON.stringify(events), lockTimeout(waitMs)];
+    const values = [entries[0]?.consumer, JSON.stringify(events), lockTimeout(waitMs), idleLimitMs?.toString() ?? null];
     const { rows } = await transactionClientOf(manager, waitMs).query(() => ({ ...this.recordAllStatement, values }));
     return JSON.parse(String(rows[0]?.recorded ?? '[]'));
   }
@@ -121,9 +126,14 @@ export class PostgresInboxStore implements InboxStore {
     return isTransientError(error, TRANSIENT);
   }
 
-  private recordQuery(entry: ProcessedEntry, waitMs: number): PgQueryConfig {
+  private recordQuery(entry: ProcessedEntry, { waitMs, idleLimitMs }: RecordLimits): PgQueryConfig {
     const digest = byteaText(entry.contentDigest);
-    const values = sql.RECORD_PARAMETERS.values({ ...entry, digest, waitMs: lockTimeout(waitMs) });
+    const values = sql.RECORD_PARAMETERS.values({
+      ...entry,
+      digest,
+      waitMs: lockTimeout(waitMs),
+      idleLimitMs: idleLimitMs?.toString() ?? null,
+    });
     return { ...this.recordStatement, values };
   }
 }
