@@ -24,7 +24,7 @@ import { attachOutbox } from '../../../libs/outbox/src/core/emit/emits-event.dec
 import type { TestDatabase } from '../../support/database.js';
 import { gate } from '../../support/gate.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
-import { noted, Order, OrderNoted, OrderStep, step } from '../../support/outbox-app.js';
+import { noted, Order, OrderNoted, OrderStep, SkippableStep, skippable, step } from '../../support/outbox-app.js';
 
 type Work = () => Promise<unknown>;
 
@@ -39,6 +39,16 @@ class Shipping {
 
   @OnOutboxEvent('shipping', OrderStep)
   async ship(): Promise<void> {
+    await this.work();
+  }
+}
+
+@Injectable()
+class Indexing {
+  work: Work;
+
+  @OnOutboxEvent('indexing', SkippableStep, { batch: {} })
+  async index(): Promise<void> {
     await this.work();
   }
 }
@@ -66,15 +76,19 @@ beforeAll(async () => {
         dispatcher: { schedule: false },
       }),
     ],
-    providers: [Shipping],
+    providers: [Shipping, Indexing],
   });
   dataSource = app.get(DataSource);
   outbox = app.get(OutboxService);
 });
 beforeEach(() => {
+  vi.stubEnv('NODE_ENV', 'production');
   warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
 });
-afterEach(() => vi.restoreAllMocks());
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
 afterAll(() => harness.end());
 
 const warnings = () => warn.mock.calls.map(([line]) => String(line));
@@ -122,7 +136,7 @@ describe('a write beside the transaction', () => {
 
   it("is reported if the method uses its caller's query runner", async () => {
     await inRunnerTransaction((manager) => decorated(() => save(manager))());
-    expect(warnings()).toEqual([expect.stringContaining('outbox.emit(queryRunner.manager')]);
+    expect(warnings()).toEqual([expect.stringContaining("Pass the manager of the caller's transaction")]);
   });
 
   it.each([
@@ -175,6 +189,18 @@ describe('a write beside the transaction', () => {
     expect(warnings()).toEqual([
       'Shipping.ship() wrote to orders in the transaction of another query runner. A retry can repeat this write. Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … }). If the write is meant to be independent, run it in outsideTransaction(() => …).',
     ]);
+  });
+
+  it('is reported for a batch listener', async () => {
+    app.get(Indexing).work = () => inRunnerTransaction(save);
+    await outbox.transaction(() => outbox.emit([skippable('a', 1), skippable('b', 1)]));
+    expect((await drain(app)).left).toEqual([]);
+    expect(warnings()).toEqual([expect.stringMatching(/^the handler of consumer "indexing" wrote to orders/)]);
+  });
+
+  it("is reported for a method that writes only to another DataSource, after its caller has written in the outbox's", async () => {
+    await outbox.transaction((manager) => save(manager).then(decorated(() => save(other.manager))));
+    expect(warnings()).toEqual([expect.stringMatching(/^Orders\.place\(\) wrote to orders in another DataSource/)]);
   });
 
   it('is reported for a handler of inbox.process()', async () => {

@@ -250,7 +250,7 @@ export class TransactionContext {
 
   private noTransaction(caller: string): NoActiveTransactionError {
     return new NoActiveTransactionError(
-      `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Use @EmitsEvent or outbox.transaction(), or pass the manager of dataSource.transaction(). If typeorm-transactional or nestjs-cls opened the transaction, set "currentManager" in OutboxModule.`,
+      `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Pass the manager of the open transaction as the first argument. If typeorm-transactional or nestjs-cls opened it, you can instead set "currentManager" in OutboxModule. If no caller has a transaction, use @EmitsEvent or outbox.transaction() around the writes and this call.`,
     );
   }
 }

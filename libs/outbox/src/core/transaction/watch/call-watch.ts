@@ -1,7 +1,13 @@
 import { Logger } from '@nestjs/common';
 import { type DataSource, getMetadataArgsStorage, type QueryRunner } from 'typeorm';
 import { poolOf } from '../connection/pg-client.js';
-import { entityWarning, type SeparateWrite, separateWriteWarning, type WatchedCall } from './warnings.js';
+import {
+  entityWarning,
+  type SeparateWrite,
+  separateTransactionWarning,
+  separateWriteWarning,
+  type WatchedCall,
+} from './warnings.js';
 
 /** Bounds the memory of an application that builds the names of its consumers from data. */
 const MAX_WARNINGS = 1000;
@@ -27,15 +33,21 @@ export class CallWatch {
   private separateWrites: Map<QueryRunner | DataSource, SeparateWrite> | undefined;
   /** Weak, because a timer that the call has started reports to this watch for as long as it runs. */
   private emittingRunners: WeakSet<object> | undefined;
+  /** The runners whose transaction has begun during the call. */
+  private startedRunners: WeakSet<object> | undefined;
+  /** The runners that have written without a transaction of the application. `save()` opens one for itself. */
+  private runnersWithoutTransaction: WeakSet<object> | undefined;
   private saved: WeakSet<object> | undefined;
   /** The class of the first event of the call. */
   private event: string | undefined;
   private readonly earlierWrites: number;
   isOver = false;
 
+  /** @param isBesideCaller the call has opened its own transaction, although its caller has one. */
   constructor(
     private readonly call: WatchedCall,
     private readonly transaction: Transaction,
+    private readonly isBesideCaller: boolean,
   ) {
     this.earlierWrites = transaction.applicationWrites;
   }
@@ -45,6 +57,14 @@ export class CallWatch {
     if (this.separateWrites?.has(key) || this.separateWrites?.size === MAX_CONNECTIONS) return;
     this.separateWrites ??= new Map();
     this.separateWrites.set(key, { table, through: this.routeOf(source, runner) });
+  }
+
+  noteStart(runner: QueryRunner): void {
+    this.startedRunners = (this.startedRunners ?? new WeakSet()).add(runner);
+  }
+
+  noteWithoutTransaction(runner: QueryRunner): void {
+    this.runnersWithoutTransaction = (this.runnersWithoutTransaction ?? new WeakSet()).add(runner);
   }
 
   noteRollback(runner: QueryRunner): void {
@@ -73,15 +93,26 @@ export class CallWatch {
       this.saved?.has(entity) || getMetadataArgsStorage().tables.some(({ target }) => target === entity.constructor);
     if (!isEntity) return;
     const fields = Object.entries(entity).flatMap(([name, value]) => (value === undefined ? [] : name));
-    this.warn(declaration, entityWarning(this.call, event, fields));
+    this.logOnce(declaration, 'warn', entityWarning(this.call, event, fields));
   }
 
   /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */
   end(outcome: 'returned' | 'threw', enclosing: CallWatch | undefined): void {
     this.isOver = true;
-    if (this.separateWrites === undefined) return;
+    if (this.separateWrites !== undefined) this.checkWrites(this.separateWrites, outcome, enclosing);
+    if (this.isBesideCaller && outcome === 'returned' && this.event !== undefined) {
+      const { call, event } = this;
+      this.report(`separate ${call.name} ${event} ${call.callback}`, separateTransactionWarning(call, event));
+    }
+  }
+
+  private checkWrites(
+    writes: ReadonlyMap<QueryRunner | DataSource, SeparateWrite>,
+    outcome: 'returned' | 'threw',
+    enclosing: CallWatch | undefined,
+  ): void {
     const { call, event } = this;
-    const unpaired = [...this.separateWrites].filter(([key]) => !this.emittingRunners?.has(key));
+    const unpaired = [...writes].filter(([key]) => !this.emittingRunners?.has(key));
     this.separateWrites = undefined;
     if (call.kind === 'transaction' && event === undefined) {
       if (enclosing !== undefined)
@@ -89,15 +120,20 @@ export class CallWatch {
       return;
     }
     // A call that has thrown may have been about to write in its own transaction.
-    const isOnlyElsewhere =
-      call.kind !== 'handler' &&
-      outcome === 'returned' &&
-      event !== undefined &&
-      this.transaction.applicationWrites === this.earlierWrites;
-    const [, write] = unpaired.find(([, { through }]) => through !== 'other DataSource' || isOnlyElsewhere) ?? [];
-    if (write === undefined) return;
+    const hasNoOwnWrite = outcome === 'returned' && this.transaction.applicationWrites === this.earlierWrites;
+    const isOnlyElsewhere = call.kind !== 'handler' && event !== undefined && hasNoOwnWrite;
+    const found = unpaired.find(([, { through }]) => through !== 'other DataSource' || isOnlyElsewhere);
+    if (found === undefined) return;
+    const [runner, { table, through }] = found;
+    const hasNoTransaction = through === 'transaction' && this.runnersWithoutTransaction?.has(runner);
+    const write = { table, through: hasNoTransaction ? 'connection' : through } as const;
+    const seen = {
+      emitted: event,
+      isOfCaller: !this.startedRunners?.has(runner),
+      isOnlyWriter: hasNoOwnWrite && writes.size === 1,
+    };
     const key = call.method ?? (call.callback ? `${event} ${call.callback}` : call.name);
-    this.warn(key, separateWriteWarning(call, event, write));
+    this.report(key, separateWriteWarning(call, write, seen));
   }
 
   private routeOf(source: DataSource, runner: QueryRunner | undefined): SeparateWrite['through'] {
@@ -111,10 +147,15 @@ export class CallWatch {
     return keys !== undefined && (keys.has(key) || keys.size === MAX_WARNINGS);
   }
 
-  private warn(key: object | string, warning: string): void {
+  /** The logger of Nest's testing module prints only errors. Jest and Vitest set NODE_ENV. */
+  private report(key: object | string, warning: string): void {
+    this.logOnce(key, process.env.NODE_ENV === 'test' ? 'error' : 'warn', warning);
+  }
+
+  private logOnce(key: object | string, level: 'warn' | 'error', warning: string): void {
     if (this.hasWarned(key)) return;
     const { dataSource } = this.transaction;
     warned.set(dataSource, (warned.get(dataSource) ?? new Set()).add(key));
-    new Logger('Outbox').warn(warning);
+    new Logger('Outbox')[level](warning);
   }
 }

@@ -20,6 +20,16 @@ export interface SeparateWrite {
   readonly through: 'transaction' | 'connection' | 'copy' | 'other DataSource';
 }
 
+/** What else a call was seen to do, which decides the advice that is safe. */
+export interface Circumstances {
+  /** The class of its first event. */
+  readonly emitted: string | undefined;
+  /** The write's transaction was open before the call began. */
+  readonly isOfCaller: boolean;
+  /** The call has returned, and has written on no other connection, not even its own. */
+  readonly isOnlyWriter: boolean;
+}
+
 const ROUTES: Readonly<Record<SeparateWrite['through'], string>> = {
   transaction: 'in the transaction of another query runner',
   connection: 'on another query runner',
@@ -27,14 +37,19 @@ const ROUTES: Readonly<Record<SeparateWrite['through'], string>> = {
   'other DataSource': "in another DataSource, and nothing in the outbox's",
 };
 
-export function separateWriteWarning(call: WatchedCall, emitted: string | undefined, write: SeparateWrite): string {
-  const event = call.event ?? emitted;
+export function separateWriteWarning(call: WatchedCall, write: SeparateWrite, seen: Circumstances): string {
+  const event = call.event ?? seen.emitted;
   const harm =
     call.kind === 'handler' ? 'A retry can repeat this write' : `This write and ${event} do not commit together`;
-  return `${call.name} wrote to ${write.table} ${ROUTES[write.through]}. ${harm}. ${adviceOn(write, call, event)}. If the write is meant to be independent, run it in outsideTransaction(() => …).`;
+  return `${call.name} wrote to ${write.table} ${ROUTES[write.through]}. ${harm}. ${adviceOn(write, call, event, seen)}. If the write is meant to be independent, run it in outsideTransaction(() => …).`;
 }
 
-function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: string | undefined): string {
+function adviceOn(
+  { through }: SeparateWrite,
+  { kind }: WatchedCall,
+  event: string | undefined,
+  seen: Circumstances,
+): string {
   if (through === 'copy') {
     return "Set the tenant in the transaction, and use the original DataSource: await dataSource.query('select set_config($1, $2, true)', [setting, tenant])";
   }
@@ -42,10 +57,31 @@ function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: stri
     const use = kind === 'method' ? `@EmitsEvent(${event}, map, { dataSource: token })` : '@InjectOutbox(token)';
     return `Give that DataSource an outbox with OutboxModule.forRoot({ dataSource: token, … }), and use it: ${use}`;
   }
-  if (through === 'connection' || kind === 'handler') {
-    return 'Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … })';
+  if (through === 'transaction' && kind !== 'handler') {
+    if (seen.isOfCaller) return adviceToJoin(kind, event);
+    // Any other write would be left without its event.
+    if (seen.isOnlyWriter) {
+      return `Remove ${kind === 'method' ? '@EmitsEvent' : 'outbox.transaction()'}, and emit with the manager of that transaction before it commits: await outbox.emit(queryRunner.manager, createEvent(${event}, { … }))`;
+    }
   }
-  return `Remove ${kind === 'method' ? '@EmitsEvent' : 'outbox.transaction()'}, and emit with the manager of that transaction before it commits: await outbox.emit(queryRunner.manager, createEvent(${event}, { … }))`;
+  return 'Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … })';
+}
+
+function adviceToJoin(kind: WatchedCall['kind'], event: string | undefined): string {
+  return kind === 'method'
+    ? "Pass the manager of the caller's transaction as an argument of the method, which then joins that transaction"
+    : `Remove outbox.transaction(), make all of its writes through the manager of the caller's transaction, and emit with it: await outbox.emit(manager, createEvent(${event}, { … }))`;
+}
+
+/** For a call that has opened a transaction of its own inside `dataSource.transaction()`. */
+export function separateTransactionWarning(call: WatchedCall, emitted: string): string {
+  const event = call.event ?? emitted;
+  // A decorated method joins that transaction unless `currentManager` is set already.
+  const option =
+    call.kind === 'method'
+      ? ''
+      : ' If @Transactional has opened that transaction, you can instead set "currentManager" in OutboxModule.';
+  return `${call.name} emitted ${event} in a transaction of its own, although its caller has one open. The event stays if the caller rolls back. ${adviceToJoin(call.kind, event)}.${option} If the event is meant to be independent, make the call in outsideTransaction(() => …).`;
 }
 
 export function entityWarning({ name }: WatchedCall, event: string, fields: readonly string[]): string {

@@ -1,6 +1,8 @@
 import type { DataSource, QueryRunner } from 'typeorm';
+import { currentContext } from '../ambient-context.js';
 import { isSameRunner } from '../connection/pg-client.js';
 import { currentScopes, type Scope } from '../scope/scope.js';
+import { enclosingPlainTransaction } from '../typeorm/plain-transaction.js';
 import { commandsIn, tableWrittenBy } from '../typeorm/transaction-commands.js';
 import { CallWatch } from './call-watch.js';
 import type { WatchedCall } from './warnings.js';
@@ -12,7 +14,7 @@ import type { WatchedCall } from './warnings.js';
 export async function watchCall<T>(call: WatchedCall, work: (watch: CallWatch | undefined) => Promise<T>): Promise<T> {
   const [scope] = currentScopes();
   if (scope === undefined || scope.watch !== undefined) return work(undefined);
-  const watch = new CallWatch(call, scope.transaction);
+  const watch = new CallWatch(call, scope.transaction, call.kind !== 'handler' && isBesideCaller(scope));
   scope.watch = watch;
   let outcome: 'returned' | 'threw' = 'threw';
   try {
@@ -24,13 +26,29 @@ export async function watchCall<T>(call: WatchedCall, work: (watch: CallWatch | 
   }
 }
 
+/** True if the scope has opened a transaction inside `dataSource.transaction()`. The webhook methods do that by design. */
+function isBesideCaller({ parent, transaction, dataSource }: Scope): boolean {
+  if (parent !== undefined || !transaction.isOwned || currentContext().reserveUser?.isRunning) return false;
+  return enclosingPlainTransaction(dataSource)?.state === 'open';
+}
+
 /** Notes a statement on a runner of the DataSource that does not belong to a call. */
 export function noteStatement(source: DataSource, runner: QueryRunner, sql: string): void {
   const table = tableWrittenBy(sql);
-  if (table !== undefined) noteWrite(source, runner, table);
-  else if (commandsIn(sql).some(({ kind }) => kind === 'rollback')) {
+  if (table !== undefined) {
+    noteRunnerInUse(runner);
+    noteWrite(source, runner, table);
+  } else if (sql === 'START TRANSACTION') {
+    for (const watch of enclosingWatches()) watch.noteStart(runner);
+  } else if (commandsIn(sql).some(({ kind }) => kind === 'rollback')) {
     for (const scope of currentScopes()) watchOf(scope)?.noteRollback(runner);
   }
+}
+
+/** Call it before a runner that does not belong to a call writes, or opens a transaction only for one operation. */
+export function noteRunnerInUse(runner: QueryRunner | undefined): void {
+  if (runner === undefined || runner.isTransactionActive) return;
+  for (const watch of enclosingWatches()) watch.noteWithoutTransaction(runner);
 }
 
 export function noteWrite(source: DataSource, runner: QueryRunner | undefined, table: string): void {
@@ -44,13 +62,19 @@ export function noteWrite(source: DataSource, runner: QueryRunner | undefined, t
 }
 
 export function noteEvent(runner: QueryRunner, event: string): void {
-  for (const scope of currentScopes()) {
-    for (let inner: Scope | undefined = scope; inner; inner = inner.parent) inner.watch?.noteEvent(event, runner);
-  }
+  for (const watch of enclosingWatches()) watch.noteEvent(event, runner);
 }
 
 export function noteSaved(scope: Scope, args: readonly unknown[]): void {
   for (let inner: Scope | undefined = scope; inner; inner = inner.parent) inner.watch?.noteSaved(args);
+}
+
+function enclosingWatches(): CallWatch[] {
+  const watches: CallWatch[] = [];
+  for (const scope of currentScopes()) {
+    for (let inner: Scope | undefined = scope; inner; inner = inner.parent) if (inner.watch) watches.push(inner.watch);
+  }
+  return watches;
 }
 
 /** The watch of the innermost call that is still running. */

@@ -1,0 +1,328 @@
+import { randomUUID } from 'node:crypto';
+import { Injectable, Logger } from '@nestjs/common';
+import { Test } from '@nestjs/testing';
+import { ClsPluginTransactional, TransactionHost } from '@nestjs-cls/transactional';
+import { TransactionalAdapterTypeOrm } from '@nestjs-cls/transactional-adapter-typeorm';
+import { ClsModule } from 'nestjs-cls';
+import {
+  type CurrentManager,
+  EmitsEvent,
+  getOutboxToken,
+  InboxModule,
+  InboxService,
+  OutboxModule,
+  OutboxService,
+  outsideTransaction,
+} from 'nestjs-transactional-outbox';
+import { WebhookEndpoints, WebhooksModule } from 'nestjs-transactional-outbox/webhooks';
+import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createMigratedDatabase } from '../../support/database.js';
+import { outboxOptions } from '../../support/module-harness.js';
+import { noted, Order, OrderNoted } from '../../support/outbox-app.js';
+import { events, KEY } from '../../webhooks/webhook-app.js';
+
+// Each case makes a mistake, reads the advice that a Nest test prints, and then runs the code that follows that advice.
+
+type Work = () => Promise<unknown>;
+type App = Awaited<ReturnType<typeof start>>;
+
+const OTHER = Symbol('other DataSource');
+const failure = new Error('the caller failed');
+const fail = () => Promise.reject(failure);
+const event = () => noted(randomUUID());
+const save = (manager: EntityManager) => manager.save(Order, { id: randomUUID(), amountCents: 1 });
+const host = () => TransactionHost.getInstance<TransactionalAdapterTypeOrm>();
+const hostManager: CurrentManager = () => host().tx;
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+async function connect() {
+  const database = await createMigratedDatabase();
+  const options = { url: database.url, entities: [Order], synchronize: true, cache: true };
+  const dataSource = await new DataSource({ type: 'postgres', ...options }).initialize();
+  onTestFinished(() => dataSource.destroy().then(() => database.drop()));
+  return dataSource;
+}
+
+async function start({ currentManager, hasOther }: { currentManager?: CurrentManager; hasOther?: boolean } = {}) {
+  const dataSource = await connect();
+  const other = hasOther ? await connect() : dataSource;
+  @Injectable()
+  class Orders {
+    @EmitsEvent(OrderNoted, event)
+    place(work: Work, _manager?: EntityManager): Promise<unknown> {
+      return work();
+    }
+  }
+  @Injectable()
+  class OtherOrders {
+    @EmitsEvent(OrderNoted, event, { dataSource: OTHER })
+    place(work: Work): Promise<unknown> {
+      return work();
+    }
+  }
+  const providers = [
+    { provide: DataSource, useValue: dataSource },
+    { provide: OTHER, useValue: other },
+  ];
+  const adapter = new TransactionalAdapterTypeOrm({ dataSourceToken: DataSource });
+  const module = await Test.createTestingModule({
+    imports: [
+      { module: class Databases {}, global: true, providers, exports: providers },
+      ClsModule.forRoot({ plugins: [new ClsPluginTransactional({ adapter })] }),
+      InboxModule.forRoot({ allowUnsigned: true }),
+      OutboxModule.forRoot(outboxOptions(undefined, { currentManager })),
+      ...(hasOther ? [OutboxModule.forRoot({ ...outboxOptions(), dataSource: OTHER })] : []),
+      WebhooksModule.forRoot({ keys: [KEY], events, migrate: 'auto', allowHttp: true, http: LOOPBACK }),
+    ],
+    providers: hasOther ? [Orders, OtherOrders] : [Orders],
+  }).compile();
+  await module.init();
+  onTestFinished(() => module.close());
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+
+  async function onRunner(work: (runner: QueryRunner) => Promise<unknown>): Promise<void> {
+    const runner = dataSource.createQueryRunner();
+    await work(runner).finally(() => runner.release());
+  }
+  const outbox = module.get(OutboxService);
+  return {
+    module,
+    dataSource,
+    other,
+    outbox,
+    onRunner,
+    place: (work: Work, manager?: EntityManager) => module.get(Orders).place(work, manager),
+    placeInOther: (work: Work) => module.get(OtherOrders).place(work),
+    emit: () => outbox.emit(event()),
+    /** As an injected repository does. */
+    saveAmbient: () => save(dataSource.manager),
+    receive: (work: Work) =>
+      module.get(InboxService).process({ consumer: 'c', event: { id: randomUUID(), type: 't', payload: {} } }, work),
+    inRunnerTransaction: (work: (manager: EntityManager) => Promise<unknown>) =>
+      onRunner(async (runner) => {
+        await runner.startTransaction();
+        await work(runner.manager);
+        await runner.commitTransaction();
+      }),
+    /** What the default logger of a testing module has printed since the last call. */
+    printed: () => stderr.mock.calls.splice(0).map(([line]) => String(line)),
+  };
+}
+
+const LOOPBACK = { ssrfGuard: { allow: ['127.0.0.1'] } };
+
+/** Runs `work` twice: its rows must commit with its event, and none may stay if the event cannot be stored. */
+async function expectAtomic(dataSource: DataSource, work: Work, orders: number): Promise<void> {
+  const stored = async () => {
+    const [row] = await dataSource.query(
+      'select (select count(*) from orders)::int as orders, (select count(*) from outbox_event)::int as events',
+    );
+    return row;
+  };
+  await dataSource.query(`truncate orders, outbox_event, outbox_delivery;
+    create function refuse() returns trigger language plpgsql as $$begin raise 'refused at the commit'; end$$;
+    create constraint trigger refuse after insert on outbox_event initially deferred for each row execute function refuse()`);
+  await expect(work()).rejects.toThrow('refused at the commit');
+  expect(await stored()).toEqual({ orders: 0, events: 0 });
+
+  // The caller's own rows count too, so fail each transaction that has an order.
+  await dataSource.query(`drop trigger refuse on outbox_event;
+    create constraint trigger refuse after insert on orders initially deferred for each row execute function refuse()`);
+  await expect(work()).rejects.toThrow('refused at the commit');
+  expect(await stored()).toEqual({ orders: 0, events: 0 });
+
+  await dataSource.query('drop function refuse cascade');
+  await work();
+  expect(await stored()).toEqual({ orders, events: 1 });
+}
+
+interface Case {
+  readonly mistake: (app: App) => Promise<unknown>;
+  readonly advice: RegExp;
+  readonly followed: (app: App) => Promise<unknown>;
+  readonly orders?: number;
+  readonly currentManager?: CurrentManager;
+}
+
+const REPLACE = /Replace the query runner with a transaction that joins this one/;
+const joined = ({ dataSource }: App) => dataSource.transaction(save);
+const saveAndEmit = (app: App) => (manager: EntityManager) =>
+  save(manager).then(() => app.outbox.emit(manager, event()));
+
+const CASES: Record<string, Case> = {
+  'a method whose only write is in the transaction of its query runner': {
+    mistake: (app) => app.place(() => app.inRunnerTransaction(save)),
+    advice: /Remove @EmitsEvent, and emit with the manager of that transaction/,
+    followed: (app) => app.inRunnerTransaction(saveAndEmit(app)),
+  },
+  'a callback whose only write is in the transaction of its query runner': {
+    mistake: (app) => app.outbox.transaction(() => app.inRunnerTransaction(save).then(app.emit)),
+    advice: /Remove outbox\.transaction\(\), and emit with the manager of that transaction/,
+    followed: (app) => app.inRunnerTransaction(saveAndEmit(app)),
+  },
+  'a method that saves through a repository, and calls a service with a query runner': {
+    mistake: (app) => app.place(() => app.saveAmbient().then(() => app.inRunnerTransaction(save))),
+    advice: REPLACE,
+    followed: (app) => app.place(() => app.saveAmbient().then(() => joined(app))),
+    orders: 2,
+  },
+  'a method that throws after its query runner, before it could save through a repository': {
+    mistake: (app) => app.place(() => app.inRunnerTransaction(save).then(fail)).catch(String),
+    advice: REPLACE,
+    followed: (app) => app.place(() => joined(app).then(app.saveAmbient)),
+    orders: 2,
+  },
+  'a method with two query runners': {
+    mistake: (app) => app.place(() => app.inRunnerTransaction(save).then(() => app.inRunnerTransaction(save))),
+    advice: REPLACE,
+    followed: (app) => app.place(() => joined(app).then(() => joined(app))),
+    orders: 2,
+  },
+  'a method that calls save() on a query runner without a transaction': {
+    mistake: (app) => app.place(() => app.onRunner(({ manager }) => save(manager))),
+    advice: /on another query runner.*Replace the query runner/,
+    followed: (app) => app.place(() => joined(app)),
+  },
+  'a method whose query runner also writes after its commit': {
+    mistake: (app) =>
+      app.place(() =>
+        app.onRunner(({ manager }) => manager.transaction(save).then(() => manager.query('delete from orders'))),
+      ),
+    advice: REPLACE,
+    followed: (app) => app.place(() => joined(app)),
+  },
+  "a method that writes on its caller's query runner": {
+    mistake: (app) => app.inRunnerTransaction((manager) => app.place(() => save(manager).then(app.saveAmbient))),
+    advice: /Pass the manager of the caller's transaction as an argument/,
+    followed: (app) =>
+      app.inRunnerTransaction((manager) => app.place(() => save(manager).then(app.saveAmbient), manager)),
+    orders: 2,
+  },
+  "a callback that writes on its caller's query runner": {
+    mistake: (app) => app.inRunnerTransaction((manager) => app.outbox.transaction(() => save(manager).then(app.emit))),
+    advice: /make all of its writes through the manager of the caller's transaction/,
+    followed: (app) => app.inRunnerTransaction(saveAndEmit(app)),
+  },
+  'a handler with a query runner': {
+    mistake: (app) => app.receive(() => app.inRunnerTransaction(save)),
+    advice: REPLACE,
+    followed: (app) => app.receive(() => joined(app).then(app.emit)),
+  },
+  'a method that writes through a copy of the DataSource': {
+    mistake: ({ dataSource, place }) => {
+      const copy = Object.assign(new DataSource(dataSource.options), dataSource);
+      const driver = Object.assign(Object.create(Object.getPrototypeOf(copy.driver)), copy.driver, {
+        dataSource: copy,
+      });
+      return place(() => save(Object.assign(copy, { driver }).createEntityManager()));
+    },
+    advice: /Set the tenant in the transaction, and use the original DataSource/,
+    followed: (app) =>
+      app.place(() =>
+        app.dataSource.query('select set_config($1, $2, true)', ['app.tenant', 'a']).then(app.saveAmbient),
+      ),
+  },
+  'a helper with outbox.transaction() inside dataSource.transaction()': {
+    mistake: (app) =>
+      app.dataSource.transaction((manager) => save(manager).then(() => app.outbox.transaction(app.emit))),
+    advice: /emitted OrderNoted in a transaction of its own.*await outbox\.emit\(manager, /,
+    followed: (app) => app.dataSource.transaction(saveAndEmit(app)),
+  },
+  'a decorated method inside dataSource.transaction(), with currentManager': {
+    currentManager: hostManager,
+    mistake: (app) => app.dataSource.transaction((manager) => save(manager).then(() => app.place(app.saveAmbient))),
+    advice:
+      /^(?!.*currentManager).*Orders\.place\(\) emitted OrderNoted .*Pass the manager of the caller's transaction/,
+    followed: (app) =>
+      app.dataSource.transaction((manager) => save(manager).then(() => app.place(app.saveAmbient, manager))),
+    orders: 2,
+  },
+};
+
+describe('rows and events commit together after following the advice for', () => {
+  it.each(Object.entries(CASES))('%s', async (_, { mistake, advice, followed, orders = 1, currentManager }) => {
+    const app = await start({ currentManager });
+    await mistake(app);
+    await mistake(app);
+    expect(app.printed()).toEqual([expect.stringMatching(advice)]);
+    await expectAtomic(app.dataSource, () => followed(app), orders);
+    expect(app.printed()).toEqual([]);
+  });
+
+  it('a helper with outbox.transaction() inside @Transactional, which is to set currentManager', async () => {
+    const register = (app: App) => () =>
+      host().withTransaction(() => save(host().tx).then(() => app.outbox.transaction(app.emit)));
+    const before = await start();
+    await register(before)();
+    expect(before.printed()).toEqual([expect.stringContaining('you can instead set "currentManager"')]);
+
+    const app = await start({ currentManager: hostManager });
+    await expectAtomic(app.dataSource, register(app), 1);
+    expect(app.printed()).toEqual([]);
+  });
+
+  it('a call that writes only to another DataSource', async () => {
+    const app = await start({ hasOther: true });
+    const saveInOther = () => save(app.other.manager);
+    await app.place(saveInOther);
+    await app.outbox.transaction(() => saveInOther().then(app.emit));
+    expect(app.printed()).toEqual([
+      expect.stringContaining('@EmitsEvent(OrderNoted, map, { dataSource: token })'),
+      expect.stringContaining('@InjectOutbox(token)'),
+    ]);
+    await expectAtomic(app.other, () => app.placeInOther(saveInOther), 1);
+    const outbox = app.module.get(getOutboxToken(OutboxService, OTHER));
+    await expectAtomic(app.other, () => outbox.transaction(() => saveInOther().then(() => outbox.emit(event()))), 1);
+    expect(app.printed()).toEqual([]);
+  });
+
+  it('an emit() without a manager, whose error advises the manager first', async () => {
+    const app = await start({ currentManager: hostManager });
+    await expect(app.dataSource.transaction(app.emit)).rejects.toThrow(
+      /nothing was stored\. Pass the manager .*"currentManager".* If no caller has a transaction, use @EmitsEvent/,
+    );
+    await expectAtomic(app.dataSource, () => app.dataSource.transaction(saveAndEmit(app)), 1);
+    await expectAtomic(app.dataSource, () => host().withTransaction(() => save(host().tx).then(app.emit)), 1);
+    await expectAtomic(app.dataSource, () => app.place(app.saveAmbient), 1);
+    await expectAtomic(app.dataSource, () => app.outbox.transaction(() => app.saveAmbient().then(app.emit)), 1);
+  });
+});
+
+describe('outbox.transaction() inside dataSource.transaction()', () => {
+  const countEvents = async ({ dataSource }: App) => (await dataSource.query('select from outbox_event')).length;
+
+  it('still stores its event if the caller rolls back, and gets a warning outside tests', async () => {
+    const app = await start();
+    vi.stubEnv('NODE_ENV', 'production');
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    await expect(app.dataSource.transaction(() => app.outbox.transaction(app.emit).then(fail))).rejects.toBe(failure);
+    expect([await countEvents(app), app.printed()]).toEqual([1, []]);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('The event stays if the caller rolls back')]]);
+  });
+
+  it('gets no message if nothing is separated by mistake', async () => {
+    const app = await start({ hasOther: true });
+    const acme = app.module.get(WebhookEndpoints).of('acme');
+    await app.dataSource.transaction(async () => {
+      await outsideTransaction(() => app.outbox.transaction(app.emit));
+      await app.outbox.transaction(app.saveAmbient);
+      await app.outbox.transaction(() => app.emit().then(fail)).catch(String);
+      await app.place(() => app.outbox.transaction(app.emit));
+      await acme.delete((await acme.create({ url: 'http://127.0.0.1:1/' })).id);
+    });
+    await app.other.transaction(() => app.outbox.transaction(app.emit));
+    expect(app.printed()).toEqual([]);
+  });
+});
+
+it('a cached read on a query runner is not reported, although it writes to the cache table', async () => {
+  const app = await start();
+  await app.place(() => app.onRunner(({ manager }) => manager.find(Order, { cache: true })));
+  expect(await app.dataSource.query('select from "query-result-cache"')).toHaveLength(1);
+  expect(app.printed()).toEqual([]);
+});
