@@ -1,7 +1,10 @@
+import { randomUUID } from 'node:crypto';
+import { BadRequestException } from '@nestjs/common';
 import { Transform } from 'class-transformer';
 import {
   DestinationUnavailableError,
   type EventClass,
+  EventLogService,
   eventSchema,
   NonRetryableError,
   type OnOutboxEventOptions,
@@ -10,7 +13,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { sell, useApplications } from './listener-app.js';
 import { automatic, recordingListener } from './recording-listener.js';
@@ -48,6 +51,116 @@ describe('the log of a failing listener', () => {
     await sell(app);
     await drain(app);
     expect(logged('message refused')).toEqual([expect.not.stringContaining('status=')]);
+  });
+});
+
+describe('the errors of a listener', () => {
+  /** Fails one event with each error, one after another. */
+  async function failWith(errors: readonly (() => unknown)[], options: OnOutboxEventOptions = {}) {
+    const listener = recordingListener('mail', { backoff: () => 3_600_000, ...options });
+    const app = await start({ outbox: automatic(), providers: [listener.provider] });
+    const fail = async (error: () => unknown) => {
+      listener.work = () => Promise.reject(error());
+      await sell(app);
+      await drain(app);
+      listener.work = () => undefined;
+      await sell(app);
+      await drain(app);
+    };
+    for (const error of errors) await fail(error);
+    return { app, fail };
+  }
+  const often = (count: number, error: (index: number) => unknown) =>
+    Array.from({ length: count }, (_, index) => () => error(index));
+  const secondBug = () => new TypeError('zip is undefined');
+  const letter = (index: number) => String.fromCharCode(97 + index);
+
+  it('are each logged with their stack, and count as one if only an id differs', async () => {
+    await failWith([...often(6, () => new Error(`order ${randomUUID()} is locked`)), ...often(4, secondBug)]);
+    expect(logged('listener failed')).toEqual([
+      expect.stringMatching(/is locked"\nError: order/),
+      expect.stringMatching(/suppressed=5\nTypeError: zip is undefined\n +at secondBug/),
+    ]);
+  });
+
+  it('are told apart by their text, and by where they were thrown', async () => {
+    const elsewhere = () => new TypeError('zip is undefined');
+    await failWith([secondBug, elsewhere, ...often(2, (index) => new Error(`${'long '.repeat(50)}${letter(index)}`))]);
+    expect(logged('listener failed')).toHaveLength(4);
+  });
+
+  it('leave a line for a second bug if the text of the first keeps changing', async () => {
+    await failWith([...often(12, (index) => new Error(`no mailbox ${letter(index)}@example.com`)), secondBug]);
+    expect(logged('listener failed')).toHaveLength(6);
+    expect(logged('listener failed').at(-1)).toContain('zip is undefined');
+  });
+
+  it('have at most ten lines a minute', async () => {
+    const thrownAt = (index: number) => Object.assign(new Error('failed'), { stack: `Error\n    at place${index}` });
+    const { fail } = await failWith(often(12, thrownAt));
+    expect(logged('listener failed')).toHaveLength(10);
+    const now = performance.now.bind(performance);
+    const later = vi.spyOn(performance, 'now').mockImplementation(() => now() + 60_000);
+    onTestFinished(() => later.mockRestore());
+    await fail(secondBug);
+    expect(logged('listener failed').slice(10)).toEqual([expect.stringContaining('suppressed=2')]);
+  });
+
+  const credentials = { config: { headers: { authorization: 'secret' } }, data: 'secret', token: 'secret' };
+  const revoked = Proxy.revocable({}, {});
+  revoked.revoke();
+
+  it.each<[string, unknown, string]>([
+    [
+      'an HttpException',
+      new BadRequestException(['zip must be a string', 'city is missing']),
+      'BadRequestException: Bad Request Exception (status 400; zip must be a string; city is missing)',
+    ],
+    [
+      'an error with a response',
+      Object.assign(new Error('failed'), credentials, { response: { status: 503, ...credentials } }),
+      'Error: failed (status 503)',
+    ],
+    [
+      'an error with a body',
+      Object.assign(new Error('failed'), { body: { error: { code: 'quota', reason: 'used up', ...credentials } } }),
+      'Error: failed (code quota; used up)',
+    ],
+    ['an error with a body of text', Object.assign(new Error('failed'), { body: 'secret' }), 'Error: failed'],
+    [
+      'an object',
+      { statusCode: 429, error: 'slow down', ...credentials },
+      'Error: (no message) (status 429; slow down)',
+    ],
+    ['a Response', new Response('secret', { status: 502 }), 'Error: (no message) (status 502)'],
+    ['a list', ['first', 'second'], 'Error: (no message) (first; second)'],
+    [
+      'a cause',
+      new Error('failed', { cause: { name: 'Refusal', message: 'refused', status: 403 } }),
+      'Error: failed: caused by Refusal: refused (status 403)',
+    ],
+    ['an error with an unreadable body', Object.assign(new Error('failed'), { body: revoked.proxy }), 'Error: failed'],
+    ['a long text', { error: 'x'.repeat(5000) }, `Error: (no message) (${'x'.repeat(979)}`],
+  ])('have what explains %s, and no other member, in the log and in the failures', async (_, error, text) => {
+    const { app } = await failWith([() => error]);
+    expect(logged('listener failed')[0]).toContain(`error=${JSON.stringify(text)}`);
+    expect(await app.get(EventLogService).failures()).toMatchObject([{ example: text }]);
+  });
+
+  it('have no sensitive value in those details', async () => {
+    @OutboxEvent('user.moved', { aggregate: 'user', aggregateId: 'id', sensitive: ['street'] })
+    class UserMoved {
+      id = 'ada';
+      street = 'Baker Street';
+    }
+    const listener = recordingListener('mail', {}, UserMoved);
+    listener.work = () => Promise.reject(new BadRequestException(['Baker Street is unknown']));
+    const app = await start({ outbox: automatic(), providers: [listener.provider] });
+    await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(new UserMoved()));
+    await drain(app);
+    const texts = JSON.stringify([logs, await app.get(DataSource).query('select * from outbox_delivery')]);
+    expect(texts).toContain('[sensitive] is unknown');
+    expect(texts).not.toContain('Baker');
   });
 });
 

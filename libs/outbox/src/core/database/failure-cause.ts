@@ -52,8 +52,13 @@ export function hasCause(parameter: string): string {
   return `(${parameter}::text is null or ${causeOf(patternOf('d.last_error'))} = lower(${parameter}))`;
 }
 
+/** The error with `*` for its ids, numbers and times. */
+export function withoutVariables(error: string): string {
+  return error.replace(new RegExp(VARIABLE, 'g'), '*');
+}
+
 /** Computes `patternOf` and `causeOf` in JavaScript for the inbox, which also runs on SQLite. */
 export function classify(error: string): Pick<FailureCause, 'cause' | 'pattern'> {
-  const pattern = [...error.replace(new RegExp(VARIABLE, 'g'), '*')].slice(0, PATTERN_LENGTH).join('');
+  const pattern = [...withoutVariables(error)].slice(0, PATTERN_LENGTH).join('');
   return { cause: createHash('sha256').update(pattern).digest('hex').slice(0, ID_LENGTH), pattern };
 }

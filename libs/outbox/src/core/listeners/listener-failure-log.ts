@@ -1,11 +1,23 @@
 import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
+import { withoutVariables } from '../database/failure-cause.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
-import { LogThrottle } from '../support/log-throttle.js';
+import { monotonicMs } from '../support/timing.js';
 
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
+const MINUTE_MS = 60_000;
+const LINES_PER_MINUTE = 10;
+/** One error can have many texts, as with an address in it. They must leave lines for the errors of other places. */
+const LINES_PER_PLACE = 5;
+
+interface Line {
+  readonly atMs: number;
+  /** The first frame of the stack. */
+  readonly place: string | undefined;
+  readonly pattern: string;
+}
 
 interface FailedCall {
   readonly handler: { readonly consumer: string; readonly where: string };
@@ -15,15 +27,22 @@ interface FailedCall {
   readonly error: unknown;
 }
 
-/** Logs the first failure of one listener with its stack, then at most one per minute. */
+/** Logs each different error of one listener with its stack, at most once a minute. Ids do not make errors different. */
 export class ListenerFailureLog {
   private readonly logger = new Logger('OutboxListeners');
-  private readonly throttle = new LogThrottle();
+  /** Those of the last minute. */
+  private lines: readonly Line[] = [];
+  private suppressed = 0;
 
   report(phrase: string, { handler, event, attempt, error }: FailedCall, mask: (text: string) => string): void {
     if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
-    const admitted = this.throttle.admit(phrase);
-    if (admitted === undefined) return;
+    const text = mask(describeError(error));
+    const stack = stackOf(error);
+    const place = stack?.match(/^ +at .*/m)?.[0];
+    if (!this.admit({ atMs: monotonicMs(), place, pattern: `${phrase} ${withoutVariables(text)}` })) {
+      this.suppressed += 1;
+      return;
+    }
     const fields = {
       handler: handler.where,
       id: event?.id,
@@ -32,11 +51,20 @@ export class ListenerFailureLog {
       aggregateType: event?.aggregateType,
       aggregateId: event?.aggregateId && mask(event.aggregateId),
       attempt,
-      error: mask(describeError(error)),
-      ...admitted,
+      error: text,
+      suppressed: this.suppressed || undefined,
     };
-    const stack = stackOf(error);
+    this.suppressed = 0;
     this.logger.error(logLine(phrase, fields), stack && mask(stack));
+  }
+
+  private admit(line: Line): boolean {
+    const recent = this.lines.filter(({ atMs }) => line.atMs - atMs < MINUTE_MS);
+    const ofPlace = recent.filter(({ place }) => place === line.place);
+    const isRepeated = ofPlace.some(({ pattern }) => pattern === line.pattern);
+    if (isRepeated || ofPlace.length >= LINES_PER_PLACE || recent.length >= LINES_PER_MINUTE) return false;
+    this.lines = [...recent, line];
+    return true;
   }
 }
 
