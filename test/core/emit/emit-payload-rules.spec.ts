@@ -28,7 +28,6 @@ const refused: readonly (readonly [string, unknown, string])[] = [
   ['NUL in a value', { a: `x${NUL}y` }, 'payload.data.a: contains the NUL character'],
   ['NUL in a key', { [`x${NUL}y`]: 1 }, 'contains the NUL character'],
   ['NUL in a nested array', { list: [['fine', `x${NUL}`]] }, 'payload.data.list[0][1]: contains the NUL character'],
-  ['a lone surrogate', { a: 'x\ud800y' }, 'payload.data.a: contains a lone surrogate'],
   ['a lone surrogate in a key', { '\udc00': 1 }, 'contains a lone surrogate'],
   ['BigInt', { items: [{ total: 1n }] }, 'payload.data.items[0].total: BigInt'],
   ['a circular reference', circular, 'payload.data.self: circular reference'],

@@ -20,7 +20,7 @@ import {
 } from '../event/envelope.js';
 import { runForEvent } from '../event/event-context.js';
 import { isObject } from '../event/json.js';
-import { toPayloadJson } from '../event/payload-json.js';
+import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
@@ -334,7 +334,7 @@ function toCheckedJson(headers: EventHeaders): string {
     if (typeof value !== 'string')
       throw new InvalidEventError(`header "${name}" is not a string. Header values must be strings.`);
   }
-  const { text, bytes } = toPayloadJson(headers, Number.MAX_SAFE_INTEGER, 'headers');
+  const { text, bytes } = toHeadersJson(headers);
   if (bytes > MAX_HEADER_BYTES) throw new LimitExceededError('headers', bytes, MAX_HEADER_BYTES, 'bytes');
   return text;
 }

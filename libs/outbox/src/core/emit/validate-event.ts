@@ -87,10 +87,13 @@ function warnAboutChange(definition: EventDefinition, [path]: Iterable<string>):
   // A class-validator rule would replace a schema that validates the event.
   const decorators = `${definition.schema && !definition.parsed ? '' : '@IsDate(), '}@Type() or @Transform()`;
   new Logger('Outbox').warn(
-    logLine(`a handler of this class receives a different value; declare it with ${decorators}`, {
-      event: definition.eventClass.name,
-      property: path.slice(0, -1),
-    }),
+    logLine(
+      `a handler of this class receives a different value; declare it with ${decorators}, or convert it before the emit, as with date.toISOString()`,
+      {
+        event: definition.eventClass.name,
+        property: path.slice(0, -1),
+      },
+    ),
   );
 }
 
@@ -103,7 +106,7 @@ function readBack({ eventClass, schema }: EventDefinition, json: string): Instan
 }
 
 function compare(sent: unknown, received: unknown, path: string, differences: Differences): void {
-  if (sent === undefined || sent === received) return;
+  if (sent === undefined || sent === received || (typeof sent === 'string' && sent.toWellFormed() === received)) return;
   if (!isComposite(sent) || !isComposite(received)) differences.changed.add(path);
   else if (typeof sent.toJSON === 'function') {
     if (JSON.stringify(sent) !== JSON.stringify(received) || isPlainObject(received)) differences.changed.add(path);

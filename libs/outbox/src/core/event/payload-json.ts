@@ -15,7 +15,8 @@ interface PayloadJson {
  * Follows JSON.stringify for `toJSON` (so a valid Date becomes ISO text) and leaves out object properties that are
  * `undefined`, which is what an absent optional field is. Refuses: BigInt, symbols, functions, NaN and infinities,
  * `undefined` inside an array, Map, Set, Error, RegExp and other built-in objects, invalid dates, circular references,
- * NUL (PostgreSQL 22P05) and lone surrogates, getters that throw, more than 500 levels.
+ * NUL (PostgreSQL 22P05), lone surrogates in keys, getters that throw, more than 500 levels. In a string value, a lone
+ * surrogate becomes U+FFFD, as it does when node-postgres writes a text column.
  *
  * @param name what the value is called in errors, the root of the path.
  * @throws UnserializablePayloadError with the path of the offending value.
@@ -29,11 +30,16 @@ export function toPayloadJson(payload: unknown, maxBytes: number, name = 'payloa
   return { text, bytes };
 }
 
+/** Like `toPayloadJson`, but refuses lone surrogates in values too, because a header can be an id. */
+export function toHeadersJson(headers: Readonly<Record<string, string>>): PayloadJson {
+  for (const [name, value] of Object.entries(headers)) requireStorableText(value, pathOf('headers', name));
+  return toPayloadJson(headers, Number.MAX_SAFE_INTEGER, 'headers');
+}
+
 function plainCopy(value: unknown, path: string, key: string, ancestors: Set<object>): unknown {
   switch (typeof value) {
     case 'string':
-      requireStorableText(value, path);
-      return value;
+      return requireStorableText(value.toWellFormed(), path);
     case 'number':
       if (!Number.isFinite(value))
         throw new UnserializablePayloadError(path, `${value} would become null in JSON. Emit a finite number or null.`);
@@ -88,9 +94,7 @@ function copyMembers(value: object, path: string, ancestors: Set<object>): unkno
   }
   const copy: Record<string, unknown> = {};
   for (const key of guarded(path, () => Object.keys(value))) {
-    const memberPath = /^[\p{ID_Start}_$][\p{ID_Continue}$]*$/u.test(key)
-      ? `${path}.${key}`
-      : `${path}[${JSON.stringify(key)}]`;
+    const memberPath = pathOf(path, key);
     requireStorableText(key, memberPath);
     const member = readMember(value, key, memberPath);
     if (member === undefined) continue;
@@ -98,6 +102,10 @@ function copyMembers(value: object, path: string, ancestors: Set<object>): unkno
     Object.defineProperty(copy, key, { value: plainCopy(member, memberPath, key, ancestors), enumerable: true });
   }
   return copy;
+}
+
+function pathOf(parent: string, key: string): string {
+  return /^[\p{ID_Start}_$][\p{ID_Continue}$]*$/u.test(key) ? `${parent}.${key}` : `${parent}[${JSON.stringify(key)}]`;
 }
 
 function copyItems(items: readonly unknown[], path: string, ancestors: Set<object>): unknown[] {
@@ -113,7 +121,7 @@ function circularReference(path: string): UnserializablePayloadError {
   return new UnserializablePayloadError(path, 'circular reference. Emit a tree of plain values.');
 }
 
-function requireStorableText(text: string, path: string): void {
+function requireStorableText(text: string, path: string): string {
   if (text.includes('\u0000'))
     throw new UnserializablePayloadError(path, 'contains the NUL character, which PostgreSQL cannot store. Remove it.');
   if (!text.isWellFormed())
@@ -121,6 +129,7 @@ function requireStorableText(text: string, path: string): void {
       path,
       'contains a lone surrogate, which is not valid Unicode. Use toWellFormed() on it.',
     );
+  return text;
 }
 
 function readMember(holder: object, key: string | number, path: string): unknown {
