@@ -60,6 +60,7 @@ import { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
 import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
 import { TransactionContext } from './core/transaction/transaction-context.js';
 import { ListenerInbox, listenerInboxProviders } from './listener-inbox.js';
+import { MissedEventWatch } from './operations/backfill/missed-event-watch.js';
 import { checkAtStart } from './operations/doctor/examine.js';
 import { examinedAt } from './operations/doctor/examined.js';
 import { PostgresEventErasure } from './operations/erasure/postgres-event-erasure.js';
@@ -283,6 +284,9 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
       // The gauges are injected only so that they start before the dispatcher and stop after it.
       [ModuleRef, ShutdownOrder, OutboxGauges],
     ),
+    provide(MissedEventWatch, (internals, shutdown: ShutdownOrder) => new MissedEventWatch(internals, shutdown), [
+      ShutdownOrder,
+    ]),
     ...operatingProviders(dataSource, { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }),
     ...listenerInboxProviders(DATA_SOURCE),
   ];
@@ -299,9 +303,10 @@ function createInternals(
   const scheduleName = name === undefined ? 'outbox-dispatcher' : `outbox-dispatcher:${name}`;
   const names = outboxNames(options.schema, options.tables);
   const telemetry = new OutboxTelemetry(name);
-  const emitted = new Signal<string>((error) =>
-    new Logger('OutboxWakeUp').error(logLine('wake-up failed, continuing', { error: describeError(error) })),
-  );
+  const onFault = (error: unknown): void =>
+    new Logger('OutboxWakeUp').error(logLine('wake-up failed, continuing', { error: describeError(error) }));
+  const emitted = new Signal<string>(onFault);
+  const polled = new Signal<void>(onFault);
   const relay = new WalEventRelay(dataSource, names, options, emitted);
 
   connectNestjsCls(modules);
@@ -313,7 +318,7 @@ function createInternals(
   const store = new PostgresEventStore(names, relay, options);
   const erasure = new PostgresEventErasure(names, options);
   const outbox = new OutboxService(context, store, erasure, options, emitted, detector, telemetry);
-  return { dataSource, options, names, scheduleName, telemetry, emitted, relay, outbox };
+  return { dataSource, options, names, scheduleName, telemetry, emitted, polled, relay, outbox };
 }
 
 function optionProviders(dataSource: InjectionToken): Provider[] {

@@ -11,6 +11,7 @@ import {
   OutboxEvent,
   OutboxModule,
   type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
@@ -48,7 +49,7 @@ export class Mail {
 }
 
 export interface Setup extends ModuleMetadata {
-  readonly outbox?: Partial<OutboxModuleOptions>;
+  readonly outbox?: Partial<OutboxRootOptions>;
   readonly inbox?: InboxModuleOptions;
   /** Further options of the DataSource. */
   readonly typeOrm?: { readonly poolSize?: number; readonly extra?: object };

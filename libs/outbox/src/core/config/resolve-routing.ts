@@ -42,6 +42,8 @@ export interface DiscoveredRouting {
 export interface Routing {
   readonly destinations: ReadonlyMap<string, ResolvedDestination>;
   readonly routes: RouteTable;
+  /** The event types that the application routes `to: []`. */
+  readonly typesRoutedToNone: ReadonlySet<string>;
   /** Destinations of listeners that run in other processes. This one queues their events and does not dispatch them. */
   readonly remoteDestinations: Pick<ReadonlySet<string>, 'has'>;
   /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
@@ -95,12 +97,17 @@ export function resolveRouting(
   return {
     destinations,
     routes: resolveRoutes([...routes, ...listenerRoutes(listeners, routes)], new Set(destinations.keys())),
+    typesRoutedToNone: new Set(routes.flatMap(({ events, to }) => (to.length === 0 ? events.map(typeOf) : []))),
     remoteDestinations: { has: (name) => isRemote(listeners.filter(({ consumer }) => consumer === name)) },
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
     unroutedListeners: unrouted,
     hasBackgroundRoutes: [...listeners, ...unrouted].some(({ isBackgroundRoute }) => isBackgroundRoute),
   };
+}
+
+function typeOf(event: EventClass | string): string {
+  return typeof event === 'string' ? event : requireEventDefinition(event).type;
 }
 
 function isRemote(listeners: readonly DeclaredListener[]): boolean {

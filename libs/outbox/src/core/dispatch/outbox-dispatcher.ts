@@ -28,6 +28,8 @@ export interface OutboxDispatcherParts {
   readonly names: OutboxNames;
   readonly options: ResolvedOptions;
   readonly emitted: Signal<string>;
+  /** Raised at each poll of the loop, and at each tick of a cron schedule. */
+  readonly polled: Signal<void>;
   readonly relay: EventRelay;
   readonly moduleRef: ModuleRef;
   readonly telemetry: OutboxTelemetry;
@@ -73,7 +75,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
   /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
   async onApplicationBootstrap(): Promise<void> {
     await runDetached(async () => {
-      const { dataSource, names, options, emitted, relay, moduleRef, telemetry } = this.parts;
+      const { dataSource, names, options, emitted, polled, relay, moduleRef, telemetry } = this.parts;
       if (options.dispatcher.enabled) attachTransports(options, moduleRef, this.unfinished);
       const engine = options.dispatcher.enabled
         ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry, this.unfinished)
@@ -88,9 +90,13 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
         await this.schedule.start(() => {
           engine.wake();
           this.scheduled?.wake();
+          polled.announce();
         });
       } else if (engine !== undefined) {
-        await this.schedule.start(() => void runDetached(() => this.drainOnTick(engine)));
+        await this.schedule.start(() => {
+          void runDetached(() => this.drainOnTick(engine));
+          polled.announce();
+        });
       }
       this.wakeUp = new WakeUp({
         dataSource,

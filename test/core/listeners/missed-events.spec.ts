@@ -1,0 +1,282 @@
+import { ScheduleModule } from '@nestjs/schedule';
+import type { TestingModule } from '@nestjs/testing';
+import {
+  AggregateId,
+  BackfillService,
+  OutboxEvent,
+  OutboxHealthService,
+  type OutboxRootOptions,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
+import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
+import { DataSource } from 'typeorm';
+import { v7 } from 'uuid';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
+import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
+import { LogScanClient } from '../../../libs/outbox/src/operations/backfill/log-scan-client.js';
+import { sampleEventsSql, sampleScheduledSql } from '../../../libs/outbox/src/operations/backfill/missed-events.sql.js';
+import { lowestIdAt } from '../../../libs/outbox/src/operations/partitions/log-layout.js';
+import { eventually } from '../../support/eventually.js';
+import { KEY } from '../../webhooks/webhook-app.js';
+import { ItemSold, type Setup, sell, useApplications } from './listener-app.js';
+import { type RecordingListener, recordingListener } from './recording-listener.js';
+
+@OutboxEvent('item.returned', { aggregate: 'item' })
+class ItemReturned {
+  @AggregateId()
+  sku = 'lamp';
+}
+
+const MINUTE_MS = 60_000;
+const { start, logs } = useApplications();
+const warnings = () => logs.filter((line) => line.startsWith('listener is missing events'));
+/** The pauses between two checks. The test ends them. */
+let pauses: (() => void)[];
+
+beforeEach(() => {
+  pauses = [];
+  const real = setTimeout;
+  vi.spyOn(globalThis, 'setTimeout').mockImplementation(((end: () => void, ms = 0, ...args: []) => {
+    // Only a timer with jitter has a fraction. The first pause of a Recurrence is skipped.
+    if (Number.isInteger(ms) || !new Error().stack?.includes('Recurrence.repeat')) return real(end, ms, ...args);
+    if (ms >= 7.5 * MINUTE_MS && ms <= 10 * MINUTE_MS) pauses.push(end);
+    return real(end, ms < MINUTE_MS ? 0 : ms);
+  }) as never);
+});
+afterEach(() => void vi.restoreAllMocks());
+
+/** Starts a process with the listener `index`, as if it had been running for some minutes. */
+async function startIndex(
+  outbox: Partial<OutboxRootOptions> = {},
+  {
+    minutes = 30,
+    index = recordingListener('index'),
+    ...setup
+  }: Setup & { minutes?: number; index?: RecordingListener } = {},
+) {
+  const now = Date.now.bind(Date);
+  const earlier = vi.spyOn(Date, 'now').mockImplementation(() => now() - minutes * MINUTE_MS);
+  const app = await start({
+    ...setup,
+    outbox: { listeners: true, dispatcher: { pollIntervalMs: 50 }, ...outbox },
+    providers: [index.provider, ...(setup.providers ?? [])],
+  }).finally(() => earlier.mockRestore());
+  const query = (sql: string, ...values: unknown[]) => app.get(DataSource).query(sql, values);
+  const untilPaused = () => eventually(() => expect(pauses).toHaveLength(1));
+  return {
+    app,
+    index,
+    query,
+    untilPaused,
+    /** Stores an event as another process would. */
+    async store(destinations: string[], { type = 'item.sold', aggregate = 'item', minutesAgo = 0 } = {}) {
+      await untilPaused();
+      await query(
+        `insert into outbox_event (id, aggregatetype, aggregateid, type, payload, destinations) values ($1, $2, 'lamp', $3, '{}', $4)`,
+        v7({ msecs: Date.now() - minutesAgo * MINUTE_MS }),
+        aggregate,
+        type,
+        destinations,
+      );
+    },
+    async check() {
+      await untilPaused();
+      pauses.pop()?.();
+      await untilPaused();
+      return warnings();
+    },
+  };
+}
+
+/** An application that emits, and knows only the listener `mail`. */
+function startShop(): Promise<TestingModule> {
+  return start({ outbox: { listeners: true }, providers: [recordingListener('mail').provider] });
+}
+
+describe('a listener that the emitting process does not know', () => {
+  it('gets one warning, which delivers nothing, and whose advice gives it every event', async () => {
+    const returns = recordingListener('index', {}, ItemReturned);
+    const { app, index, check, untilPaused } = await startIndex(
+      { startUpChecks: 'refuse' },
+      { providers: [returns.provider] },
+    );
+    const shop = await startShop();
+    await untilPaused();
+    await sell(shop, 3);
+    expect(await check()).toEqual([
+      expect.stringContaining(
+        'listener is missing events destination="index" types="item.sold" atLeast=3. These events were stored without it, by a process that does not know it, or they were scheduled before it was added. First fix the emitting process: list the listener\'s class in its "listeners.classes". Then preview what the listener has missed: `npx outbox backfill index --type item.sold --type item.returned --dry-run`. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
+      ),
+    ]);
+    await sell(shop);
+    expect([await check(), index.calls]).toEqual([[expect.anything()], []]);
+    expect(await app.get(OutboxHealthService).check()).toMatchObject({ status: 'up' });
+
+    await sell(await start({ outbox: { listeners: { classes: [index.provider] } } }));
+    await app
+      .get(BackfillService)
+      .backfill({ destination: 'index', types: ['item.sold', 'item.returned'] }, { by: 'test', reason: 'missed' });
+    await eventually(() => expect(index.calls).toHaveLength(5));
+  });
+
+  it('is reported for a single event, after checks that found none', async () => {
+    const { store, check } = await startIndex();
+    expect([await check(), await check()]).toEqual([[], []]);
+    await store(['mail']);
+    expect(await check()).toEqual([expect.stringContaining('atLeast=1.')]);
+  });
+
+  it('is reported after two checks if it got the type before, because one could be a deployment that removes it', async () => {
+    const { store, check } = await startIndex();
+    await store(['index']);
+    await check();
+    await store([]);
+    expect([await check(), await check()]).toEqual([[], []]);
+    await store([]);
+    expect(await check()).toEqual([expect.stringContaining('atLeast=2.')]);
+  });
+
+  it('is reported by a process with a cron schedule', async () => {
+    const { store, check } = await startIndex(
+      { dispatcher: { schedule: '* * * * * *' } },
+      { imports: [ScheduleModule.forRoot()] },
+    );
+    await store([]);
+    expect(await check()).toHaveLength(1);
+  });
+
+  it('gets no backfill command if it belongs to WebhooksModule', async () => {
+    const events = [webhook('item.sold', ItemSold, () => ({ tenant: 'acme', data: {} }))];
+    const { store, check } = await startIndex(
+      {},
+      { imports: [WebhooksModule.forRoot({ keys: [KEY], events, migrate: 'auto' })] },
+    );
+    await store(['index']);
+    expect(await check()).toEqual([expect.stringMatching(/^(?!.*backfill).*fan-out.*Import WebhooksModule/)]);
+  });
+});
+
+describe('there is no warning', () => {
+  it('for the events of the first ten minutes', async () => {
+    const { store, check } = await startIndex({}, { minutes: 15 });
+    await store(['mail'], { minutesAgo: 6 });
+    expect(await check()).toEqual([]);
+  });
+
+  it('while the process is younger than ten minutes', async () => {
+    const { store, check } = await startIndex({}, { minutes: 8 });
+    await store(['mail']);
+    expect(await check()).toEqual([]);
+  });
+
+  it('if some events of the type are for the listener, or the others have another type', async () => {
+    const { store, check } = await startIndex();
+    for (const destinations of [['mail'], ['index', 'mail'], []]) await store(destinations);
+    await store(['mail'], { type: 'item.returned' });
+    expect(await check()).toEqual([]);
+  });
+
+  it.each<[string, Partial<OutboxRootOptions>]>([
+    [
+      'when',
+      {
+        destinations: { index: { transport: new InProcessTransport() } },
+        routes: [{ events: [ItemSold], to: ['index'], when: () => false }],
+      },
+    ],
+    ['to: []', { routes: [{ events: ['item.sold'], to: [] }] }],
+  ])('for a type that this process routes with %s', async (_, outbox) => {
+    const { store, check } = await startIndex(outbox, {
+      providers: [recordingListener('other', {}, ItemReturned).provider],
+    });
+    await store(['receipts']);
+    expect(await check()).toEqual([]);
+  });
+
+  it('for a listener that another process runs', async () => {
+    const [local, remote] = [recordingListener('local', {}, ItemReturned), recordingListener('remote')];
+    const classes = [local.provider, remote.provider];
+    const { store, check } = await startIndex({ listeners: { classes } }, { index: local });
+    await store([]);
+    expect(await check()).toEqual([]);
+  });
+
+  it('while scheduled events of the type lack the listener', async () => {
+    const shop = (await startShop()).get(OutboxService);
+    const sale = Object.assign(new ItemSold(), { sku: 'lamp' });
+    await shop.transaction(() => shop.emit(sale, { delayMs: 60 * MINUTE_MS, cancelKey: 'reminder' }));
+    const { store, check } = await startIndex();
+    await store(['mail']);
+    expect(await check()).toEqual([]);
+    await shop.transaction(() => shop.cancel({ key: 'reminder' }));
+    await store(['mail']);
+    expect(await check()).toEqual([expect.stringContaining('atLeast=1.')]);
+  });
+
+  it('for stored background requests and webhook messages', async () => {
+    @OutboxEvent('webhook:item.sold', { aggregate: 'item', aggregateId: 'sku' })
+    class Message {
+      sku = 'lamp';
+    }
+    const { store, check } = await startIndex({}, { providers: [recordingListener('audit', {}, Message).provider] });
+    await store(['stripe'], { aggregate: 'inbox.stripe' });
+    await store(['customer-webhooks'], { type: 'webhook:item.sold' });
+    expect(await check()).toEqual([]);
+  });
+
+  it('or error if the check lacks a grant, and the next check covers its events', async () => {
+    const { store, check, query } = await startIndex();
+    await store(['mail']);
+    // A superuser has every grant, so the statement of the check is sent as a role that has none.
+    const denied = vi
+      .spyOn(LogScanClient.prototype, 'query')
+      .mockImplementation(() => query('set local role pg_monitor; select from outbox_event'));
+    logs.length = 0;
+    expect([await check(), logs]).toEqual([[], []]);
+    expect(denied.mock.settledResults).toMatchObject([{ type: 'rejected', value: { code: '42501' } }]);
+    denied.mockRestore();
+    expect(await check()).toHaveLength(1);
+  });
+});
+
+describe('the check sends no statement', () => {
+  it.each<[string, Partial<OutboxRootOptions>]>([
+    ["with startUpChecks: 'off'", { startUpChecks: 'off' }],
+    ['with schedule: false', { dispatcher: { schedule: false } }],
+    [
+      'between the polls of a database that may sleep',
+      { dispatcher: { wakeUp: false, pollIntervalMs: 60 * MINUTE_MS } },
+    ],
+    ['between the ticks of a cron schedule', { dispatcher: { schedule: '0 0 1 1 *' } }],
+  ])('%s', async (_, outbox) => {
+    const statements = vi.spyOn(LogScanClient.prototype, 'query');
+    const { query } = await startIndex(outbox, { imports: [ScheduleModule.forRoot()] });
+    await query('select pg_sleep(0.3)');
+    expect([statements.mock.calls, pauses]).toEqual([[], []]);
+  });
+});
+
+it('the check reads a bounded sample of a large log and of many scheduled events', async () => {
+  const app = await startShop();
+  const dataSource = app.get(DataSource);
+  const id = "('0190' || lpad(to_hex(n), 28, '0'))::uuid";
+  await dataSource.query(`insert into outbox_event (id, aggregatetype, aggregateid, type, destinations)
+      select ${id}, 'item', 'lamp', 'item.sold', '{mail}' from generate_series(1, 50000) n;
+    insert into outbox_event_scheduled (id, due_at, aggregatetype, aggregateid, type, payload, payload_bytes, headers, version, destinations)
+      select ${id}, 'infinity', 'item', 'lamp', 'item.sold', '{}', 2, '{}', 1, array['list-' || n % 3] from generate_series(1, 50000) n`);
+  const names = outboxNames('public', resolveTables(undefined));
+  async function mostRowsRead(sql: string, values: unknown[]): Promise<number> {
+    const { rows } = await new LogScanClient(dataSource).query(`explain (analyze, format json) ${sql}`, values);
+    const counts = JSON.stringify(rows).matchAll(/"(?:Actual Rows|Rows Removed by Filter)":([\d.]+)/g);
+    return Math.max(...[...counts].map(([, count]) => Number(count)));
+  }
+  for (const statistics of ['select', 'analyze']) {
+    await dataSource.query(statistics);
+    expect(await mostRowsRead(sampleEventsSql(names), [lowestIdAt(0), lowestIdAt(Date.now()), ['item.sold']])).toBe(
+      10_000,
+    );
+    expect(await mostRowsRead(sampleScheduledSql(names), [])).toBeLessThanOrEqual(3000);
+  }
+});
