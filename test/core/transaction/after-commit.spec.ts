@@ -70,6 +70,14 @@ describe.each(['PostgreSQL', 'OutboxTestingModule'])('afterCommit() with %s', (w
     expect(steps).toEqual(['end', 'first', 'second', 'third']);
   });
 
+  it('starts a callback only when the previous one has ended', async () => {
+    await call(async () => {
+      await afterCommit(() => new Promise(setImmediate).then(() => steps.push('slow')));
+      await note('quick');
+    });
+    expect(steps).toEqual(['slow', 'quick']);
+  });
+
   it('runs at once outside a transaction, and in outsideTransaction()', async () => {
     void afterCommit(() => steps.push('at once'));
     expect(steps).toEqual(['at once']);
@@ -172,6 +180,21 @@ describe('afterCommit()', () => {
     const outer = app.dataSource.transaction(() => app.outbox.transaction(() => note('inner')).then(fail));
     await expect(outer).rejects.toBe(failure);
     expect(steps).toEqual(['inner']);
+  });
+
+  it('runs outside the transaction that encloses an independent one', async () => {
+    const place = () => app.service.place({ id: randomUUID(), amountCents: 1 });
+    const outer = app.dataSource.transaction(() => app.outbox.transaction(() => afterCommit(place)).then(fail));
+    await expect(outer).rejects.toBe(failure);
+    expect(await app.orders.count()).toBe(1);
+  });
+
+  it("follows the transaction() of a query runner's manager inside a call", async () => {
+    const runner = app.dataSource.createQueryRunner();
+    await app.outbox.transaction(() => runner.manager.transaction(() => note('undone').then(fail)).catch(String));
+    const outer = app.outbox.transaction(() => runner.manager.transaction(() => note('committed')).then(fail));
+    await expect(outer.finally(() => runner.release())).rejects.toBe(failure);
+    expect(steps).toEqual(['committed']);
   });
 
   it("cannot see a query runner's transaction, unless a call has joined it", async () => {
