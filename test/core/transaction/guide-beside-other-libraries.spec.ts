@@ -17,6 +17,7 @@ import {
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, type MockInstance, vi } from 'vitest';
 import type { TestDatabase } from '../../support/database.js';
 import { ModuleHarness } from '../../support/module-harness.js';
+import { startReceiver } from '../dispatch/retry/receiver-app.js';
 import {
   Accounts,
   ResetRequested,
@@ -26,6 +27,7 @@ import {
   User,
   UserChanged,
   UserRegistered,
+  UserWelcomed,
   WithDataSourceTransaction,
   WithFramework,
   WithNestjsCls,
@@ -50,7 +52,7 @@ let database: TestDatabase;
 let app: TestingModule;
 let dataSource: DataSource;
 let outbox: OutboxService;
-let warn: MockInstance;
+let reported: MockInstance;
 
 beforeAll(async () => {
   initializeTransactionalContext();
@@ -75,10 +77,10 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   await database.query('truncate users, reset_tokens, outbox_event, outbox_delivery');
-  warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
+  reported = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
 });
 afterEach(() => {
-  const warnings = warn.mock.calls.map(String).filter((line) => /wrote to|returns an entity/.test(line));
+  const warnings = reported.mock.calls.map(String).filter((line) => /wrote to|of its own/.test(line));
   vi.restoreAllMocks();
   expect(warnings).toEqual([]);
 });
@@ -177,6 +179,30 @@ describe.each<[string, (work: () => Promise<unknown>) => Promise<unknown>]>([
     await enclose(() => afterCommit(createUser));
     expect(await committedEmails()).toEqual([EMAIL]);
   });
+});
+
+it('the cache is cleared after a change that stays, although its caller rolls back dataSource.transaction()', async () => {
+  const id = await createUser();
+  const seen: unknown[] = [];
+  vi.spyOn(services.cache, 'delete').mockImplementation(async () => seen.push(await committedEmails()));
+  const change = () => app.get(Accounts).changeEmail(id, 'kept');
+  await expect(dataSource.transaction(() => change().then(() => Promise.reject(failure)))).rejects.toBe(failure);
+  expect(seen).toEqual([['kept']]);
+});
+
+it('a moved mail whose client returns its error is sent when the service is back', async () => {
+  const userId = await createUser();
+  const mailService = { status: 200 };
+  const receiver = await startReceiver(() => mailService);
+  services.mailUrl = receiver.url;
+
+  mailService.status = 503;
+  await outbox.transaction(() => outbox.emit(createEvent(UserWelcomed, { userId })));
+  expect(await drain(app)).toMatchObject({ delivered: 0, retried: 1 });
+  mailService.status = 200;
+  expect(await drain(app, { retries: 'now' })).toMatchObject({ delivered: 1 });
+
+  expect(reported.mock.calls[0]?.[0]).toContain('status 503');
 });
 
 it.each([Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED, Propagation.NESTED])(

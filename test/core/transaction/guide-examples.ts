@@ -50,6 +50,11 @@ export class UserChanged {
   @AggregateId() userId: string;
 }
 
+@OutboxEvent('user.welcomed', { aggregate: 'user' })
+export class UserWelcomed {
+  @AggregateId() userId: string;
+}
+
 @OutboxEvent('user.reset-requested', { aggregate: 'user' })
 export class ResetRequested {
   @AggregateId() userId: string;
@@ -62,7 +67,15 @@ export class Services {
   hash = async (password: string): Promise<string> => sha256(password);
   cache = { delete: async (_key: string): Promise<unknown> => undefined };
   locks = { run: <T>(_key: string, work: () => Promise<T>): Promise<T> => work() };
-  mailer = { sendResetLink: async (_email: string, _token: string): Promise<unknown> => undefined };
+  mailer = {
+    sendResetLink: async (_email: string, _token: string): Promise<unknown> => undefined,
+    /** Returns its error, as some clients do. */
+    sendWelcome: async (userId: string): Promise<{ error?: object }> => {
+      const { ok, status } = await fetch(this.mailUrl, { method: 'POST', body: userId });
+      return ok ? {} : { error: { statusCode: status } };
+    },
+  };
+  mailUrl = '';
 }
 
 /** A framework's wrapper, which hides its query runner in a context object. */
@@ -210,8 +223,16 @@ export class Accounts extends Base {
   }
 
   async changeEmail(userId: string, email: string): Promise<void> {
-    await this.users.update(userId, { email });
-    await afterCommit(() => this.cache.delete(`user:${userId}`));
+    await this.users.manager.transaction(async (manager) => {
+      await manager.update(User, userId, { email });
+      await afterCommit(() => this.cache.delete(`user:${userId}`));
+    });
+  }
+
+  @OnOutboxEvent('welcome-mail', UserWelcomed, { transaction: false, timeoutMs: 60_000 })
+  async sendWelcome({ userId }: UserWelcomed): Promise<void> {
+    const { error } = await this.mailer.sendWelcome(userId);
+    if (error) throw new Error('The mail was not sent.', { cause: error });
   }
 
   @OnOutboxEvent('reset-mail', ResetRequested, { transaction: false, timeoutMs: 60_000 })
