@@ -152,6 +152,16 @@ it.each([true, false])('create() has a deadline if it cannot borrow (limit of en
   expect(await acme.list()).toHaveLength(1);
 });
 
+it('a short burst of webhook methods stays within the pool', async () => {
+  const { dataSource, acme } = await start({}, 3);
+  const clients = new Set();
+  poolOf(dataSource).on('acquire', (client) => clients.add(client));
+  // However slow the machine is, no request waits for a second.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  await Promise.all(Array.from({ length: 30 }, () => acme.list())).finally(() => vi.useRealTimers());
+  expect(clients.size).toBe(3);
+});
+
 describe('while a slow statement holds the only connection, nothing is borrowed', () => {
   async function countCheckOutsBeside(dataSource: DataSource, work: () => Promise<unknown>): Promise<number> {
     const clients = new Set();

@@ -36,19 +36,17 @@ it('a process at default settings reaches the documented sum of connections unde
   await producer.outbox.transaction(() => producer.outbox.emit(steps(0), { delayMs: 1 }));
   const writer = await beginTransaction(producer);
   await producer.outbox.emit(writer.manager, steps(1));
-  const { outbox, dataSource, module } = await start('counted', { schedule: 'loop' });
+  const { outbox, module } = await start('counted', { schedule: 'loop' });
 
-  // Sixty requests each want three connections, and a health check beside them.
+  // Sixty requests each want three connections. One more checks the health inside its transaction.
   const finished = gate();
+  let isFinished = false;
   const nest = (depth: number): Promise<unknown> =>
     depth === 0 ? finished.opened : outsideTransaction(() => outbox.transaction(() => nest(depth - 1)));
-  const request = () =>
-    outbox.transaction(async () => {
-      await outsideTransaction(() => dataSource.query('select pg_sleep(0.01)'));
-      await module.get(OutboxHealthService).check();
-      await nest(2);
-    });
-  const requests = Promise.all(Array.from({ length: 60 }, request));
+  const checks = outbox.transaction(async () => {
+    while (!isFinished) await module.get(OutboxHealthService).check();
+  });
+  const requests = Promise.all([checks, ...Array.from({ length: 60 }, () => outbox.transaction(() => nest(2)))]);
 
   let most = 0;
   async function count(): Promise<Record<string, number>> {
@@ -66,7 +64,10 @@ it('a process at default settings reaches the documented sum of connections unde
     'counted:outbox': documented("The dispatcher's pool") + documented('Waits of scheduled events'),
     'counted:outbox-listen': documented('`LISTEN`'),
   };
-  await eventually(async () => expect(await count()).toEqual(peak)).finally(finished.open);
+  await eventually(async () => expect(await count()).toEqual(peak)).finally(() => {
+    isFinished = true;
+    finished.open();
+  });
   let isDone = false;
   const done = requests.finally(() => {
     isDone = true;

@@ -74,7 +74,7 @@ export interface WebhookServices {
   readonly replays: ReplayService;
 }
 
-/** The caller of such a method may hold a connection, so the method does not wait for an exhausted pool. */
+/** The caller of such a method may hold a connection, so the method must not depend on the pool alone. */
 function UsesReserve(_prototype: object, name: string, descriptor: PropertyDescriptor): void {
   const method: (...args: unknown[]) => Promise<unknown> = descriptor.value;
   function withReserve(this: { readonly services: WebhookServices }, ...args: unknown[]): Promise<unknown> {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMigratedDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
 import { gate } from '../../../support/gate.js';
@@ -47,14 +47,25 @@ describe('thirty requests that each hold a transaction and await a second connec
     const nested = () => second(app)((manager) => app.audit(manager).then(() => app.onRunner(app.audit)));
     await Promise.all(app.fill(app.call, () => Promise.all([nested(), nested()]), 30));
     expect(await app.countAudits()).toBe(120);
-    expect(app.connections.most).toBe(14);
+    expect(app.connections.most).toBe(13);
   });
+});
 
-  it('all succeed if databaseTimeoutMs is as short as the wait for the reserve', async () => {
-    const app = await startPoolApp({ outbox: { databaseTimeoutMs: 1000 } });
-    await Promise.all(app.fill(app.call, () => outsideTransaction(app.audit)));
-    expect(await app.countAudits()).toBe(10);
+it.each(['databaseTimeoutMs', 'connectTimeoutMS'])('a %s of one second leaves time for a loan', async (option) => {
+  const app = await startPoolApp({ poolSize: 2, outbox: option === 'databaseTimeoutMs' ? { [option]: 1000 } : {} });
+  const full = gate();
+  const calls = app.fill(app.call, () => {
+    if (option === 'connectTimeoutMS') app.pool.options.connectionTimeoutMillis = 1000;
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    return full.opened.then(() => outsideTransaction(app.audit));
   });
+  onTestFinished(() => void vi.useRealTimers());
+  await eventually(() => expect(vi.isFakeTimers()).toBe(true));
+  full.open();
+  await eventually(() => expect(app.pool.waitingCount).toBe(2));
+  vi.advanceTimersByTime(500);
+  await Promise.all(calls).finally(() => vi.useRealTimers());
+  expect(await app.countAudits()).toBe(2);
 });
 
 describe('the reserve', () => {
@@ -85,10 +96,10 @@ describe('the reserve', () => {
     const app = await startPoolApp();
     const finished = gate();
     let hanging = 0;
-    const hang = () =>
+    const hang = (depth: number): Promise<unknown> =>
       separateCall(app)(() => {
         hanging += 1;
-        return finished.opened;
+        return depth === 0 ? finished.opened : hang(depth - 1);
       });
     const check = async () => {
       await eventually(() => expect(hanging).toBe(3));
@@ -96,9 +107,20 @@ describe('the reserve', () => {
       return { ...(await app.module.get(OutboxHealthService).check()), hanging };
     };
     const [report] = await Promise.all(
-      app.fill(app.call, (_, index) => (index === 0 ? check().finally(finished.open) : hang())),
+      app.fill(app.call, (_, index) => (index === 0 ? check().finally(finished.open) : hang(1))),
     );
     expect(report).toMatchObject({ status: 'up', hanging: 3 });
+  });
+
+  it("serves the library's statements if the application has replaced the driver's method since the startup", async () => {
+    const app = await startPoolApp({ poolSize: 3 });
+    const { driver } = app.dataSource;
+    const obtain = Object.getPrototypeOf(driver).obtainMasterConnection;
+    driver.obtainMasterConnection = function () {
+      return obtain.call(this);
+    };
+    const reports = await Promise.all(app.fill(app.call, () => app.module.get(OutboxHealthService).check()));
+    expect(reports).toMatchObject(Array(3).fill({ status: 'up' }));
   });
 
   it('is asked again after the server has refused a connection', async () => {

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { DatabaseUnreachableError, OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
 import type pg from 'pg';
 import type { DataSource, EntityManager } from 'typeorm';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMigratedDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
 import { gate } from '../../../support/gate.js';
@@ -85,17 +85,45 @@ describe('a second connection has the tenant of its request', () => {
   });
 });
 
+it('no connection keeps a tenant that a wrapper of the driver sets and its query runner resets', async () => {
+  const tenant = new AsyncLocalStorage<string>();
+  const prepare = ({ driver }: DataSource) => {
+    const { obtainMasterConnection: obtain, createQueryRunner: create } = driver;
+    driver.obtainMasterConnection = async function () {
+      const name = tenant.getStore();
+      const connection = await obtain.call(this);
+      if (name) await connection[0].query("select set_config('app.tenant', $1, false)", [name]);
+      return connection;
+    };
+    driver.createQueryRunner = function (mode) {
+      const runner = create.call(this, mode);
+      const release = runner.release.bind(runner);
+      const reset = async () => Reflect.get(runner, 'databaseConnection')?.query('reset app.tenant');
+      return Object.assign(runner, { release: () => reset().then(release) });
+    };
+  };
+  const app = await startPoolApp({ poolSize: 3, prepare });
+  const sql = "select coalesce(current_setting('app.tenant', true), '') as tenant";
+  const read = () => outsideTransaction(() => app.dataSource.query(sql));
+  expect(await tenant.run('acme', () => besideSlowTransactions(app, read))).toEqual([{ tenant: 'acme' }]);
+  await eventually(() => expect(app.pool.idleCount).toBe(3));
+  expect(await Promise.all(app.fill(app.call, (manager) => manager.query(sql)))).toEqual(
+    Array(3).fill([{ tenant: '' }]),
+  );
+});
+
 describe('an application stays within its pool', () => {
   it('during a short burst of calls that need a second connection', async () => {
     const app = await startPoolApp();
-    const waiting = gate();
-    const calls = app.fill(app.call, async (_, index) => {
-      if (index > 2) return waiting.opened;
-      const audit = outsideTransaction(app.audit);
-      void eventually(() => expect(app.pool.waitingCount).toBe(3)).finally(waiting.open);
-      return audit;
-    });
-    await Promise.all(calls);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const others = gate();
+    const calls = app.fill(app.call, (_, index) => (index < 3 ? outsideTransaction(app.audit) : others.opened));
+    await eventually(() => expect(app.pool.waitingCount).toBe(3));
+    vi.advanceTimersByTime(999);
+    await app.database.query('select pg_sleep(0.2)');
+    others.open();
+    await Promise.all(calls).finally(() => vi.useRealTimers());
     expect([await app.countAudits(), app.connections.most]).toEqual([3, 10]);
   });
 

@@ -64,7 +64,7 @@ async function open(
 ): Promise<Scope> {
   const runner = await checkOut(dataSource, {
     begin: (fresh) => begin(fresh, isolation, first),
-    hasOtherDeadline: () => holdsConnection(dataSource),
+    isSecondConnection: () => holdsConnection(dataSource),
     reserveUse,
   });
   const root = trackTransaction(dataSource, runner, { isOwned: true });

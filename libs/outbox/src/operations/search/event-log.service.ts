@@ -87,7 +87,7 @@ export class EventLogService {
     this.searches = new EventSearch(dataSource, names, index);
   }
 
-  /** @internal Keeps a method of WebhooksModule from waiting for an exhausted pool, which its caller may be holding. */
+  /** @internal Lets a method of WebhooksModule use the reserve of an exhausted pool, which its caller may be holding. */
   withReserve<T>(work: () => Promise<T>): Promise<T> {
     return withReserve(work);
   }

@@ -1,24 +1,21 @@
 import type { DataSource } from 'typeorm';
 import { whenSettled } from '../../support/timing.js';
-import { currentContext, enclosingEntries, runWith, TransactionLocal } from '../ambient-context.js';
+import { currentContext, enclosingEntries, runWith } from '../ambient-context.js';
 import type { PgPool } from './pg-client.js';
-import type { Borrower, Reserve } from './reserve-pool.js';
+import { type Borrower, hasOwnConnect, isExhausted } from './reserve-pool.js';
 
 /** When the library's own statements use the reserve. `always` is for background work that a transaction may wait for. */
 export type ReserveUse = 'in-transaction' | 'always';
 
-/** A request of the library for a connection of the full pool. */
-export interface CheckOutRequest {
-  /** Undefined if the connection is for the application's code. */
-  readonly reserveUse: ReserveUse | undefined;
-  hasTimedOut: boolean;
-  /** Set if the request has also asked the reserve. */
-  reserve?: Reserve;
+interface Request {
+  /** Set for the library's own statements. */
+  readonly reserveUse?: ReserveUse | undefined;
+  /** The library holds the first connection, or asks for this one. */
+  readonly involvesLibrary: boolean;
+  readonly hasTimedOut?: () => boolean;
 }
 
-export const checkOutRequest = new TransactionLocal<CheckOutRequest>();
-
-/** Lets `work` use the reserve whenever the pool is full, because its caller may hold a connection that the library cannot see. */
+/** Lets `work` use the reserve outside a transaction too, because its caller may hold a connection that the library cannot see. */
 export function withReserve<T>(work: () => Promise<T>): Promise<T> {
   const reserveUser = { isRunning: true };
   return whenSettled(runWith({ reserveUser }, work), () => {
@@ -27,7 +24,7 @@ export function withReserve<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Decides whether the running code may use the reserve of the full pool. These may:
+ * Decides whether the running code may use the reserve. If the pool is full, these may:
  *
  * - The library's own statements inside any transaction, and its background work that a transaction may wait for.
  * - Code in `withReserve()`.
@@ -37,27 +34,23 @@ export function withReserve<T>(work: () => Promise<T>): Promise<T> {
  * The last two may not if the application has replaced the pool's `connect`. Such a wrapper can set a role or a tenant,
  * which a connection of the reserve would lack.
  */
-export function borrowerOf(
-  dataSource: DataSource,
-  pool: PgPool,
-  { libraryHoldsFirst }: { readonly libraryHoldsFirst: boolean },
-): Borrower | undefined {
+export function borrowerOf(dataSource: DataSource, pool: PgPool, request: Request): Borrower | undefined {
+  if (!isExhausted(pool)) return undefined;
   const { reserveUser, isOutside, left = [] } = currentContext();
-  const request = checkOutRequest.getStore();
   const entries = enclosingEntries().filter((entry) => entry.dataSource === dataSource);
-  const needsNoOther = request?.reserveUse !== undefined;
+  const isLibrary = request.reserveUse !== undefined;
   const isInTransaction = (): boolean => entries.some(({ openRunner }) => openRunner !== undefined);
-  const borrower = (asksAtOnce: boolean, isAwaited: () => boolean): Borrower => ({
+  const prefersReserve = request.reserveUse === 'always' || (isLibrary && isInTransaction());
+  const borrower = (isAwaited: () => boolean): Borrower => ({
     transactions: entries.flatMap(({ openRunner }) => openRunner ?? []),
-    asksAtOnce,
-    needsNoOther,
-    isAwaited: () => !request?.hasTimedOut && isAwaited(),
+    isLibrary,
+    prefersReserve,
+    isAwaited: () => !request.hasTimedOut?.() && isAwaited(),
   });
 
-  if (request?.reserveUse === 'always' || (needsNoOther && isInTransaction())) return borrower(true, () => true);
-  if (Reflect.get(pool, 'connect') !== pool.constructor.prototype.connect) return undefined;
-  if (reserveUser?.isRunning) return borrower(true, () => reserveUser.isRunning);
-  const libraryAsks = request !== undefined || (isOutside && entries.some((entry) => left.includes(entry)));
-  const mayBorrow = (libraryHoldsFirst || libraryAsks) && isInTransaction() && Number(pool.options.max) > 1;
-  return mayBorrow ? borrower(false, isInTransaction) : undefined;
+  if (prefersReserve) return borrower(() => true);
+  if (hasOwnConnect(pool)) return undefined;
+  if (reserveUser?.isRunning) return borrower(() => reserveUser.isRunning);
+  const involvesLibrary = request.involvesLibrary || (isOutside && entries.some((entry) => left.includes(entry)));
+  return involvesLibrary && isInTransaction() && Number(pool.options.max) > 1 ? borrower(isInTransaction) : undefined;
 }

@@ -2,20 +2,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.js';
 import { resolvesWithin } from '../../support/timing.js';
-import { type CheckOutRequest, checkOutRequest, type ReserveUse } from './borrowers.js';
+import { borrowerOf, type ReserveUse } from './borrowers.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { startWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgPool, poolOf } from './pg-client.js';
 import { waitForPool } from './pool-progress.js';
-import { isExhausted } from './reserve-pool.js';
+import { Reserve } from './reserve-pool.js';
 import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrappers.js';
 
 interface CheckOutOptions {
   /** Runs first, and is repeated on another connection if this one proves dead. It rolls back if it fails. */
   readonly begin?: (runner: QueryRunner) => Promise<void>;
-  /** Suspends the deadline for the pool while it returns true. */
-  readonly hasOtherDeadline?: () => boolean;
+  /** While it returns true, the connection is a second one of a call, whose wait second-connections.ts handles. */
+  readonly isSecondConnection?: () => boolean;
   /** For the library's own statements: when they use the reserve. Default: the connection is for the application's code. */
   readonly reserveUse?: ReserveUse | undefined;
 }
@@ -45,24 +45,34 @@ export async function checkOut(dataSource: DataSource, options: CheckOutOptions 
   }
 }
 
-function connect(dataSource: DataSource, pool: PgPool, options: CheckOutOptions): Promise<QueryRunner> {
-  const { reserveUse, hasOtherDeadline } = options;
-  const request: CheckOutRequest = { reserveUse, hasTimedOut: false };
-  const start = (): Promise<QueryRunner> => {
-    const runner = dataSource.createQueryRunner();
-    return waitForPool(pool, {
-      request: () => runner.connect().then(() => runner),
+async function connect(dataSource: DataSource, pool: PgPool, options: CheckOutOptions): Promise<QueryRunner> {
+  const { reserveUse } = options;
+  const isSecondConnection = reserveUse ? undefined : options.isSecondConnection;
+  let hasTimedOut = false;
+  const borrower = isSecondConnection?.()
+    ? undefined
+    : borrowerOf(dataSource, pool, { reserveUse, involvesLibrary: true, hasTimedOut: () => hasTimedOut });
+  const reserve = borrower && Reserve.of(dataSource, pool);
+  // The DataSource creates it as usual, so that patches which set a role still run.
+  const runner = dataSource.createQueryRunner();
+  const driver: object = Reflect.get(runner, 'driver') ?? dataSource.driver;
+  if (borrower !== undefined) Object.assign(runner, { driver: reserve?.driverFor(driver, borrower) });
+  try {
+    await waitForPool(pool, {
+      request: () => runner.connect(),
       timeoutMs: databaseTimeoutMs(dataSource),
       // Each loan brings a statement of the library forward in the reserve's queue.
-      otherProgress: () => (reserveUse && request.reserve?.lentCount) ?? 0,
-      hasOtherDeadline: reserveUse ? undefined : hasOtherDeadline,
+      otherProgress: () => (reserveUse && reserve?.lentCount) ?? 0,
+      hasOtherDeadline: isSecondConnection,
       onTimeout: (connected) => {
-        request.hasTimedOut = true;
+        hasTimedOut = true;
         return connected.then(() => runner.release());
       },
     });
-  };
-  return isExhausted(pool) ? checkOutRequest.run(request, start) : start();
+    return runner;
+  } finally {
+    if (borrower !== undefined) Object.assign(runner, { driver });
+  }
 }
 
 function isKnownToBeIdle(runner: QueryRunner): boolean {

@@ -1,4 +1,5 @@
 import type { DataSource } from 'typeorm';
+import { ConnectionError } from '../../support/errors.js';
 import { onDestroy } from '../../support/on-destroy.js';
 import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
 import { ConnectionState } from './connection-state.js';
@@ -6,32 +7,37 @@ import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
 
 const RESERVE_SIZE = 4;
+/** How many places the loans of a rank and those below it can take. */
+const PLACES = { first: 2, further: 3, library: RESERVE_SIZE };
 /** A pool that is only busy serves a request within this time. */
 const WAIT_MS = 1000;
 /** Applications prepare and count their connections in listeners of these events. */
 const FORWARDED_EVENTS = ['connect', 'acquire', 'release', 'remove', 'error'];
 
-/** The result of the driver's `obtainMasterConnection()`. Releasing it with an error closes it. */
+/** Releasing it with an error closes it. */
 export type Connection = [client: PgClient, release: (error?: unknown) => void];
 
 /** Code that waits for the full pool, and may use the reserve. */
 export interface Borrower {
   /** Identifies the transactions around it. */
   readonly transactions: readonly object[];
-  /** It asks the reserve without waiting for the pool first. */
-  readonly asksAtOnce: boolean;
-  /** It needs no further connection before it returns this one. */
-  readonly needsNoOther: boolean;
+  /** It is a statement of the library, which needs no other connection before it returns this one. */
+  readonly isLibrary: boolean;
+  /** It asks the reserve first, and the pool second. */
+  readonly prefersReserve: boolean;
   /** False once no transaction can be waiting for it. */
   isAwaited(): boolean;
 }
 
 interface Loan {
   readonly borrower: Borrower;
-  readonly mayTakeLast: boolean;
+  /** `further` if its transaction has borrowed already. */
+  readonly rank: keyof typeof PLACES;
   /** Set once it is lent. */
   client?: PgClient;
 }
+
+type ConnectCallback = (error: unknown, client?: PgClient, release?: Connection[1]) => void;
 
 interface OwnPool extends PgPool {
   end(): Promise<void>;
@@ -45,6 +51,11 @@ export function isExhausted(pool: PgPool): boolean {
   return pool.totalCount - pool.idleCount + pool.waitingCount >= Number(pool.options.max);
 }
 
+/** True if the application has wrapped `connect` of its pool, as it may to set a role or a tenant. */
+export function hasOwnConnect(pool: PgPool): boolean {
+  return Reflect.get(pool, 'connect') !== pool.constructor.prototype.connect;
+}
+
 /** True if an event of the application's pool is about a connection of its reserve. */
 export function isForwarded(client: PgClient): boolean {
   return reserveClients.has(client);
@@ -54,12 +65,13 @@ export function isForwarded(client: PgClient): boolean {
  * A few connections beside the application's pool, with the same options. If transactions hold the whole pool and each
  * waits for a second connection, none of them would ever free one. The reserve lets them finish.
  *
- * A borrower stays in the pool's queue, and takes whichever connection comes first. Its loan has these states:
+ * A borrower asks one of the two, after a second also the other, and takes whichever connection comes first. Its loan has
+ * these states:
  *
- *   waiting     For one second, only the pool is asked. Once a borrower has waited that long, later ones skip this state
- *               until the pool's queue is empty, so that a blocked pool does not cost a second for each statement.
- *   queued      It waits for one of the four places. The last place is kept for a transaction that has borrowed already,
- *               and for the library's statements. Otherwise borrowers that need a third connection would block each other.
+ *   waiting     Only the pool is asked. Once a borrower has waited for a second, later ones skip this state until the
+ *               pool's queue is empty, so that a blocked pool does not cost a second for each statement.
+ *   queued      It waits for one of the four places. One is kept for a transaction that has borrowed already, or borrowers
+ *               that need a third connection would block each other. Another is kept for the library's statements.
  *   connecting  It has a place. The connection counts only when it has answered a statement, because PgBouncer accepts a
  *               login for which it has no session. After a failure, the loan pauses and is queued again.
  *   lent        The place is freed when the connection is released. An idle connection closes after ten seconds.
@@ -85,38 +97,56 @@ export class Reserve {
     pool.on('acquire', (client: PgClient) => {
       if (!isForwarded(client) && pool.waitingCount === 0) this.isPoolBlocked = false;
     });
-    // An application can also call `release()` of the client itself.
     pool.on('release', (_error: unknown, client: PgClient) => {
       for (const loan of this.places) if (loan.client === client) this.end(loan);
     });
   }
 
   /**
-   * Settles as `pooled` does, unless the reserve has a connection first. The one that comes second is released.
-   *
-   * @param obtain requests a connection from the given pool.
+   * Derives a driver whose pool also asks the reserve. The application's wrappers of the driver and of its runners then
+   * see one connection, and never the one that came second, on which nothing would undo their settings.
    */
-  race(
-    pooled: Promise<Connection>,
-    borrower: Borrower,
-    obtain: (pool: PgPool) => Promise<Connection>,
-  ): Promise<Connection> {
+  driverFor<Driver extends object>(driver: Driver, borrower: Borrower): Driver {
+    const connect = (callback?: ConnectCallback): Promise<PgClient> | undefined => {
+      const connection = this.race(borrower);
+      if (callback === undefined) return connection.then(([client]) => client);
+      connection.then(([client, release]) => callback(undefined, client, release), callback);
+      return undefined;
+    };
+    return Object.create(driver, { master: { value: Object.create(this.pool, { connect: { value: connect } }) } });
+  }
+
+  private race(borrower: Borrower): Promise<Connection> {
     const settled = new AbortController();
-    const loan = { borrower, mayTakeLast: borrower.needsNoOther || this.hasLentTo(borrower) };
+    const rank = borrower.isLibrary ? 'library' : this.hasLentTo(borrower) ? 'further' : 'first';
     return new Promise<Connection>((resolve, reject) => {
-      const offer = (connection: Connection | undefined): void => {
+      const offer = (connection: Connection | undefined, closesIfLate = false): void => {
         if (connection === undefined) return;
         const [, release] = connection;
-        if (settled.signal.aborted) release();
-        else resolve(connection);
+        if (!settled.signal.aborted) resolve(connection);
+        else release(closesIfLate ? new ConnectionError('the connection was prepared, but not used') : undefined);
         settled.abort();
       };
-      pooled.then(offer).catch((error: unknown) => {
+      const fail = (error: unknown): void => {
         settled.abort();
         reject(error);
-      });
-      this.borrow(loan, obtain, settled.signal).then(offer).catch(reject);
+      };
+      let hasAskedPool = false;
+      const askPool = (): void => {
+        if (hasAskedPool || settled.signal.aborted) return;
+        hasAskedPool = true;
+        connectTo(this.pool).then((connection) => offer(connection, hasOwnConnect(this.pool)), fail);
+      };
+      if (borrower.prefersReserve) void waitFor(this.waitMs, settled.signal).then(askPool);
+      else askPool();
+      this.borrow({ borrower, rank }, askPool, settled.signal).then(offer, fail);
     });
+  }
+
+  /** A short deadline must leave time for the second request. */
+  private get waitMs(): number {
+    const poolLimitMs = Number(this.pool.options.connectionTimeoutMillis) || Number.POSITIVE_INFINITY;
+    return Math.min(WAIT_MS, databaseTimeoutMs(this.dataSource) / 2, poolLimitMs / 2);
   }
 
   private hasLentTo({ transactions }: Borrower): boolean {
@@ -126,23 +156,19 @@ export class Reserve {
   }
 
   /** Undefined if the connection is no longer needed. */
-  private async borrow(
-    loan: Loan,
-    obtain: (pool: PgPool) => Promise<Connection>,
-    signal: AbortSignal,
-  ): Promise<Connection | undefined> {
+  private async borrow(loan: Loan, onRefused: () => void, signal: AbortSignal): Promise<Connection | undefined> {
     const isNeeded = (): boolean => !signal.aborted && !this.pool.ending && loan.borrower.isAwaited();
-    if (!loan.borrower.asksAtOnce && !this.isPoolBlocked) {
-      // A short `databaseTimeoutMs` must leave time for the loan.
-      await waitFor(Math.min(WAIT_MS, databaseTimeoutMs(this.dataSource) / 2), signal);
+    if (!loan.borrower.prefersReserve && !this.isPoolBlocked) {
+      await waitFor(this.waitMs, signal);
       this.isPoolBlocked ||= isNeeded();
     }
     while (isNeeded()) {
       await untilAborted(this.takePlace(loan), signal, () => undefined);
       // The server may refuse a further connection, while the pool can still free one.
-      const connection = isNeeded() ? await connectAndTest(obtain, this.own, signal).catch(() => undefined) : undefined;
+      const connection = isNeeded() ? await connectAndTest(this.own, signal).catch(() => undefined) : undefined;
       if (connection !== undefined && !this.pool.ending) return this.lend(loan, connection);
       connection?.[1]();
+      onRefused();
       // Keep the place during the pause, so that many borrowers do not flood the server with logins.
       if (isNeeded()) await waitFor(WAIT_MS, signal);
       this.end(loan);
@@ -150,14 +176,10 @@ export class Reserve {
     return undefined;
   }
 
-  private lend(loan: Loan, [client, release]: Connection): Connection {
-    loan.client = client;
+  private lend(loan: Loan, connection: Connection): Connection {
+    [loan.client] = connection;
     this.lentCount += 1;
-    const releaseAndEnd = (error?: unknown): void => {
-      release(error);
-      this.end(loan);
-    };
-    return [client, releaseAndEnd];
+    return connection;
   }
 
   private takePlace(loan: Loan): Promise<void> {
@@ -175,12 +197,16 @@ export class Reserve {
   private admit(): void {
     for (const [loan, start] of this.queue) {
       if (this.places.size === RESERVE_SIZE) return;
-      const ordinary = [...this.places].filter(({ mayTakeLast }) => !mayTakeLast);
-      if (!loan.mayTakeLast && ordinary.length === RESERVE_SIZE - 1) continue;
+      if (!this.hasPlaceFor(loan)) continue;
       this.queue.delete(loan);
       this.places.add(loan);
       start();
     }
+  }
+
+  private hasPlaceFor({ rank }: Loan): boolean {
+    const limits = Object.values(PLACES).filter((limit) => limit >= PLACES[rank]);
+    return limits.every((limit) => [...this.places].filter((loan) => PLACES[loan.rank] <= limit).length < limit);
   }
 }
 
@@ -204,13 +230,18 @@ function openBeside(dataSource: DataSource, pool: PgPool): OwnPool {
   return own;
 }
 
+function connectTo(pool: PgPool): Promise<Connection> {
+  const { connect } = pool as PgPool & { connect(callback: ConnectCallback): void }; // as TypeORM calls it
+  return new Promise((resolve, reject) => {
+    connect.call(pool, (error, client, release) =>
+      error || !client || !release ? reject(error) : resolve([client, release]),
+    );
+  });
+}
+
 /** Resolves when the connection has answered. Once `signal` has aborted, it is closed unless it answers soon. */
-async function connectAndTest(
-  obtain: (pool: PgPool) => Promise<Connection>,
-  pool: PgPool,
-  signal: AbortSignal,
-): Promise<Connection> {
-  const connection = await obtain(pool);
+async function connectAndTest(pool: PgPool, signal: AbortSignal): Promise<Connection> {
+  const connection = await connectTo(pool);
   const [client, release] = connection;
   try {
     const answer = Promise.resolve(client.query('select 1'));

@@ -1,4 +1,4 @@
-import type { DataSource, QueryRunner } from 'typeorm';
+import type { DataSource, Driver, QueryRunner } from 'typeorm';
 import { type Around, wrapMethod } from '../../support/wrap-method.js';
 import { ambient, currentContext, enclosingEntries } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
@@ -6,12 +6,12 @@ import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
 import { unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { noteStatement } from '../watch/watched-calls.js';
-import { borrowerOf, checkOutRequest } from './borrowers.js';
+import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
 import { clientOf, dataSourceOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
 import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
-import { type Connection, isExhausted, Reserve } from './reserve-pool.js';
+import { type Connection, Reserve } from './reserve-pool.js';
 
 const QUERY_CANCELED = '57014';
 
@@ -34,14 +34,11 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
   };
   return [
     hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
-      const from = (self: object): ConnectionRequest => obtain.apply(self as typeof driver, args) as ConnectionRequest; // as PostgresDriver declares it
+      const from = (self: Driver): ConnectionRequest => obtain.apply(self, args) as ConnectionRequest; // as PostgresDriver declares it
       const pool = ambient.getStore() && poolOf(dataSource);
       // A copy of the driver may have a pool of its own.
-      if (pool === undefined || Reflect.get(driver, 'master') !== pool) return from(driver);
-      // A wrapper of this method also prepares a connection of the reserve.
-      return requestConnection(dataSource, pool, (master) =>
-        from(master === pool ? driver : Object.create(driver, { master: { value: master } })),
-      );
+      const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool;
+      return isOfPool ? requestConnection(dataSource, pool, driver, from) : from(driver);
     }),
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
@@ -59,21 +56,16 @@ export function holdsConnection(dataSource: DataSource): boolean {
 function requestConnection(
   dataSource: DataSource,
   pool: PgPool,
-  obtain: (pool: PgPool) => ConnectionRequest,
+  driver: Driver,
+  obtainFrom: (driver: Driver) => ConnectionRequest,
 ): ConnectionRequest {
   const holders = holdersBeside(dataSource, undefined);
-  const checkOut = checkOutRequest.getStore();
-  const borrower = isExhausted(pool) && borrowerOf(dataSource, pool, { libraryHoldsFirst: holders.length > 0 });
-  const start = (): ConnectionRequest => {
-    if (!borrower) return obtain(pool);
-    const reserve = Reserve.of(dataSource, pool);
-    if (checkOut !== undefined) checkOut.reserve = reserve;
-    return reserve.race(obtain(pool), borrower, obtain);
-  };
-  // The library's own statements have the deadline of checkOut().
-  if (holders.length > 0 && !checkOut?.reserveUse) return limitPoolWait(dataSource, pool, holders, start());
-  if (checkOut !== undefined || !currentContext().reserveUser?.isRunning) return start();
-  return waitForPool(pool, { request: start, timeoutMs: stallLimitMs(dataSource), onTimeout: releaseOnArrival });
+  const borrower = borrowerOf(dataSource, pool, { involvesLibrary: holders.length > 0 });
+  const request = (): ConnectionRequest =>
+    obtainFrom(borrower === undefined ? driver : Reserve.of(dataSource, pool).driverFor(driver, borrower));
+  if (holders.length > 0) return limitPoolWait(dataSource, pool, holders, request());
+  if (!currentContext().reserveUser?.isRunning) return request();
+  return waitForPool(pool, { request, timeoutMs: stallLimitMs(dataSource), onTimeout: releaseOnArrival });
 }
 
 function releaseOnArrival(request: ConnectionRequest): Promise<void> {

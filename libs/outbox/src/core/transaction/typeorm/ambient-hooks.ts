@@ -12,7 +12,7 @@ import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { committedError, rolledBackError } from '../transaction-errors.js';
-import { noteRunnerInUse, noteSaved, noteWrite } from '../watch/watched-calls.js';
+import { noteSaved, noteWrite } from '../watch/watched-calls.js';
 import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
 import { queryCacheHooks } from './query-cache-hooks.js';
@@ -136,10 +136,7 @@ function withoutAmbientRunner(method: Method<Manager>, manager: Manager, args: u
 
 function asOperation(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const scope = scopeOf(manager);
-  if (scope === undefined) {
-    noteRunnerInUse(manager[OWN_RUNNER]);
-    return method.apply(manager, args);
-  }
+  if (scope === undefined) return method.apply(manager, args);
   noteSaved(scope, args);
   const options = args.length < 2 ? {} : Object(args.at(-1));
   const isOnOwnRunner = manager[OWN_RUNNER] !== undefined;
@@ -234,10 +231,7 @@ function writingBuilderPrototypes(dataSource: DataSource): WritingBuilder[] {
 function executeInScope(execute: Method<WritingBuilder>, builder: WritingBuilder, args: unknown[]): unknown {
   if (currentScopes().length > 0) noteWriteElsewhere(builder);
   const scope = builder.queryRunner && scopeOn(builder.queryRunner);
-  if (!scope) {
-    noteRunnerInUse(builder.queryRunner);
-    return execute.apply(builder, args);
-  }
+  if (!scope) return execute.apply(builder, args);
   const work = (): Promise<unknown> => Promise.resolve(execute.apply(builder, args));
   const isAtomic = builder.expressionMap.useTransaction && ambientScope(scope.dataSource) !== undefined;
   return scope.admit('operation', {
