@@ -129,7 +129,7 @@ describe('a write beside the transaction', () => {
     await Promise.all([place(), place()]);
     await place();
     expect(warnings()).toEqual([
-      'Orders.place() wrote to orders in the transaction of another query runner. This write and OrderNoted do not commit together. Remove @EmitsEvent, and emit with the manager of that transaction before it commits: await outbox.emit(queryRunner.manager, createEvent(OrderNoted, { … })). If the write is meant to be independent, run it in outsideTransaction(() => …).',
+      'Orders.place() wrote to orders in the transaction of another query runner. This write and OrderNoted do not commit together. Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … }). If the write is meant to be independent, run it in outsideTransaction(() => …).',
     ]);
     expect(await dataSource.manager.count(Order)).toBe(3);
   });

@@ -157,13 +157,20 @@ const saveAndEmit = (app: App) => (manager: EntityManager) =>
 const CASES: Record<string, Case> = {
   'a method whose only write is in the transaction of its query runner': {
     mistake: (app) => app.place(() => app.inRunnerTransaction(save)),
-    advice: /Remove @EmitsEvent, and emit with the manager of that transaction/,
-    followed: (app) => app.inRunnerTransaction(saveAndEmit(app)),
+    advice: REPLACE,
+    followed: (app) => app.place(() => joined(app)),
   },
   'a callback whose only write is in the transaction of its query runner': {
     mistake: (app) => app.outbox.transaction(() => app.inRunnerTransaction(save).then(app.emit)),
-    advice: /Remove outbox\.transaction\(\), and emit with the manager of that transaction/,
-    followed: (app) => app.inRunnerTransaction(saveAndEmit(app)),
+    advice: REPLACE,
+    followed: (app) => app.outbox.transaction(() => joined(app).then(app.emit)),
+  },
+  "a method with a query runner that has joined its caller's transaction": {
+    mistake: (app) =>
+      app.dataSource.transaction((manager) => save(manager).then(() => app.place(() => app.inRunnerTransaction(save)))),
+    advice: REPLACE,
+    followed: (app) => app.dataSource.transaction((manager) => save(manager).then(() => app.place(() => joined(app)))),
+    orders: 2,
   },
   'a method that saves through a repository, and calls a service with a query runner': {
     mistake: (app) => app.place(() => app.saveAmbient().then(() => app.inRunnerTransaction(save))),
@@ -171,28 +178,8 @@ const CASES: Record<string, Case> = {
     followed: (app) => app.place(() => app.saveAmbient().then(() => joined(app))),
     orders: 2,
   },
-  'a method that throws after its query runner, before it could save through a repository': {
-    mistake: (app) => app.place(() => app.inRunnerTransaction(save).then(fail)).catch(String),
-    advice: REPLACE,
-    followed: (app) => app.place(() => joined(app).then(app.saveAmbient)),
-    orders: 2,
-  },
-  'a method with two query runners': {
-    mistake: (app) => app.place(() => app.inRunnerTransaction(save).then(() => app.inRunnerTransaction(save))),
-    advice: REPLACE,
-    followed: (app) => app.place(() => joined(app).then(() => joined(app))),
-    orders: 2,
-  },
   'a method that calls save() on a query runner without a transaction': {
     mistake: (app) => app.place(() => app.onRunner(({ manager }) => save(manager))),
-    advice: /on another query runner.*Replace the query runner/,
-    followed: (app) => app.place(() => joined(app)),
-  },
-  'a method whose query runner also writes after its commit': {
-    mistake: (app) =>
-      app.place(() =>
-        app.onRunner(({ manager }) => manager.transaction(save).then(() => manager.query('delete from orders'))),
-      ),
     advice: REPLACE,
     followed: (app) => app.place(() => joined(app)),
   },
@@ -232,6 +219,18 @@ const CASES: Record<string, Case> = {
       app.dataSource.transaction((manager) => save(manager).then(() => app.outbox.transaction(app.emit))),
     advice: /emitted OrderNoted in a transaction of its own.*await outbox\.emit\(manager, /,
     followed: (app) => app.dataSource.transaction(saveAndEmit(app)),
+  },
+  "a helper that writes with its caller's manager, but emits in outbox.transaction()": {
+    mistake: (app) =>
+      app.dataSource.transaction((manager) => app.outbox.transaction(() => save(manager).then(app.emit))),
+    advice: /emitted OrderNoted in a transaction of its own/,
+    followed: (app) => app.dataSource.transaction(saveAndEmit(app)),
+  },
+  'a helper that does not await the decorated method in its outbox.transaction()': {
+    mistake: (app) =>
+      app.dataSource.transaction(() => app.outbox.transaction(async () => void app.place(app.saveAmbient))),
+    advice: /emitted OrderNoted in a transaction of its own/,
+    followed: (app) => app.dataSource.transaction((manager) => app.place(app.saveAmbient, manager)),
   },
   'a decorated method inside dataSource.transaction(), with currentManager': {
     currentManager: hostManager,

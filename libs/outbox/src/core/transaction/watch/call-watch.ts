@@ -35,13 +35,11 @@ export class CallWatch {
   private emittingRunners: WeakSet<object> | undefined;
   /** The runners whose transaction has begun during the call. */
   private startedRunners: WeakSet<object> | undefined;
-  /** The runners that have written without a transaction of the application. `save()` opens one for itself. */
-  private runnersWithoutTransaction: WeakSet<object> | undefined;
   private saved: WeakSet<object> | undefined;
   /** The class of the first event of the call. */
   private event: string | undefined;
   private readonly earlierWrites: number;
-  isOver = false;
+  private outcome: 'returned' | 'threw' | undefined;
 
   /** @param isBesideCaller the call has opened its own transaction, although its caller has one. */
   constructor(
@@ -50,6 +48,10 @@ export class CallWatch {
     private readonly isBesideCaller: boolean,
   ) {
     this.earlierWrites = transaction.applicationWrites;
+  }
+
+  get isOver(): boolean {
+    return this.outcome !== undefined;
   }
 
   noteWrite(source: DataSource, runner: QueryRunner | undefined, table: string): void {
@@ -63,10 +65,6 @@ export class CallWatch {
     this.startedRunners = (this.startedRunners ?? new WeakSet()).add(runner);
   }
 
-  noteWithoutTransaction(runner: QueryRunner): void {
-    this.runnersWithoutTransaction = (this.runnersWithoutTransaction ?? new WeakSet()).add(runner);
-  }
-
   noteRollback(runner: QueryRunner): void {
     this.separateWrites?.delete(runner);
   }
@@ -75,6 +73,8 @@ export class CallWatch {
   noteEvent(event: string, runner = this.transaction.runner): void {
     if (runner === this.transaction.runner) this.event ??= event;
     else this.emittingRunners = (this.emittingRunners ?? new WeakSet()).add(runner);
+    // Work that was not awaited can emit after the call has returned.
+    this.checkTransaction();
   }
 
   /** `save()` returns the plain object that it was given, which cannot be recognized by its class. */
@@ -98,20 +98,27 @@ export class CallWatch {
 
   /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */
   end(outcome: 'returned' | 'threw', enclosing: CallWatch | undefined): void {
-    this.isOver = true;
-    if (this.separateWrites !== undefined) this.checkWrites(this.separateWrites, outcome, enclosing);
-    if (this.isBesideCaller && outcome === 'returned' && this.event !== undefined) {
-      const { call, event } = this;
-      this.report(`separate ${call.name} ${event} ${call.callback}`, separateTransactionWarning(call, event));
-    }
+    this.outcome = outcome;
+    if (this.separateWrites !== undefined) this.checkWrites(this.separateWrites, enclosing);
+    this.checkTransaction();
+  }
+
+  /** The event that the call has stored in its own transaction, although its caller has one. */
+  private get separateEvent(): string | undefined {
+    return this.isBesideCaller && this.outcome === 'returned' ? this.event : undefined;
+  }
+
+  private checkTransaction(): void {
+    const { call, separateEvent: event } = this;
+    if (event === undefined) return;
+    this.report(`separate ${call.name} ${event} ${call.callback}`, separateTransactionWarning(call, event));
   }
 
   private checkWrites(
     writes: ReadonlyMap<QueryRunner | DataSource, SeparateWrite>,
-    outcome: 'returned' | 'threw',
     enclosing: CallWatch | undefined,
   ): void {
-    const { call, event } = this;
+    const { call, event, outcome } = this;
     const unpaired = [...writes].filter(([key]) => !this.emittingRunners?.has(key));
     this.separateWrites = undefined;
     if (call.kind === 'transaction' && event === undefined) {
@@ -120,20 +127,22 @@ export class CallWatch {
       return;
     }
     // A call that has thrown may have been about to write in its own transaction.
-    const hasNoOwnWrite = outcome === 'returned' && this.transaction.applicationWrites === this.earlierWrites;
-    const isOnlyElsewhere = call.kind !== 'handler' && event !== undefined && hasNoOwnWrite;
+    const isOnlyElsewhere =
+      call.kind !== 'handler' &&
+      outcome === 'returned' &&
+      event !== undefined &&
+      this.transaction.applicationWrites === this.earlierWrites;
     const found = unpaired.find(([, { through }]) => through !== 'other DataSource' || isOnlyElsewhere);
     if (found === undefined) return;
-    const [runner, { table, through }] = found;
-    const hasNoTransaction = through === 'transaction' && this.runnersWithoutTransaction?.has(runner);
-    const write = { table, through: hasNoTransaction ? 'connection' : through } as const;
-    const seen = {
-      emitted: event,
-      isOfCaller: !this.startedRunners?.has(runner),
-      isOnlyWriter: hasNoOwnWrite && writes.size === 1,
-    };
+    const [runner, write] = found;
+    const isOfCaller = write.through === 'transaction' && !this.startedRunners?.has(runner);
+    // That mistake has a warning of its own.
+    if (isOfCaller && this.separateEvent !== undefined) return;
     const key = call.method ?? (call.callback ? `${event} ${call.callback}` : call.name);
-    this.report(key, separateWriteWarning(call, write, seen));
+    this.report(
+      key,
+      separateWriteWarning(call, event, isOfCaller ? { ...write, through: "caller's transaction" } : write),
+    );
   }
 
   private routeOf(source: DataSource, runner: QueryRunner | undefined): SeparateWrite['through'] {

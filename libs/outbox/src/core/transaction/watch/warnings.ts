@@ -16,40 +16,29 @@ export interface WatchedCall {
 /** A write that does not belong to the transaction of the call that made it. */
 export interface SeparateWrite {
   readonly table: string;
-  /** A connection of the call's DataSource with or without a transaction, a copy with its own driver, or another one. */
-  readonly through: 'transaction' | 'connection' | 'copy' | 'other DataSource';
-}
-
-/** What else a call was seen to do, which decides the advice that is safe. */
-export interface Circumstances {
-  /** The class of its first event. */
-  readonly emitted: string | undefined;
-  /** The write's transaction was open before the call began. */
-  readonly isOfCaller: boolean;
-  /** The call has returned, and has written on no other connection, not even its own. */
-  readonly isOnlyWriter: boolean;
+  /**
+   * A connection of the call's DataSource: in a transaction that began during the call, in an earlier one, or in none.
+   * Otherwise a copy with its own driver, or another DataSource.
+   */
+  readonly through: 'transaction' | "caller's transaction" | 'connection' | 'copy' | 'other DataSource';
 }
 
 const ROUTES: Readonly<Record<SeparateWrite['through'], string>> = {
   transaction: 'in the transaction of another query runner',
+  "caller's transaction": "in its caller's transaction, which it has not joined",
   connection: 'on another query runner',
   copy: 'through a copy of the DataSource that has its own driver',
   'other DataSource': "in another DataSource, and nothing in the outbox's",
 };
 
-export function separateWriteWarning(call: WatchedCall, write: SeparateWrite, seen: Circumstances): string {
-  const event = call.event ?? seen.emitted;
+export function separateWriteWarning(call: WatchedCall, emitted: string | undefined, write: SeparateWrite): string {
+  const event = call.event ?? emitted;
   const harm =
     call.kind === 'handler' ? 'A retry can repeat this write' : `This write and ${event} do not commit together`;
-  return `${call.name} wrote to ${write.table} ${ROUTES[write.through]}. ${harm}. ${adviceOn(write, call, event, seen)}. If the write is meant to be independent, run it in outsideTransaction(() => …).`;
+  return `${call.name} wrote to ${write.table} ${ROUTES[write.through]}. ${harm}. ${adviceOn(write, call, event)}. If the write is meant to be independent, run it in outsideTransaction(() => …).`;
 }
 
-function adviceOn(
-  { through }: SeparateWrite,
-  { kind }: WatchedCall,
-  event: string | undefined,
-  seen: Circumstances,
-): string {
+function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: string | undefined): string {
   if (through === 'copy') {
     return "Set the tenant in the transaction, and use the original DataSource: await dataSource.query('select set_config($1, $2, true)', [setting, tenant])";
   }
@@ -57,13 +46,8 @@ function adviceOn(
     const use = kind === 'method' ? `@EmitsEvent(${event}, map, { dataSource: token })` : '@InjectOutbox(token)';
     return `Give that DataSource an outbox with OutboxModule.forRoot({ dataSource: token, … }), and use it: ${use}`;
   }
-  if (through === 'transaction' && kind !== 'handler') {
-    if (seen.isOfCaller) return adviceToJoin(kind, event);
-    // Any other write would be left without its event.
-    if (seen.isOnlyWriter) {
-      return `Remove ${kind === 'method' ? '@EmitsEvent' : 'outbox.transaction()'}, and emit with the manager of that transaction before it commits: await outbox.emit(queryRunner.manager, createEvent(${event}, { … }))`;
-    }
-  }
+  if (through === "caller's transaction" && kind !== 'handler') return adviceToJoin(kind, event);
+  // Moving the event to the runner would separate it from the writes of repositories, in another branch or in a caller.
   return 'Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … })';
 }
 

@@ -35,20 +35,12 @@ function isBesideCaller({ parent, transaction, dataSource }: Scope): boolean {
 /** Notes a statement on a runner of the DataSource that does not belong to a call. */
 export function noteStatement(source: DataSource, runner: QueryRunner, sql: string): void {
   const table = tableWrittenBy(sql);
-  if (table !== undefined) {
-    noteRunnerInUse(runner);
-    noteWrite(source, runner, table);
-  } else if (sql === 'START TRANSACTION') {
+  if (table !== undefined) noteWrite(source, runner, table);
+  else if (sql === 'START TRANSACTION') {
     for (const watch of enclosingWatches()) watch.noteStart(runner);
   } else if (commandsIn(sql).some(({ kind }) => kind === 'rollback')) {
     for (const scope of currentScopes()) watchOf(scope)?.noteRollback(runner);
   }
-}
-
-/** Call it before a runner that does not belong to a call writes, or opens a transaction only for one operation. */
-export function noteRunnerInUse(runner: QueryRunner | undefined): void {
-  if (runner === undefined || runner.isTransactionActive) return;
-  for (const watch of enclosingWatches()) watch.noteWithoutTransaction(runner);
 }
 
 export function noteWrite(source: DataSource, runner: QueryRunner | undefined, table: string): void {
