@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { BadRequestException } from '@nestjs/common';
 import { Transform } from 'class-transformer';
 import {
+  afterCommit,
   DestinationUnavailableError,
   type EventClass,
   EventLogService,
@@ -10,6 +11,7 @@ import {
   type OnOutboxEventOptions,
   OutboxEvent,
   OutboxService,
+  outsideTransaction,
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
@@ -89,10 +91,17 @@ describe('the errors of a listener', () => {
     expect(logged('listener failed')).toHaveLength(4);
   });
 
-  it('leave a line for a second bug if the text of the first keeps changing', async () => {
-    await failWith([...often(12, (index) => new Error(`no mailbox ${letter(index)}@example.com`)), secondBug]);
-    expect(logged('listener failed')).toHaveLength(6);
-    expect(logged('listener failed').at(-1)).toContain('zip is undefined');
+  it.each<[string, (name: string) => string]>([
+    ['an address', (name) => `550 <${name}@example.com> is unknown`],
+    ['a quoted value', (name) => `invalid input syntax for type uuid: "${name}"`],
+  ])('leave a line for another error of the same place if %s keeps changing', async (_, textOf) => {
+    await failWith(often(12, (index) => new Error(index < 11 ? textOf(letter(index)) : 'the key has expired')));
+    expect(logged('listener failed').slice(3)).toEqual([expect.stringContaining('the key has expired')]);
+  });
+
+  it('leave a line for an error of another place if any word keeps changing', async () => {
+    await failWith([...often(12, (index) => new Error(`no mailbox for ${letter(index)}`)), secondBug]);
+    expect(logged('listener failed').slice(7)).toEqual([expect.stringContaining('zip is undefined')]);
   });
 
   it('have at most ten lines a minute', async () => {
@@ -133,6 +142,20 @@ describe('the errors of a listener', () => {
       'Error: (no message) (status 429; slow down)',
     ],
     ['a Response', new Response('secret', { status: 502 }), 'Error: (no message) (status 502)'],
+    ['an error with a list as its body', Object.assign(new Error('failed'), { body: ['secret'] }), 'Error: failed'],
+    [
+      'a response with a body',
+      Object.assign(new Error('failed'), { response: { body: { message: 'no such user', ...credentials } } }),
+      'Error: failed (no such user)',
+    ],
+    [
+      'a cause behind long details',
+      new BadRequestException(['x'.repeat(2000)], { cause: new Error('root') }),
+      `BadRequestException: Bad Request Exception: caused by Error: root (status 400; ${'x'.repeat(1000)}`.slice(
+        0,
+        1000,
+      ),
+    ],
     ['a list', ['first', 'second'], 'Error: (no message) (first; second)'],
     [
       'a cause',
@@ -154,7 +177,8 @@ describe('the errors of a listener', () => {
       street = 'Baker Street';
     }
     const listener = recordingListener('mail', {}, UserMoved);
-    listener.work = () => Promise.reject(new BadRequestException(['Baker Street is unknown']));
+    const refuse = () => Promise.reject(new BadRequestException(['Baker Street is unknown']));
+    listener.work = () => outsideTransaction(() => afterCommit(refuse)).then(refuse);
     const app = await start({ outbox: automatic(), providers: [listener.provider] });
     await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(new UserMoved()));
     await drain(app);

@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import { ScheduleModule } from '@nestjs/schedule';
 import type { TestingModule } from '@nestjs/testing';
 import {
@@ -233,8 +234,9 @@ describe('there is no warning', () => {
     const denied = vi
       .spyOn(LogScanClient.prototype, 'query')
       .mockImplementation(() => query('set local role pg_monitor; select from outbox_event'));
+    const debug = vi.spyOn(Logger.prototype, 'debug');
     logs.length = 0;
-    expect([await check(), logs]).toEqual([[], []]);
+    expect([await check(), logs, debug.mock.calls]).toEqual([[], [], []]);
     expect(denied.mock.settledResults).toMatchObject([{ type: 'rejected', value: { code: '42501' } }]);
     denied.mockRestore();
     expect(await check()).toHaveLength(1);

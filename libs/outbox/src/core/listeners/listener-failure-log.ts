@@ -3,20 +3,25 @@ import { Logger } from '@nestjs/common';
 import { withoutVariables } from '../database/failure-cause.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
-import { describeError, logLine } from '../support/log-text.js';
+import { describeErrorInDetail, logLine } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
 
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
 const MINUTE_MS = 60_000;
 const LINES_PER_MINUTE = 10;
-/** One error can have many texts, as with an address in it. They must leave lines for the errors of other places. */
-const LINES_PER_PLACE = 5;
+/** One error can have many texts, as with a name in it. They must leave lines for other errors, also of the same place. */
+const LINES_PER_PLACE = 7;
+const LINES_PER_SHAPE = 3;
+const QUOTES_AND_ADDRESSES = /"[^"]*"|'[^']*'|\S*[@/]\S*/g;
 
 interface Line {
   readonly atMs: number;
   /** The first frame of the stack. */
   readonly place: string | undefined;
+  /** The text without its ids. */
   readonly pattern: string;
+  /** The pattern without whatever else may be a value. */
+  readonly shape: string;
 }
 
 interface FailedCall {
@@ -36,10 +41,11 @@ export class ListenerFailureLog {
 
   report(phrase: string, { handler, event, attempt, error }: FailedCall, mask: (text: string) => string): void {
     if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
-    const text = mask(describeError(error));
+    const text = mask(describeErrorInDetail(error));
     const stack = stackOf(error);
     const place = stack?.match(/^ +at .*/m)?.[0];
-    if (!this.admit({ atMs: monotonicMs(), place, pattern: `${phrase} ${withoutVariables(text)}` })) {
+    const pattern = `${phrase} ${withoutVariables(text)}`;
+    if (!this.admit({ atMs: monotonicMs(), place, pattern, shape: pattern.replace(QUOTES_AND_ADDRESSES, '*') })) {
       this.suppressed += 1;
       return;
     }
@@ -61,8 +67,10 @@ export class ListenerFailureLog {
   private admit(line: Line): boolean {
     const recent = this.lines.filter(({ atMs }) => line.atMs - atMs < MINUTE_MS);
     const ofPlace = recent.filter(({ place }) => place === line.place);
-    const isRepeated = ofPlace.some(({ pattern }) => pattern === line.pattern);
-    if (isRepeated || ofPlace.length >= LINES_PER_PLACE || recent.length >= LINES_PER_MINUTE) return false;
+    const ofShape = ofPlace.filter(({ shape }) => shape === line.shape);
+    const isFull =
+      recent.length >= LINES_PER_MINUTE || ofPlace.length >= LINES_PER_PLACE || ofShape.length >= LINES_PER_SHAPE;
+    if (isFull || ofShape.some(({ pattern }) => pattern === line.pattern)) return false;
     this.lines = [...recent, line];
     return true;
   }

@@ -26,13 +26,28 @@ const MAX_DETAIL_DEPTH = 3;
  * (PostgreSQL refuses it with 22021), no lone surrogates, at most three causes deep. Never throws itself.
  */
 export function describeError(thrown: unknown): string {
-  const parts: string[] = [];
-  let current = thrown;
-  for (let depth = 0; depth < MAX_CAUSES && (depth === 0 || current !== undefined); depth += 1) {
-    parts.push(describeOne(current));
-    current = readProperty(current, 'cause');
+  return storableText(causesOf(thrown).map(describeOne).join(': caused by '));
+}
+
+/**
+ * Like `describeError`, followed by the statuses, codes and messages that the text lacks, such as those of an HttpException.
+ * They can quote the payload, so the caller must mask the result.
+ */
+export function describeErrorInDetail(thrown: unknown): string {
+  const text = describeError(thrown);
+  const isNew = (detail: string): boolean =>
+    !text.includes(detail) && !text.includes(`[${detail.replace(/^(status|code) /, '')}]`);
+  const details = [...new Set(causesOf(thrown).flatMap(detailsOf))].filter(isNew).slice(0, MAX_DETAILS);
+  return details.length === 0 ? text : storableText(`${text} (${details.join('; ')})`);
+}
+
+function causesOf(thrown: unknown): unknown[] {
+  const causes = [thrown];
+  for (let cause = readProperty(thrown, 'cause'); cause !== undefined && causes.length < MAX_CAUSES; ) {
+    causes.push(cause);
+    cause = readProperty(cause, 'cause');
   }
-  return storableText(parts.join(': caused by '));
+  return causes;
 }
 
 /** Makes any text storable: cut to 1,000 characters, NUL and lone surrogates replaced by U+FFFD. */
@@ -45,24 +60,21 @@ function describeOne(thrown: unknown): string {
     const name = readText(thrown, 'name') ?? 'Error';
     const code = readText(thrown, 'code');
     const message = readText(thrown, 'message') ?? '(no message)';
-    const details =
-      name === 'InboxRefusedError' ? textOf(readProperty(thrown, 'problems') ?? '') : detailsOf(thrown, message, code);
-    return `${name}${code === undefined ? '' : ` [${code}]`}: ${message}${details && ` (${details})`}`;
+    const problems = name === 'InboxRefusedError' ? textOf(readProperty(thrown, 'problems') ?? '') : '';
+    return `${name}${code === undefined ? '' : ` [${code}]`}: ${message}${problems && ` (${problems})`}`;
   }
   return `thrown ${typeof thrown}: ${textOf(thrown)}`;
 }
 
-/** What the value, its `response` and its `body` add to its message and code, as for an HttpException of Nest. */
-function detailsOf(thrown: object, message: string, code: string | undefined): string {
+function detailsOf(thrown: unknown): string[] {
   try {
-    if (thrown instanceof OutboxError) return '';
-    const holders = [thrown, readProperty(thrown, 'response'), readProperty(thrown, 'body')];
-    const details = holders.flatMap((holder) => (typeof holder === 'object' ? textsIn(holder, 0) : []));
-    const isNew = (detail: string): boolean =>
-      !message.includes(detail) && detail !== `code ${code}` && detail !== `status ${code}`;
-    return [...new Set(details)].filter(isNew).slice(0, MAX_DETAILS).join('; ');
+    if (typeof thrown !== 'object' || thrown instanceof OutboxError) return [];
+    const response = readProperty(thrown, 'response');
+    const parts = [response, readProperty(thrown, 'body'), readProperty(response, 'body')];
+    const holders = [thrown, ...parts.filter((part) => typeof part === 'object' && !Array.isArray(part))];
+    return holders.flatMap((holder) => textsIn(holder, 0));
   } catch {
-    return ''; // a proxy that throws
+    return []; // a proxy that throws
   }
 }
 

@@ -1,5 +1,5 @@
 import { DestinationUnavailableError, NonRetryableError, RetryLaterError } from '../support/errors.js';
-import { describeError } from '../support/log-text.js';
+import { describeErrorInDetail } from '../support/log-text.js';
 
 /** The destination acknowledged the event, or is already in the state that the event asks for. */
 export interface Delivered {
@@ -92,7 +92,7 @@ export function withCause<const Outcome extends PublishOutcome>(outcome: Outcome
  * @param description names the function that threw, and precedes the error's text.
  */
 export function outcomeOfThrown(error: unknown, description: string): PublishOutcome {
-  return withCause(classify(error, `${description}: ${describeError(error)}`), error);
+  return withCause(classify(error, `${description}: ${describeErrorInDetail(error)}`), error);
 }
 
 /** The outcome of a call that failed after its signal aborted. It may have had an effect, so even a deferral spends an attempt. */

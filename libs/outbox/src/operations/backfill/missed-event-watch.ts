@@ -4,7 +4,7 @@ import { isListener } from '../../core/config/resolve-destination.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { Recurrence, type Signal } from '../../core/support/background.js';
-import { describeError, logLine, shellWord } from '../../core/support/log-text.js';
+import { logLine, shellWord } from '../../core/support/log-text.js';
 import type { ShutdownOrder } from '../../core/support/shutdown.js';
 import { systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
 import { lowestIdAt } from '../partitions/log-layout.js';
@@ -55,12 +55,8 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     private readonly parts: Parts,
     shutdown: ShutdownOrder,
   ) {
-    const events = {
-      // A role may lack a grant that only this check needs.
-      onFailed: (error: unknown) =>
-        this.logger.debug(logLine('could not check for missed events', { error: describeError(error) })),
-      onRecovered: () => undefined,
-    };
+    // A role may lack a grant that only this check needs, and the dispatcher reports an outage.
+    const events = { onFailed: () => undefined, onRecovered: () => undefined };
     const check = (signal: AbortSignal): Promise<void> => untilAborted(this.check(signal), signal, () => undefined);
     this.recurrence = new Recurrence(TEN_MINUTES_MS, check, events, systemRandom);
     shutdown.stopFirst(() => this.recurrence.stop());

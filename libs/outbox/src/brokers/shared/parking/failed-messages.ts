@@ -15,7 +15,7 @@ import {
   InboxUnavailableError,
   RetryLaterError,
 } from '../../../core/support/errors.js';
-import { describeError, logLine, storableText } from '../../../core/support/log-text.js';
+import { describeError, describeErrorInDetail, logLine, storableText } from '../../../core/support/log-text.js';
 import { fullJitterMs, monotonicMs, type Random } from '../../../core/support/timing.js';
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
 import { canBeHeld, type RawMessage } from '../../../formats/message.js';
@@ -168,7 +168,7 @@ function toRow(
     consumer: handler.consumer,
     messageId,
     eventType: storableName(event?.type),
-    error: maskReceived(describeError(error), handler, event),
+    error: maskReceived(describeErrorInDetail(error), handler, event),
     aggregateDigest: aggregateDigest(event),
   };
 }

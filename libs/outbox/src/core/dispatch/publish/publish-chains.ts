@@ -4,7 +4,7 @@ import { maskText, sensitiveValues } from '../../event/sensitive.js';
 import { abandon, hasCommitted, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
-import { describeError } from '../../support/log-text.js';
+import { describeErrorInDetail } from '../../support/log-text.js';
 import type { SlotRelease } from '../../support/shared-turns.js';
 import { waitFor, within } from '../../support/timing.js';
 import {
@@ -308,7 +308,7 @@ async function publish(
     if (signal.aborted)
       return sameForAll(events, lateRetry(isAttributable ? chosen : held, describeReason(signal.reason)), false);
     if (isAttributable) return sameForAll(events, chosen, false);
-    return sameForAll(events, { kind: 'retry', error: describeError(error), cause: error }, true);
+    return sameForAll(events, { kind: 'retry', error: describeErrorInDetail(error), cause: error }, true);
   }
 }
 

@@ -8,7 +8,7 @@ import {
   InboxUnavailableError,
   RetryLaterError,
 } from '../../support/errors.js';
-import { describeError } from '../../support/log-text.js';
+import { describeErrorInDetail } from '../../support/log-text.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
 import { delivered, held, lateRetry, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import {
@@ -111,7 +111,10 @@ export class InProcessTransport implements Transport {
     } catch (error) {
       const outcome = toPublishOutcome({ error });
       if (!signal.aborted || outcome.kind === 'dead') return outcome;
-      return withCause(lateRetry(outcome, `the listener did not finish in time: ${describeError(error)}`), error);
+      return withCause(
+        lateRetry(outcome, `the listener did not finish in time: ${describeErrorInDetail(error)}`),
+        error,
+      );
     }
   }
 }
@@ -123,7 +126,7 @@ function toPublishOutcome(outcome: BatchOutcome): PublishOutcome {
 }
 
 function outcomeOfError(error: unknown): PublishOutcome {
-  const text = describeError(error);
+  const text = describeErrorInDetail(error);
   // NonRetryableError extends InboxRefusedError.
   if (error instanceof InboxRefusedError || error instanceof InboxConflictError) return { kind: 'dead', error: text };
   if (error instanceof DestinationUnavailableError) return { kind: 'unreachable', error: text };
