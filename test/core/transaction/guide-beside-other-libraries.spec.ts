@@ -112,6 +112,14 @@ describe.each(STYLES)('the example $name', (style) => {
   });
 });
 
+it('a subscriber emits in the transaction of a save()', async () => {
+  dataSource.subscribers.push({
+    afterInsert: ({ manager, entity }) => outbox.emit(manager, createEvent(UserRegistered, { userId: entity.id })),
+  });
+  await createUser().finally(() => dataSource.subscribers.pop());
+  expect(await database.query('select 1 from users u join outbox_event e on e.xmin = u.xmin')).toHaveLength(1);
+});
+
 it('a password is hashed without a connection, and the cache is cleared after the commit', async () => {
   const pool = Reflect.get(dataSource.driver, 'master');
   const seen: unknown[] = [];
