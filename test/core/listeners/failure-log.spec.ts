@@ -93,15 +93,11 @@ describe('the errors of a listener', () => {
 
   it.each<[string, (name: string) => string]>([
     ['an address', (name) => `550 <${name}@example.com> is unknown`],
+    ['a name', (name) => `${name} has no mailbox`],
     ['a quoted value', (name) => `invalid input syntax for type uuid: "${name}"`],
   ])('leave a line for another error of the same place if %s keeps changing', async (_, textOf) => {
     await failWith(often(12, (index) => new Error(index < 11 ? textOf(letter(index)) : 'the key has expired')));
     expect(logged('listener failed').slice(3)).toEqual([expect.stringContaining('the key has expired')]);
-  });
-
-  it('leave a line for an error of another place if any word keeps changing', async () => {
-    await failWith([...often(12, (index) => new Error(`no mailbox for ${letter(index)}`)), secondBug]);
-    expect(logged('listener failed').slice(7)).toEqual([expect.stringContaining('zip is undefined')]);
   });
 
   it('have at most ten lines a minute', async () => {

@@ -1,4 +1,4 @@
-import { types } from 'node:util';
+import { isDeepStrictEqual, types } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { withoutVariables } from '../database/failure-cause.js';
 import type { ReceivedEvent } from '../event/envelope.js';
@@ -9,19 +9,16 @@ import { monotonicMs } from '../support/timing.js';
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
 const MINUTE_MS = 60_000;
 const LINES_PER_MINUTE = 10;
-/** One error can have many texts, as with a name in it. They must leave lines for other errors, also of the same place. */
-const LINES_PER_PLACE = 7;
-const LINES_PER_SHAPE = 3;
-const QUOTES_AND_ADDRESSES = /"[^"]*"|'[^']*'|\S*[@/]\S*/g;
+/** One error can have many texts, as with a name in it. They must leave lines for other errors. */
+const SIMILAR_LINES_PER_MINUTE = 3;
 
 interface Line {
   readonly atMs: number;
   /** The first frame of the stack. */
   readonly place: string | undefined;
-  /** The text without its ids. */
-  readonly pattern: string;
-  /** The pattern without whatever else may be a value. */
-  readonly shape: string;
+  readonly phrase: string;
+  /** Those of the error's text, without its ids. */
+  readonly words: readonly string[];
 }
 
 interface FailedCall {
@@ -44,8 +41,7 @@ export class ListenerFailureLog {
     const text = mask(describeErrorInDetail(error));
     const stack = stackOf(error);
     const place = stack?.match(/^ +at .*/m)?.[0];
-    const pattern = `${phrase} ${withoutVariables(text)}`;
-    if (!this.admit({ atMs: monotonicMs(), place, pattern, shape: pattern.replace(QUOTES_AND_ADDRESSES, '*') })) {
+    if (!this.admit({ atMs: monotonicMs(), place, phrase, words: withoutVariables(text).split(/\s+/) })) {
       this.suppressed += 1;
       return;
     }
@@ -66,14 +62,19 @@ export class ListenerFailureLog {
 
   private admit(line: Line): boolean {
     const recent = this.lines.filter(({ atMs }) => line.atMs - atMs < MINUTE_MS);
-    const ofPlace = recent.filter(({ place }) => place === line.place);
-    const ofShape = ofPlace.filter(({ shape }) => shape === line.shape);
-    const isFull =
-      recent.length >= LINES_PER_MINUTE || ofPlace.length >= LINES_PER_PLACE || ofShape.length >= LINES_PER_SHAPE;
-    if (isFull || ofShape.some(({ pattern }) => pattern === line.pattern)) return false;
+    const similar = recent.filter((other) => isSimilar(other, line));
+    if (recent.length >= LINES_PER_MINUTE || similar.length >= SIMILAR_LINES_PER_MINUTE) return false;
+    if (similar.some(({ words }) => isDeepStrictEqual(words, line.words))) return false;
     this.lines = [...recent, line];
     return true;
   }
+}
+
+/** True for errors from one place that share most of their words. */
+function isSimilar(one: Line, other: Line): boolean {
+  if (one.place !== other.place || one.phrase !== other.phrase) return false;
+  const words = new Set(one.words);
+  return 2 * other.words.filter((word) => words.has(word)).length > Math.max(one.words.length, other.words.length);
 }
 
 function stackOf(error: unknown): string | undefined {
