@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
-import type { EntityManager } from 'typeorm';
+import type { DataSource, EntityManager } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMigratedDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
@@ -29,6 +29,16 @@ describe('thirty requests that each hold a transaction and await a second connec
     expect(await app.countAudits()).toBe(30);
     expect(app.connections.most).toBeLessThanOrEqual(14);
     await eventually(() => expect([app.pool.idleCount, app.pool.waitingCount]).toEqual([10, 0]));
+  });
+
+  it('all succeed if the application has wrapped a bound method of the driver', async () => {
+    const prepare = ({ driver }: DataSource) => {
+      const obtain = driver.obtainMasterConnection.bind(driver);
+      driver.obtainMasterConnection = () => obtain();
+    };
+    const app = await startPoolApp({ prepare });
+    await Promise.all(app.fill(app.call, () => outsideTransaction(app.audit), 30));
+    expect(await app.countAudits()).toBe(30);
   });
 
   it('all succeed in plain transactions that have emitted', async () => {
@@ -75,7 +85,10 @@ describe('the reserve', () => {
     const auditOften = async () => {
       for (let count = 0; count < 100; count += 1) await outsideTransaction(app.audit);
     };
-    await Promise.all(app.fill(app.call, auditOften));
+    const blocked = app.fill(app.call, () => auditOften().then(() => expect(app.pool.waitingCount).toBeLessThan(2)));
+    await Promise.all(blocked);
+    // The pool hands out a connection while its queue is empty.
+    await app.audit();
     await eventually(() => expect(app.pool.idleCount).toBe(2));
 
     let checkOuts = 0;
@@ -116,7 +129,8 @@ describe('the reserve', () => {
     const app = await startPoolApp({ poolSize: 3 });
     const { driver } = app.dataSource;
     const obtain = Object.getPrototypeOf(driver).obtainMasterConnection;
-    driver.obtainMasterConnection = function () {
+    driver.obtainMasterConnection = async function () {
+      await new Promise(setImmediate);
       return obtain.call(this);
     };
     const reports = await Promise.all(app.fill(app.call, () => app.module.get(OutboxHealthService).check()));

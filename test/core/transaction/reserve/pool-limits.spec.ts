@@ -1,8 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
 import { DatabaseUnreachableError, OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
-import type pg from 'pg';
+import pg from 'pg';
 import type { DataSource, EntityManager } from 'typeorm';
+import { PostgresDriver } from 'typeorm/driver/postgres/PostgresDriver.js';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMigratedDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
@@ -85,31 +86,85 @@ describe('a second connection has the tenant of its request', () => {
   });
 });
 
-it('no connection keeps a tenant that a wrapper of the driver sets and its query runner resets', async () => {
-  const tenant = new AsyncLocalStorage<string>();
-  const prepare = ({ driver }: DataSource) => {
-    const { obtainMasterConnection: obtain, createQueryRunner: create } = driver;
-    driver.obtainMasterConnection = async function () {
-      const name = tenant.getStore();
-      const connection = await obtain.call(this);
-      if (name) await connection[0].query("select set_config('app.tenant', $1, false)", [name]);
+it.each(['the driver', "the pool's class"])(
+  'no connection keeps a tenant that a wrapper of %s sets and its query runner resets',
+  async (wrapped) => {
+    const tenant = new AsyncLocalStorage<string>();
+    const setTenant = (client: pg.PoolClient, name: string | undefined) =>
+      name && client.query("select set_config('app.tenant', $1, false)", [name]);
+    const prepare = ({ driver }: DataSource, pool: pg.Pool) => {
+      const { obtainMasterConnection: obtain, createQueryRunner: create } = driver;
+      class TenantPool extends pg.Pool {
+        override connect(callback?: unknown): never {
+          const name = tenant.getStore();
+          const done = callback as (...args: unknown[]) => void;
+          const prepared = super.connect().then(async (client) => [client, await setTenant(client, name)] as const);
+          return prepared.then(([client]) => done(undefined, client, client.release), done) as never;
+        }
+      }
+      if (wrapped !== 'the driver') Object.setPrototypeOf(pool, TenantPool.prototype);
+      else {
+        driver.obtainMasterConnection = async function () {
+          const name = tenant.getStore();
+          const connection = await obtain.call(this);
+          await setTenant(connection[0], name);
+          return connection;
+        };
+      }
+      driver.createQueryRunner = function (mode) {
+        const runner = create.call(this, mode);
+        const release = runner.release.bind(runner);
+        const reset = async () => Reflect.get(runner, 'databaseConnection')?.query('reset app.tenant');
+        return Object.assign(runner, { release: () => reset().then(release) });
+      };
+    };
+    const app = await startPoolApp({ poolSize: 3, prepare });
+    const sql = "select coalesce(current_setting('app.tenant', true), '') as tenant";
+    const read = () => outsideTransaction(() => app.dataSource.query(sql));
+    expect(await tenant.run('acme', () => besideSlowTransactions(app, read))).toEqual([{ tenant: 'acme' }]);
+    await eventually(() => expect(app.pool.idleCount).toBe(3));
+    expect(await Promise.all(app.fill(app.call, (manager) => manager.query(sql)))).toEqual(
+      Array(3).fill([{ tenant: '' }]),
+    );
+  },
+);
+
+describe('a second connection comes from the copy of the driver that the application has chosen', () => {
+  const READ = "select current_setting('app.tenant', true) as tenant";
+  class TenantDriver extends PostgresDriver {
+    readonly #tenant = 'acme';
+
+    override async obtainMasterConnection() {
+      const connection = await super.obtainMasterConnection();
+      await connection[0].query("select set_config('app.tenant', $1, false)", [this.#tenant]);
       return connection;
-    };
-    driver.createQueryRunner = function (mode) {
-      const runner = create.call(this, mode);
-      const release = runner.release.bind(runner);
-      const reset = async () => Reflect.get(runner, 'databaseConnection')?.query('reset app.tenant');
-      return Object.assign(runner, { release: () => reset().then(release) });
-    };
-  };
-  const app = await startPoolApp({ poolSize: 3, prepare });
-  const sql = "select coalesce(current_setting('app.tenant', true), '') as tenant";
-  const read = () => outsideTransaction(() => app.dataSource.query(sql));
-  expect(await tenant.run('acme', () => besideSlowTransactions(app, read))).toEqual([{ tenant: 'acme' }]);
-  await eventually(() => expect(app.pool.idleCount).toBe(3));
-  expect(await Promise.all(app.fill(app.call, (manager) => manager.query(sql)))).toEqual(
-    Array(3).fill([{ tenant: '' }]),
-  );
+    }
+  }
+
+  async function withOwnPool(app: PoolApp): Promise<PostgresDriver> {
+    const master = new pg.Pool({ connectionString: app.database.url, options: '-c app.tenant=acme' });
+    onTestFinished(() => master.end());
+    return Object.create(app.dataSource.driver, { master: { value: master } });
+  }
+
+  describe.each<[string, (app: PoolApp) => Promise<PostgresDriver>]>([
+    ['a subclass', async ({ dataSource }) => Object.assign(new TenantDriver(dataSource), dataSource.driver)],
+    ['a copy with its own pool', withOwnPool],
+  ])('%s', (_, copyOf) => {
+    it.each(['call', 'plain'] as const)('for a call that is separate from the enclosing %s', async (open) => {
+      const app = await startPoolApp({ poolSize: 3 });
+      const copy = await copyOf(app);
+      const read = () => {
+        const create = vi.spyOn(app.dataSource, 'createQueryRunner');
+        create.mockImplementationOnce(() => {
+          const runner = copy.createQueryRunner('master');
+          return Object.assign(runner, { manager: app.dataSource.createEntityManager(runner) });
+        });
+        return outsideTransaction(() => app.call((manager) => manager.query(READ)));
+      };
+      expect(await besideSlowTransactions(app, read, app[open])).toEqual([{ tenant: 'acme' }]);
+    });
+  });
 });
 
 describe('an application stays within its pool', () => {

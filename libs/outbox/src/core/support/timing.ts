@@ -71,9 +71,14 @@ export function within<T>(ms: number, message: string, work: Promise<T>, signal:
 }
 
 /** Waits at most `ms` for `work`, which continues regardless. Returns whether it resolved in time. */
-export function resolvesWithin(ms: number, work: Promise<unknown>): Promise<boolean> {
+export function resolvesWithin(
+  ms: number,
+  work: Promise<unknown>,
+  options?: { readonly ref?: boolean },
+): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(resolve, ms, false);
+    if (options?.ref === false) timer.unref();
     work.then(
       () => {
         clearTimeout(timer);

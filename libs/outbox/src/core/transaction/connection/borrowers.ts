@@ -2,12 +2,13 @@ import type { DataSource } from 'typeorm';
 import { whenSettled } from '../../support/timing.js';
 import { currentContext, enclosingEntries, runWith } from '../ambient-context.js';
 import type { PgPool } from './pg-client.js';
-import { type Borrower, hasOwnConnect, isExhausted } from './reserve-pool.js';
+import { type Borrower, isExhausted } from './reserve-pool.js';
 
 /** When the library's own statements use the reserve. `always` is for background work that a transaction may wait for. */
 export type ReserveUse = 'in-transaction' | 'always';
 
 interface Request {
+  readonly driver: object;
   /** Set for the library's own statements. */
   readonly reserveUse?: ReserveUse | undefined;
   /** The library holds the first connection, or asks for this one. */
@@ -35,7 +36,8 @@ export function withReserve<T>(work: () => Promise<T>): Promise<T> {
  * which a connection of the reserve would lack.
  */
 export function borrowerOf(dataSource: DataSource, pool: PgPool, request: Request): Borrower | undefined {
-  if (!isExhausted(pool)) return undefined;
+  // A copy of the driver may have a pool of its own.
+  if (!isExhausted(pool) || Reflect.get(request.driver, 'master') !== pool) return undefined;
   const { reserveUser, isOutside, left = [] } = currentContext();
   const entries = enclosingEntries().filter((entry) => entry.dataSource === dataSource);
   const isLibrary = request.reserveUse !== undefined;
@@ -49,7 +51,7 @@ export function borrowerOf(dataSource: DataSource, pool: PgPool, request: Reques
   });
 
   if (prefersReserve) return borrower(() => true);
-  if (hasOwnConnect(pool)) return undefined;
+  if (Reflect.get(pool, 'connect') !== pool.constructor.prototype.connect) return undefined;
   if (reserveUser?.isRunning) return borrower(() => reserveUser.isRunning);
   const involvesLibrary = request.involvesLibrary || (isOutside && entries.some((entry) => left.includes(entry)));
   return involvesLibrary && isInTransaction() && Number(pool.options.max) > 1 ? borrower(isInTransaction) : undefined;

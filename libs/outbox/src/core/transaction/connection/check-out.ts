@@ -48,31 +48,33 @@ export async function checkOut(dataSource: DataSource, options: CheckOutOptions 
 async function connect(dataSource: DataSource, pool: PgPool, options: CheckOutOptions): Promise<QueryRunner> {
   const { reserveUse } = options;
   const isSecondConnection = reserveUse ? undefined : options.isSecondConnection;
-  let hasTimedOut = false;
-  const borrower = isSecondConnection?.()
-    ? undefined
-    : borrowerOf(dataSource, pool, { reserveUse, involvesLibrary: true, hasTimedOut: () => hasTimedOut });
-  const reserve = borrower && Reserve.of(dataSource, pool);
   // The DataSource creates it as usual, so that patches which set a role still run.
   const runner = dataSource.createQueryRunner();
   const driver: object = Reflect.get(runner, 'driver') ?? dataSource.driver;
-  if (borrower !== undefined) Object.assign(runner, { driver: reserve?.driverFor(driver, borrower) });
-  try {
-    await waitForPool(pool, {
-      request: () => runner.connect(),
-      timeoutMs: databaseTimeoutMs(dataSource),
-      // Each loan brings a statement of the library forward in the reserve's queue.
-      otherProgress: () => (reserveUse && reserve?.lentCount) ?? 0,
-      hasOtherDeadline: isSecondConnection,
-      onTimeout: (connected) => {
-        hasTimedOut = true;
-        return connected.then(() => runner.release());
-      },
-    });
-    return runner;
-  } finally {
-    if (borrower !== undefined) Object.assign(runner, { driver });
-  }
+  let hasTimedOut = false;
+  const borrower = isSecondConnection?.()
+    ? undefined
+    : borrowerOf(dataSource, pool, { driver, reserveUse, involvesLibrary: true, hasTimedOut: () => hasTimedOut });
+  const reserve = borrower && Reserve.of(dataSource, pool);
+  const request = (): Promise<unknown> => {
+    if (borrower === undefined || reserve === undefined) return runner.connect();
+    if (!borrower.prefersReserve) return reserve.during(driver, borrower, () => runner.connect());
+    // A derived driver also reaches the reserve through a wrapper that awaits something before it asks the pool.
+    const derived = Object.create(driver, { master: { value: reserve.poolFor(borrower) } });
+    return Object.assign(runner, { driver: derived }).connect();
+  };
+  await waitForPool(pool, {
+    request,
+    timeoutMs: databaseTimeoutMs(dataSource),
+    // Each loan brings a statement of the library forward in the reserve's queue.
+    otherProgress: () => (reserveUse && reserve?.lentCount) ?? 0,
+    hasOtherDeadline: isSecondConnection,
+    onTimeout: (connected) => {
+      hasTimedOut = true;
+      return connected.then(() => runner.release());
+    },
+  });
+  return runner;
 }
 
 function isKnownToBeIdle(runner: QueryRunner): boolean {

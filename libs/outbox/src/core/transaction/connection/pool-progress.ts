@@ -16,11 +16,13 @@ interface Progress {
 interface PoolWait<T> {
   request(): Promise<T>;
   readonly timeoutMs: number;
+  /** Whether the timer keeps the process alive. Default true. */
+  readonly ref?: boolean;
   /** A count whose change restarts the timeout, as a checkout from the pool does. */
   readonly otherProgress?: () => number;
   /** Suspends the timeout while it returns true. */
   readonly hasOtherDeadline?: (() => boolean) | undefined;
-  /** A pool request cannot be canceled, so this must release its connection on arrival. */
+  /** The request goes on, so this must release its connection on arrival. */
   onTimeout(requested: Promise<T>): Promise<unknown>;
 }
 
@@ -39,7 +41,7 @@ export async function waitForPool<T>(pool: PgPool, wait: PoolWait<T>): Promise<T
   while (wait.hasOtherDeadline?.()) if (await resolvesWithin(timeoutMs, requested)) return requested;
   for (let seen = -1; seen !== count(); ) {
     seen = count();
-    if (await resolvesWithin(timeoutMs, requested)) return requested;
+    if (await resolvesWithin(timeoutMs, requested, wait)) return requested;
   }
   wait.onTimeout(requested).catch(() => undefined); // the error below covers a failure
   throw new DatabaseUnreachableError(

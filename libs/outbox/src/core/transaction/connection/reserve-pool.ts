@@ -5,6 +5,7 @@ import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
 import { ConnectionState } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
+import { type ConnectCallback, type Connection, requestFrom } from './pool-request.js';
 
 const RESERVE_SIZE = 4;
 /** How many places the loans of a rank and those below it can take. */
@@ -13,9 +14,6 @@ const PLACES = { first: 2, further: 3, library: RESERVE_SIZE };
 const WAIT_MS = 1000;
 /** Applications prepare and count their connections in listeners of these events. */
 const FORWARDED_EVENTS = ['connect', 'acquire', 'release', 'remove', 'error'];
-
-/** Releasing it with an error closes it. */
-export type Connection = [client: PgClient, release: (error?: unknown) => void];
 
 /** Code that waits for the full pool, and may use the reserve. */
 export interface Borrower {
@@ -37,23 +35,22 @@ interface Loan {
   client?: PgClient;
 }
 
-type ConnectCallback = (error: unknown, client?: PgClient, release?: Connection[1]) => void;
-
 interface OwnPool extends PgPool {
   end(): Promise<void>;
 }
 
 const reserves = new WeakMap<PgPool, Reserve>();
 const reserveClients = new WeakSet<PgClient>();
+const racingPools = new WeakSet<PgPool>();
 
 /** True if a request would have to wait until a connection is released. */
 export function isExhausted(pool: PgPool): boolean {
   return pool.totalCount - pool.idleCount + pool.waitingCount >= Number(pool.options.max);
 }
 
-/** True if the application has wrapped `connect` of its pool, as it may to set a role or a tenant. */
-export function hasOwnConnect(pool: PgPool): boolean {
-  return Reflect.get(pool, 'connect') !== pool.constructor.prototype.connect;
+/** True for a result of `Reserve.poolFor()`. */
+export function isRacing(pool: PgPool): boolean {
+  return racingPools.has(pool);
 }
 
 /** True if an event of the application's pool is about a connection of its reserve. */
@@ -103,28 +100,44 @@ export class Reserve {
   }
 
   /**
-   * Derives a driver whose pool also asks the reserve. The application's wrappers of the driver and of its runners then
-   * see one connection, and never the one that came second, on which nothing would undo their settings.
+   * Derives a pool whose `connect()` also asks the reserve. The application's wrappers of the driver and of its runners
+   * then see one connection, and never the one that came second.
    */
-  driverFor<Driver extends object>(driver: Driver, borrower: Borrower): Driver {
+  poolFor(borrower: Borrower): PgPool {
     const connect = (callback?: ConnectCallback): Promise<PgClient> | undefined => {
       const connection = this.race(borrower);
       if (callback === undefined) return connection.then(([client]) => client);
       connection.then(([client, release]) => callback(undefined, client, release), callback);
       return undefined;
     };
-    return Object.create(driver, { master: { value: Object.create(this.pool, { connect: { value: connect } }) } });
+    const racing: PgPool = Object.create(this.pool, { connect: { value: connect } });
+    racingPools.add(racing);
+    return racing;
+  }
+
+  /**
+   * Runs `request`, which asks the driver for a connection, while the driver has the result of `poolFor()`. A derived
+   * driver would not do, because the application's methods can find their tenant through `this`.
+   */
+  during<T>(driver: object, borrower: Borrower, request: () => T): T {
+    Reflect.set(driver, 'master', this.poolFor(borrower));
+    try {
+      return request();
+    } finally {
+      Reflect.set(driver, 'master', this.pool);
+    }
   }
 
   private race(borrower: Borrower): Promise<Connection> {
     const settled = new AbortController();
     const rank = borrower.isLibrary ? 'library' : this.hasLentTo(borrower) ? 'further' : 'first';
     return new Promise<Connection>((resolve, reject) => {
-      const offer = (connection: Connection | undefined, closesIfLate = false): void => {
+      const offer = (connection: Connection | undefined): void => {
         if (connection === undefined) return;
         const [, release] = connection;
-        if (!settled.signal.aborted) resolve(connection);
-        else release(closesIfLate ? new ConnectionError('the connection was prepared, but not used') : undefined);
+        // It is closed, because a wrapper or a listener may have set a tenant that only a query runner would reset.
+        if (settled.signal.aborted) release(new ConnectionError('another connection has arrived first.'));
+        else resolve(connection);
         settled.abort();
       };
       const fail = (error: unknown): void => {
@@ -135,7 +148,9 @@ export class Reserve {
       const askPool = (): void => {
         if (hasAskedPool || settled.signal.aborted) return;
         hasAskedPool = true;
-        connectTo(this.pool).then((connection) => offer(connection, hasOwnConnect(this.pool)), fail);
+        const { connection, withdraw } = requestFrom(this.pool);
+        settled.signal.addEventListener('abort', withdraw);
+        connection.then(offer, fail);
       };
       if (borrower.prefersReserve) void waitFor(this.waitMs, settled.signal).then(askPool);
       else askPool();
@@ -230,18 +245,9 @@ function openBeside(dataSource: DataSource, pool: PgPool): OwnPool {
   return own;
 }
 
-function connectTo(pool: PgPool): Promise<Connection> {
-  const { connect } = pool as PgPool & { connect(callback: ConnectCallback): void }; // as TypeORM calls it
-  return new Promise((resolve, reject) => {
-    connect.call(pool, (error, client, release) =>
-      error || !client || !release ? reject(error) : resolve([client, release]),
-    );
-  });
-}
-
 /** Resolves when the connection has answered. Once `signal` has aborted, it is closed unless it answers soon. */
 async function connectAndTest(pool: PgPool, signal: AbortSignal): Promise<Connection> {
-  const connection = await connectTo(pool);
+  const connection = await requestFrom(pool).connection;
   const [client, release] = connection;
   try {
     const answer = Promise.resolve(client.query('select 1'));

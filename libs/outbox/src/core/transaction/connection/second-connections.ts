@@ -11,7 +11,8 @@ import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
 import { clientOf, dataSourceOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
 import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
-import { type Connection, Reserve } from './reserve-pool.js';
+import type { Connection } from './pool-request.js';
+import { isRacing, Reserve } from './reserve-pool.js';
 
 const QUERY_CANCELED = '57014';
 
@@ -34,11 +35,11 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
   };
   return [
     hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
-      const from = (self: Driver): ConnectionRequest => obtain.apply(self, args) as ConnectionRequest; // as PostgresDriver declares it
+      const request = (): ConnectionRequest => obtain.apply(driver, args) as ConnectionRequest; // as PostgresDriver declares it
       const pool = ambient.getStore() && poolOf(dataSource);
-      // A copy of the driver may have a pool of its own.
-      const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool;
-      return isOfPool ? requestConnection(dataSource, pool, driver, from) : from(driver);
+      // A copy of the driver may have a pool of its own, and checkOut() may have asked the reserve already.
+      const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool && !isRacing(pool);
+      return isOfPool ? requestConnection(dataSource, pool, driver, request) : request();
     }),
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
@@ -57,15 +58,16 @@ function requestConnection(
   dataSource: DataSource,
   pool: PgPool,
   driver: Driver,
-  obtainFrom: (driver: Driver) => ConnectionRequest,
+  obtain: () => ConnectionRequest,
 ): ConnectionRequest {
   const holders = holdersBeside(dataSource, undefined);
-  const borrower = borrowerOf(dataSource, pool, { involvesLibrary: holders.length > 0 });
+  const borrower = borrowerOf(dataSource, pool, { driver, involvesLibrary: holders.length > 0 });
   const request = (): ConnectionRequest =>
-    obtainFrom(borrower === undefined ? driver : Reserve.of(dataSource, pool).driverFor(driver, borrower));
+    borrower === undefined ? obtain() : Reserve.of(dataSource, pool).during(driver, borrower, obtain);
   if (holders.length > 0) return limitPoolWait(dataSource, pool, holders, request());
   if (!currentContext().reserveUser?.isRunning) return request();
-  return waitForPool(pool, { request, timeoutMs: stallLimitMs(dataSource), onTimeout: releaseOnArrival });
+  // A destroyed pool never answers, and the long timer must not keep the process alive then.
+  return waitForPool(pool, { request, timeoutMs: stallLimitMs(dataSource), ref: false, onTimeout: releaseOnArrival });
 }
 
 function releaseOnArrival(request: ConnectionRequest): Promise<void> {
@@ -97,7 +99,7 @@ async function limitPoolWait(
   } finally {
     progress.waiting.delete(request);
   }
-  // A pool request cannot be canceled, so release its connection on arrival. The error below covers a failure.
+  // The request goes on, so release its connection on arrival. The error below covers a failure.
   releaseOnArrival(request).catch(() => undefined);
   throw secondConnectionError(mayWait ? limitMs : undefined);
 }
