@@ -283,7 +283,7 @@ describe('rows and events commit together after following the advice for', () =>
   it('an emit() without a manager, whose error advises the manager first', async () => {
     const app = await start({ currentManager: hostManager });
     await expect(app.dataSource.transaction(app.emit)).rejects.toThrow(
-      /nothing was stored\. Pass the manager .*"currentManager".* If no caller has a transaction, use @EmitsEvent/,
+      /nothing was stored\. Pass the manager .*"currentManager".* Use @EmitsEvent .* only if no caller has/,
     );
     await expectAtomic(app.dataSource, () => app.dataSource.transaction(saveAndEmit(app)), 1);
     await expectAtomic(app.dataSource, () => host().withTransaction(() => save(host().tx).then(app.emit)), 1);

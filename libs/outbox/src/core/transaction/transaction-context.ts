@@ -250,7 +250,7 @@ export class TransactionContext {
 
   private noTransaction(caller: string): NoActiveTransactionError {
     return new NoActiveTransactionError(
-      `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Pass the manager of the open transaction as the first argument, and write through it too. If typeorm-transactional or nestjs-cls opened it, you can instead set "currentManager" in OutboxModule. If no caller has a transaction, use @EmitsEvent or outbox.transaction() around the writes and this call.`,
+      `${caller} was called outside a transaction of ${this.name}, and nothing was stored. Pass the manager of the open transaction as the first argument, and write through it too. If typeorm-transactional or nestjs-cls opened it, you can instead set "currentManager" in OutboxModule. Use @EmitsEvent or outbox.transaction() only if no caller has a transaction.`,
     );
   }
 }
