@@ -353,3 +353,11 @@
     - file: test/cli/init.spec.ts
       test: outbox init > refuses no TypeORM
       failure: "expected { code: 2, …(1) } to deeply equal { code: 2, err: StringMatching"
+
+- kind: corrected
+  reason: >-
+    A string that was cut inside an emoji made the emit fail. It is now stored as node-postgres stores it in a text column.
+  tests:
+    - file: test/emit/emit-payload-rules.spec.ts
+      test: the payload of an event > a lone surrogate is refused with its path, and the transaction stays usable
+      failure: instead of rejecting

@@ -50,3 +50,22 @@
     - file: test/cli/init.spec.ts
       test: outbox init > fails for an application without TypeORM
       failure: "expected { code: 2, …(1) } to deeply equal { code: 2, err: StringMatching"
+
+- kind: corrected
+  reason: >-
+    A string that was cut inside an emoji made the emit fail. It is now stored as node-postgres stores it in a text column.
+  tests:
+    - file: test/core/emit/emit-payload-rules.spec.ts
+      test: the payload of an event > a lone surrogate is refused with its path, and the transaction stays usable
+      failure: instead of rejecting
+
+- kind: corrected
+  reason: >-
+    Transactions that held the whole pool and awaited a second connection failed at a deadline. They now get one from the reserve.
+  tests:
+    - file: test/core/transaction/differences-from-typeorm.spec.ts
+      test: a second connection for * > times out with DatabaseUnreachableError if the transactions that wait for it hold every pooled connection
+      failure: instead of rejecting
+    - file: test/core/transaction/differences-from-typeorm.spec.ts
+      test: a statement on a second connection > succeeds again after a pool-exhaustion timeout, even if other queries keep the pool's queue non-empty
+      failure: instead of rejecting

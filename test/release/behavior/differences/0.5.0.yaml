@@ -1,0 +1,37 @@
+# Tests of version 0.5.0 that are expected to fail. See docs/contributing/releasing.md.
+# The kinds and reasons are model-labelled.
+
+- kind: corrected
+  reason: >-
+    A string that was cut inside an emoji made the emit fail. It is now stored as node-postgres stores it in a text column.
+  tests:
+    - file: test/core/emit/emit-payload-rules.spec.ts
+      test: the payload of an event > a lone surrogate is refused with its path, and the transaction stays usable
+      failure: instead of rejecting
+
+- kind: corrected
+  reason: >-
+    Transactions that held the whole pool and awaited a second connection failed at a deadline. They now get one from the reserve.
+  tests:
+    - file: test/core/transaction/differences-from-typeorm.spec.ts
+      test: a second connection for * > times out with DatabaseUnreachableError if the transactions that wait for it hold every pooled connection
+      failure: instead of rejecting
+    - file: test/core/transaction/differences-from-typeorm.spec.ts
+      test: a statement on a second connection > succeeds again after a pool-exhaustion timeout, even if other queries keep the pool's queue non-empty
+      failure: instead of rejecting
+
+- kind: corrected
+  reason: >-
+    Listeners that kept hanging could take every slot, so that a healthy one waited for 15 minutes. They now leave one free.
+  tests:
+    - file: test/core/listeners/hard-limit.spec.ts
+      test: the turns of events that have timed out three times > leave the application a connection if more listeners hang than the pool has connections
+      failure: to have a length of 9 but got 8
+
+- kind: internal
+  reason: >-
+    A page for contributors links to a source file of the library, which this check replaces with the package.
+  tests:
+    - file: test/docs/snippets.spec.ts
+      test: the snippets and links of the documentation > every link leads to a page or a file that exists
+      failure: links to ../../libs/outbox/src/
