@@ -85,10 +85,12 @@ describe('the reserve', () => {
     const auditOften = async () => {
       for (let count = 0; count < 100; count += 1) await outsideTransaction(app.audit);
     };
-    const blocked = app.fill(app.call, () => auditOften().then(() => expect(app.pool.waitingCount).toBeLessThan(2)));
-    await Promise.all(blocked);
-    // The pool hands out a connection while its queue is empty.
-    await app.audit();
+    let closed = 0;
+    app.pool.on('remove', () => ++closed);
+    await Promise.all(app.fill(app.call, auditOften));
+    await eventually(() => expect(app.pool.waitingCount).toBe(0));
+    // The connections that came second were kept.
+    expect(closed).toBe(0);
     await eventually(() => expect(app.pool.idleCount).toBe(2));
 
     let checkOuts = 0;

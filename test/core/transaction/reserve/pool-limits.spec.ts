@@ -122,7 +122,7 @@ it.each(['the driver', "the pool's class"])(
     const sql = "select coalesce(current_setting('app.tenant', true), '') as tenant";
     const read = () => outsideTransaction(() => app.dataSource.query(sql));
     expect(await tenant.run('acme', () => besideSlowTransactions(app, read))).toEqual([{ tenant: 'acme' }]);
-    await eventually(() => expect(app.pool.idleCount).toBe(3));
+    await eventually(() => expect(app.pool.totalCount - app.pool.idleCount + app.pool.waitingCount).toBe(0));
     expect(await Promise.all(app.fill(app.call, (manager) => manager.query(sql)))).toEqual(
       Array(3).fill([{ tenant: '' }]),
     );
@@ -164,6 +164,36 @@ describe('a second connection comes from the copy of the driver that the applica
       };
       expect(await besideSlowTransactions(app, read, app[open])).toEqual([{ tenant: 'acme' }]);
     });
+  });
+});
+
+describe('the driver keeps the pool that the application has given it', () => {
+  it('through an accessor', async () => {
+    const app = await startPoolApp({ poolSize: 3 });
+    const set = vi.fn();
+    const { driver } = app.dataSource;
+    Object.defineProperty(driver, 'master', { get: () => app.pool, set, configurable: true });
+    await besideSlowTransactions(app, () => outsideTransaction(app.audit));
+    Object.defineProperty(driver, 'master', { value: app.pool, writable: true });
+    expect(set).not.toHaveBeenCalled();
+  });
+
+  it('in a wrapper that replaces the pool', async () => {
+    let next: pg.Pool | undefined;
+    const prepare = ({ driver }: DataSource) => {
+      const obtain = driver.obtainMasterConnection;
+      driver.obtainMasterConnection = function () {
+        if (next) Object.assign(this, { master: next });
+        return obtain.call(this);
+      };
+    };
+    const app = await startPoolApp({ poolSize: 3, prepare });
+    onTestFinished(() => app.pool.end());
+    await besideSlowTransactions(app, () => {
+      next = new pg.Pool({ connectionString: app.database.url });
+      return outsideTransaction(app.audit);
+    });
+    expect(poolOf(app.dataSource)).toBe(next);
   });
 });
 

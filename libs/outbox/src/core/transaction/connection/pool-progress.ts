@@ -22,7 +22,7 @@ interface PoolWait<T> {
   readonly otherProgress?: () => number;
   /** Suspends the timeout while it returns true. */
   readonly hasOtherDeadline?: (() => boolean) | undefined;
-  /** The request goes on, so this must release its connection on arrival. */
+  /** A pool request cannot be canceled, so this must release its connection on arrival. */
   onTimeout(requested: Promise<T>): Promise<unknown>;
 }
 

@@ -1,11 +1,10 @@
 import type { DataSource } from 'typeorm';
-import { ConnectionError } from '../../support/errors.js';
 import { onDestroy } from '../../support/on-destroy.js';
 import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
 import { ConnectionState } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
-import { type ConnectCallback, type Connection, requestFrom } from './pool-request.js';
+import { type ConnectCallback, type Connection, Connector, type Obtained } from './pool-connector.js';
 
 const RESERVE_SIZE = 4;
 /** How many places the loans of a rank and those below it can take. */
@@ -77,6 +76,7 @@ export class Reserve {
   /** How many connections have been lent so far. */
   lentCount = 0;
   private readonly own: OwnPool;
+  private readonly connector: Connector;
   private readonly queue = new Map<Loan, () => void>();
   private readonly places = new Set<Loan>();
   private isPoolBlocked = false;
@@ -91,6 +91,7 @@ export class Reserve {
   ) {
     reserves.set(pool, this);
     this.own = openBeside(dataSource, pool);
+    this.connector = new Connector(pool);
     pool.on('acquire', (client: PgClient) => {
       if (!isForwarded(client) && pool.waitingCount === 0) this.isPoolBlocked = false;
     });
@@ -120,11 +121,14 @@ export class Reserve {
    * driver would not do, because the application's methods can find their tenant through `this`.
    */
   during<T>(driver: object, borrower: Borrower, request: () => T): T {
-    Reflect.set(driver, 'master', this.poolFor(borrower));
+    // An accessor or an inherited pool could not be put back as it was.
+    if (Object.getOwnPropertyDescriptor(driver, 'master')?.writable !== true) return request();
+    const racing = this.poolFor(borrower);
+    Reflect.set(driver, 'master', racing);
     try {
       return request();
     } finally {
-      Reflect.set(driver, 'master', this.pool);
+      if (Reflect.get(driver, 'master') === racing) Reflect.set(driver, 'master', this.pool);
     }
   }
 
@@ -132,12 +136,10 @@ export class Reserve {
     const settled = new AbortController();
     const rank = borrower.isLibrary ? 'library' : this.hasLentTo(borrower) ? 'further' : 'first';
     return new Promise<Connection>((resolve, reject) => {
-      const offer = (connection: Connection | undefined): void => {
-        if (connection === undefined) return;
-        const [, release] = connection;
-        // It is closed, because a wrapper or a listener may have set a tenant that only a query runner would reset.
-        if (settled.signal.aborted) release(new ConnectionError('another connection has arrived first.'));
-        else resolve(connection);
+      const offer = (obtained: Obtained | undefined): void => {
+        if (obtained === undefined) return;
+        if (settled.signal.aborted) obtained.discard();
+        else resolve(obtained.connection);
         settled.abort();
       };
       const fail = (error: unknown): void => {
@@ -148,9 +150,7 @@ export class Reserve {
       const askPool = (): void => {
         if (hasAskedPool || settled.signal.aborted) return;
         hasAskedPool = true;
-        const { connection, withdraw } = requestFrom(this.pool);
-        settled.signal.addEventListener('abort', withdraw);
-        connection.then(offer, fail);
+        this.connector.connect(this.pool).then(offer, fail);
       };
       if (borrower.prefersReserve) void waitFor(this.waitMs, settled.signal).then(askPool);
       else askPool();
@@ -171,7 +171,7 @@ export class Reserve {
   }
 
   /** Undefined if the connection is no longer needed. */
-  private async borrow(loan: Loan, onRefused: () => void, signal: AbortSignal): Promise<Connection | undefined> {
+  private async borrow(loan: Loan, onRefused: () => void, signal: AbortSignal): Promise<Obtained | undefined> {
     const isNeeded = (): boolean => !signal.aborted && !this.pool.ending && loan.borrower.isAwaited();
     if (!loan.borrower.prefersReserve && !this.isPoolBlocked) {
       await waitFor(this.waitMs, signal);
@@ -180,9 +180,9 @@ export class Reserve {
     while (isNeeded()) {
       await untilAborted(this.takePlace(loan), signal, () => undefined);
       // The server may refuse a further connection, while the pool can still free one.
-      const connection = isNeeded() ? await connectAndTest(this.own, signal).catch(() => undefined) : undefined;
-      if (connection !== undefined && !this.pool.ending) return this.lend(loan, connection);
-      connection?.[1]();
+      const obtained = isNeeded() ? await this.connectAndTest(signal).catch(() => undefined) : undefined;
+      if (obtained !== undefined && !this.pool.ending) return this.lend(loan, obtained);
+      obtained?.discard();
       onRefused();
       // Keep the place during the pause, so that many borrowers do not flood the server with logins.
       if (isNeeded()) await waitFor(WAIT_MS, signal);
@@ -191,10 +191,25 @@ export class Reserve {
     return undefined;
   }
 
-  private lend(loan: Loan, connection: Connection): Connection {
-    [loan.client] = connection;
+  /** Resolves when the connection has answered. Once `signal` has aborted, it is closed unless it answers soon. */
+  private async connectAndTest(signal: AbortSignal): Promise<Obtained> {
+    const obtained = await this.connector.connect(this.own);
+    const [client, release] = obtained.connection;
+    try {
+      const answer = Promise.resolve(client.query('select 1'));
+      await untilAborted(answer, signal, () => undefined);
+      await withDeadline('PostgreSQL', WAIT_MS, answer);
+      return obtained;
+    } catch (error) {
+      release(error);
+      throw error;
+    }
+  }
+
+  private lend(loan: Loan, obtained: Obtained): Obtained {
+    [loan.client] = obtained.connection;
     this.lentCount += 1;
-    return connection;
+    return obtained;
   }
 
   private takePlace(loan: Loan): Promise<void> {
@@ -243,19 +258,4 @@ function openBeside(dataSource: DataSource, pool: PgPool): OwnPool {
     return own.end();
   });
   return own;
-}
-
-/** Resolves when the connection has answered. Once `signal` has aborted, it is closed unless it answers soon. */
-async function connectAndTest(pool: PgPool, signal: AbortSignal): Promise<Connection> {
-  const connection = await requestFrom(pool).connection;
-  const [client, release] = connection;
-  try {
-    const answer = Promise.resolve(client.query('select 1'));
-    await untilAborted(answer, signal, () => undefined);
-    await withDeadline('PostgreSQL', WAIT_MS, answer);
-    return connection;
-  } catch (error) {
-    release(error);
-    throw error;
-  }
 }

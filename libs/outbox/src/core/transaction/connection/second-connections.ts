@@ -10,8 +10,8 @@ import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
 import { clientOf, dataSourceOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
+import type { Connection } from './pool-connector.js';
 import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
-import type { Connection } from './pool-request.js';
 import { isRacing, Reserve } from './reserve-pool.js';
 
 const QUERY_CANCELED = '57014';
@@ -99,7 +99,7 @@ async function limitPoolWait(
   } finally {
     progress.waiting.delete(request);
   }
-  // The request goes on, so release its connection on arrival. The error below covers a failure.
+  // A pool request cannot be canceled, so release its connection on arrival. The error below covers a failure.
   releaseOnArrival(request).catch(() => undefined);
   throw secondConnectionError(mayWait ? limitMs : undefined);
 }
