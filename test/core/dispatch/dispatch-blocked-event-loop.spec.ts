@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { OutgoingEvent, PublishOutcome } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../../support/bare-dispatcher.js';
@@ -98,6 +99,21 @@ describe('a dispatcher whose event loop was blocked past its lease, while anothe
     expect(first).toMatch(/count=1\. The event loop was blocked .*"leaseMs".*"concurrency"/);
     expect(Number(/blocked for (\d+) ms/.exec(first ?? '')?.[1])).toBeGreaterThanOrEqual(Math.floor(blockedMs));
     expect(second).toMatch(/count=1$/);
+  });
+
+  it('counts a block between a claim and its answer', async () => {
+    await queue.emitUnordered(1);
+    const store = queue.openStore();
+    const claim = store.claim.bind(store);
+    store.claim = (request) => claim(request).finally(blockUntilTakenOver);
+    const dispatcher = new BareDispatcher({
+      store,
+      leaseMs: 3000,
+      publishTimeoutMs: 2999,
+      transport: new MemoryTransport(),
+    });
+    await dispatcher.dispatchOnce();
+    expect(dispatcher.logger.lines).toEqual([expect.stringMatching(/lease lost .* The event loop was blocked for/)]);
   });
 
   it('does not blame the event loop for a delivery that was removed during its call', async () => {

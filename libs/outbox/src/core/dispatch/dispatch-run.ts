@@ -219,7 +219,7 @@ export class DispatchRun {
     return result;
   }
 
-  private hold(claim: Claim, { requestedAt, openings }: PlannedClaim): void {
+  private hold(claim: Claim, { requestedAt, busyAt, openings }: PlannedClaim): void {
     const { store, destination } = this.parts;
     if (this.options.mode === 'once') this.state.stop();
     if (claim.reaped.length > 0) {
@@ -237,7 +237,7 @@ export class DispatchRun {
     this.spareClaimAt = isOneAggregate ? (this.spareClaimAt ?? monotonicMs() + SPARE_CLAIM_EVERY_MS) : undefined;
     const receiver = destinationReceiver(destination.name);
     const held: HeldClaim = {
-      lease: new LeaseKeeper(store, claim, destination.leaseMs, requestedAt, this.options.cutOff),
+      lease: new LeaseKeeper(store, claim, destination.leaseMs, { requestedAt, busyAt }, this.options.cutOff),
       visit: { receiver, endpoint: undefined, isProbe: claim.isProbe, isFailing: claim.isFailing === true },
       openings,
       hasFollowers: chains.length < claim.deliveries.length,

@@ -1,8 +1,14 @@
+import { performance as nodePerformance } from 'node:perf_hooks';
 import { ConnectionError } from './errors.js';
 
 /** A monotonic clock, for deadlines and durations within this process. */
 export function monotonicMs(): number {
   return performance.now();
+}
+
+/** A clock that runs only while the event loop is working. Fake timers can replace the global `performance`, which then lacks it. */
+export function busyMs(): number {
+  return nodePerformance.eventLoopUtilization().active;
 }
 
 /** Never use it for leases, ordering or retention, which rely on the database's clock. */

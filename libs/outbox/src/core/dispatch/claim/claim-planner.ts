@@ -1,4 +1,4 @@
-import { monotonicMs } from '../../support/timing.js';
+import { busyMs, monotonicMs } from '../../support/timing.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../queue/delivery-store.js';
 import type { Breakers } from '../retry/breakers.js';
@@ -29,6 +29,8 @@ export interface PlannedClaim {
   readonly hasMoreRetries: boolean;
   /** Monotonic time just before the claim was sent. */
   readonly requestedAt: number;
+  /** The value of `busyMs()` at that time. */
+  readonly busyAt: number;
   /** `Breakers.openings` and `Breakers.closings` when the claim was planned, to detect an outdated result. */
   readonly openings: number;
   readonly closings: number;
@@ -108,7 +110,7 @@ export class ClaimPlanner {
     const isolation = { mayIsolate, defersBlame: crashTurns !== undefined };
     const resumes = this.endpoints?.takeResumes();
     const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, resumes, ...isolation, ...limits };
-    return { request, scanStart, hasMoreRetries, requestedAt: monotonicMs(), openings, closings };
+    return { request, scanStart, hasMoreRetries, requestedAt: monotonicMs(), busyAt: busyMs(), openings, closings };
   }
 
   /**

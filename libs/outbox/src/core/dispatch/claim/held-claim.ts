@@ -1,10 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import { DeliveryError } from '../../support/errors.js';
-import { monotonicMs } from '../../support/timing.js';
+import { busyMs, monotonicMs } from '../../support/timing.js';
 import type { Published } from '../finalize/settle-outcomes.js';
 import type { Claim, ClaimedDelivery, DispatchStore } from '../queue/delivery-store.js';
 import type { Visit } from '../retry/receiver-store.js';
-import { EventLoopWatch } from './event-loop-watch.js';
 
 /** A claim, from its arrival until its last outcome is written. */
 export interface HeldClaim {
@@ -50,20 +49,22 @@ export class LeaseKeeper {
   private readonly timer: NodeJS.Timeout;
   /** The aggregates and unordered deliveries that must not start any more. */
   private readonly lost = new Set<string>();
-  private readonly eventLoop: EventLoopWatch;
   private renewals = 0;
-  private isLost = false;
   private isSuspended = false;
   private isRenewalDue = false;
   private deadline: number;
+  /** The value of `busyMs()` when the claim or its latest renewal was sent. */
+  private busyAt: number;
+  /** For how long the event loop had been busy since then, when a loss was first noticed. */
+  private busyUntilLossMs: number | undefined;
 
-  /** @param claimedAt monotonic time from before the claim was sent, so that our deadline is never later than PostgreSQL's. */
+  /** @param claimed times from before the claim was sent, so that our deadline is never later than PostgreSQL's. */
   constructor(
     private readonly store: DispatchStore,
     /** Lists only the deliveries whose outcome is not written yet. */
     public claim: Claim,
     private readonly leaseMs: number,
-    claimedAt: number,
+    claimed: { readonly requestedAt: number; readonly busyAt: number },
     /** Aborts when the shutdown grace period ends, which also interrupts the publishes. */
     private readonly cutOff: AbortSignal,
   ) {
@@ -71,12 +72,9 @@ export class LeaseKeeper {
     setMaxListeners(0, this.interruption.signal);
     cutOff.addEventListener('abort', this.onCutOff, { once: true });
     if (cutOff.aborted) this.onCutOff();
-    this.deadline = claimedAt + leaseMs;
-    this.eventLoop = new EventLoopWatch(leaseMs / 3);
-    this.timer = setInterval(() => {
-      this.eventLoop.check();
-      this.startRenewal();
-    }, leaseMs / 3);
+    this.deadline = claimed.requestedAt + leaseMs;
+    this.busyAt = claimed.busyAt;
+    this.timer = setInterval(() => this.startRenewal(), leaseMs / 3);
   }
 
   /** Aborts when the lease is lost or the process is about to end. */
@@ -84,18 +82,16 @@ export class LeaseKeeper {
     return this.interruption.signal;
   }
 
-  /** How long the event loop was blocked, if that was long enough to endanger the lease. */
-  blockedMs(): number | undefined {
-    // After the loss there are no ticks, so the time since then is no delay.
-    if (!this.isLost) this.eventLoop.check();
-    const { longestBlockMs } = this.eventLoop;
-    return longestBlockMs >= this.leaseMs / 2 ? Math.ceil(longestBlockMs) : undefined;
-  }
-
   /** False once the lease is lost, or may have ended without our noticing (a blocked event loop, a stopped process). */
   isHeld(): boolean {
     if (monotonicMs() >= this.deadline) this.lose('the lease expired before it could be renewed');
     return !this.interruption.signal.aborted;
+  }
+
+  /** After a loss: for how long the event loop was blocked, if that was enough to miss both renewals. */
+  blockedMs(): number | undefined {
+    const ms = this.noteLoss();
+    return ms >= (2 * this.leaseMs) / 3 ? Math.ceil(ms) : undefined;
   }
 
   covers(delivery: ClaimedDelivery): boolean {
@@ -133,13 +129,15 @@ export class LeaseKeeper {
   }
 
   private async renew(): Promise<void> {
-    const requestedAt = monotonicMs();
+    const [requestedAt, busyAt] = [monotonicMs(), busyMs()];
     const { deliveries } = this.claim;
     const ids = deliveries.map(({ id }) => id);
     this.renewals += 1;
     try {
       const held = new Set(await this.store.renewHeld(this.claim, ids, this.leaseMs));
       for (const delivery of deliveries) if (!held.has(delivery.id)) this.lost.add(chainOf(delivery));
+      if (held.size < ids.length) this.noteLoss();
+      this.busyAt = busyAt;
       if (held.size === 0) this.lose('another dispatcher took the deliveries over, or they were removed');
       else this.deadline = requestedAt + this.leaseMs;
     } catch {
@@ -150,9 +148,13 @@ export class LeaseKeeper {
     }
   }
 
+  private noteLoss(): number {
+    this.busyUntilLossMs ??= busyMs() - this.busyAt;
+    return this.busyUntilLossMs;
+  }
+
   private lose(reason: string): void {
-    if (!this.isLost) this.eventLoop.check();
-    this.isLost = true;
+    this.noteLoss();
     this.stop();
     this.interruption.abort(new LeaseLost(reason));
   }
