@@ -108,7 +108,7 @@ describe('a listener that the emitting process does not know', () => {
     await sell(shop, 3);
     expect(await check()).toEqual([
       expect.stringContaining(
-        'listener is missing events destination="index" types="item.sold" atLeast=3. These events were stored without it, by a process that does not know it, or they were scheduled before it was added. First fix the emitting process: list the listener\'s class in its "listeners.classes". Then preview what the listener has missed: `npx outbox backfill index --type item.sold --type item.returned --dry-run`. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
+        'listener is missing events destination="index" types="item.sold" atLeast=3. These events were stored without it, by a process that does not know it, or they were scheduled before it was added. First fix the emitting process: list all listener classes, including this one, in its "listeners.classes". Then preview what the listener has missed: `npx outbox backfill index --type item.sold --type item.returned --dry-run`. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
       ),
     ]);
     await sell(shop);

@@ -151,5 +151,5 @@ function adviceFor(listener: string, types: readonly string[]): string {
     return `${causes} Customers get no webhooks for them. Import WebhooksModule, with these events, in the emitting process.`;
   }
   const command = `npx outbox backfill ${shellWord(listener)} ${types.map((type) => `--type ${shellWord(type)}`).join(' ')} --dry-run`;
-  return `${causes} First fix the emitting process: list the listener's class in its "listeners.classes". Then preview what the listener has missed: \`${command}\`. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".`;
+  return `${causes} First fix the emitting process: list all listener classes, including this one, in its "listeners.classes". Then preview what the listener has missed: \`${command}\`. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".`;
 }
