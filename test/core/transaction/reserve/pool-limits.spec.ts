@@ -197,6 +197,20 @@ describe('the driver keeps the pool that the application has given it', () => {
   });
 });
 
+it('a connected runner that a test library returns to every caller keeps its driver', async () => {
+  const app = await startPoolApp({ poolSize: 1 });
+  const { dataSource } = app;
+  const shared = dataSource.createQueryRunner();
+  await shared.connect();
+  const release = vi.spyOn(shared, 'release').mockResolvedValue();
+  dataSource.createQueryRunner = () => shared;
+  const report = await app.call(() => app.module.get(OutboxHealthService).check());
+  release.mockRestore();
+  await shared.release();
+  expect(report).toMatchObject({ status: 'up' });
+  expect(Reflect.get(shared, 'driver') === dataSource.driver).toBe(true);
+});
+
 describe('an application stays within its pool', () => {
   it('during a short burst of calls that need a second connection', async () => {
     const app = await startPoolApp();

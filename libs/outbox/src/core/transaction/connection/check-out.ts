@@ -57,7 +57,8 @@ async function connect(dataSource: DataSource, pool: PgPool, options: CheckOutOp
     : borrowerOf(dataSource, pool, { driver, reserveUse, involvesLibrary: true, hasTimedOut: () => hasTimedOut });
   const reserve = borrower && Reserve.of(dataSource, pool);
   const request = (): Promise<unknown> => {
-    if (borrower === undefined || reserve === undefined) return runner.connect();
+    // Test libraries return one connected runner to every caller.
+    if (borrower === undefined || reserve === undefined || clientOf(runner) !== undefined) return runner.connect();
     if (!borrower.prefersReserve) return reserve.during(driver, borrower, () => runner.connect());
     // A derived driver also reaches the reserve through a wrapper that awaits something before it asks the pool.
     const derived = Object.create(driver, { master: { value: reserve.poolFor(borrower) } });
