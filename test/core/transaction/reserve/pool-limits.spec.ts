@@ -129,6 +129,41 @@ it.each(['the driver', "the pool's class"])(
   },
 );
 
+describe('a request that the reserve has served later gets a connection, on which a listener of the pool sets a tenant', () => {
+  it.each<[string, (client: pg.PoolClient) => unknown]>([
+    ['an idle one', (client) => client.release()],
+    ['a new one', (client) => client.release(true)],
+    ['one whose statement has just failed', (client) => client.query('select 1 / 0', () => client.release())],
+  ])('%s: the statement succeeds, and the next user does not have that tenant', async (_, free) => {
+    const app = await startPoolApp({ poolSize: 2 });
+    const held = await app.pool.connect();
+    let prepared: Promise<unknown> | undefined;
+    await app.call(async () => {
+      await outsideTransaction(app.audit);
+      app.pool.once('acquire', (client) => {
+        prepared = client.query("select set_config('app.tenant', 'acme', false), pg_sleep(0.05)").catch(String);
+      });
+      free(held);
+      await eventually(() => expect(prepared).toBeDefined());
+      expect(await prepared).toMatchObject({ rowCount: 1 });
+      const { rows } = await app.pool.query("select current_setting('app.tenant', true) as tenant");
+      expect(rows).toEqual([{ tenant: null }]);
+    });
+  });
+});
+
+it('a request that the reserve has served does not close a connection only because its last statement failed', async () => {
+  const app = await startPoolApp({ poolSize: 2 });
+  const held = await app.pool.connect();
+  await held.query("set app.region = 'north'");
+  await app.call(async () => {
+    await outsideTransaction(app.audit);
+    held.query('select 1 / 0', () => held.release());
+    const { rows } = await app.pool.query("select current_setting('app.region', true) as region");
+    expect(rows).toEqual([{ region: 'north' }]);
+  });
+});
+
 describe('a second connection comes from the copy of the driver that the application has chosen', () => {
   const READ = "select current_setting('app.tenant', true) as tenant";
   class TenantDriver extends PostgresDriver {

@@ -91,7 +91,7 @@ export class Reserve {
   ) {
     reserves.set(pool, this);
     this.own = openBeside(dataSource, pool);
-    this.connector = new Connector(pool);
+    this.connector = new Connector(pool, databaseTimeoutMs(dataSource));
     pool.on('acquire', (client: PgClient) => {
       if (!isForwarded(client) && pool.waitingCount === 0) this.isPoolBlocked = false;
     });
