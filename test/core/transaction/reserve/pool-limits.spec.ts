@@ -134,14 +134,16 @@ describe('a request that the reserve has served later gets a connection, on whic
     ['an idle one', (client) => client.release()],
     ['a new one', (client) => client.release(true)],
     ['one whose statement has just failed', (client) => client.query('select 1 / 0', () => client.release())],
-  ])('%s: the statement succeeds, and the next user does not have that tenant', async (_, free) => {
+  ])('%s: its statements succeed, and the next user does not have that tenant', async (_, free) => {
     const app = await startPoolApp({ poolSize: 2 });
     const held = await app.pool.connect();
     let prepared: Promise<unknown> | undefined;
     await app.call(async () => {
       await outsideTransaction(app.audit);
       app.pool.once('acquire', (client) => {
-        prepared = client.query("select set_config('app.tenant', 'acme', false), pg_sleep(0.05)").catch(String);
+        prepared = Promise.all([client.query("set app.tenant = 'acme'")])
+          .then(() => client.query('select pg_sleep(0.05)'))
+          .catch(String);
       });
       free(held);
       await eventually(() => expect(prepared).toBeDefined());

@@ -1,4 +1,5 @@
 import { type EventEmitter, once } from 'node:events';
+import { setImmediate } from 'node:timers/promises';
 import { ConnectionError } from '../../support/errors.js';
 import type { PgClient, PgPool } from './pg-client.js';
 
@@ -54,7 +55,10 @@ export class Connector {
     const signal = AbortSignal.timeout(this.timeoutMs);
     const emitter = client as PgClient & EventEmitter; // a client of node-postgres
     try {
-      while (client.readyForQuery === false) await once(emitter, 'drain', { signal });
+      while (client.readyForQuery === false) {
+        await once(emitter, 'drain', { signal });
+        await setImmediate(); // lets a listener send its next statement
+      }
     } catch {
       // The connection is lost or silent. It is not ready, so the caller closes it.
     }
