@@ -2,6 +2,7 @@ import {
   type CheckedErasure,
   checkErasure,
   type ErasedEvents,
+  type EventOrigin,
   type InboxErasureResult,
 } from '../../core/manual-changes/erasure.js';
 import { inboxErasure } from '../../operations/erasure/message-erasure.js';
@@ -22,6 +23,8 @@ interface EraseOptions extends RecordedChangeOptions {
 interface Erased {
   readonly outbox: ErasedEvents | undefined;
   readonly inbox: InboxErasureResult | undefined;
+  /** The pending deliveries and dead letters that are dropped. Absent if there are none. */
+  readonly waiting?: readonly { readonly destination: string; readonly count: number }[];
 }
 
 export function addErase(cli: CommandContext): void {
@@ -42,11 +45,21 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const dataSource = await session.dataSource();
   const run = (checked: CheckedErasure): Promise<Erased> =>
     dataSource.transaction(async (manager) => {
-      const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
-      return {
-        outbox: await events?.erase(manager, checked, 'emitted'),
-        inbox: messages && (await inboxErasure(messages, () => queues)(manager, checked)),
-      };
+      const dropped = new Map<string, number>();
+      const eraseEvents =
+        events &&
+        (async (origin: EventOrigin): Promise<ErasedEvents> => {
+          const { erased, waitingFor } = await events.eraseWithDestinations(manager, checked, origin);
+          for (const destination of waitingFor) dropped.set(destination, (dropped.get(destination) ?? 0) + 1);
+          return erased;
+        });
+      const queues = eraseEvents ? [{ erase: () => eraseEvents('received') }] : [];
+      const outbox = await eraseEvents?.('emitted');
+      const inbox = messages && (await inboxErasure(messages, () => queues)(manager, checked));
+      const waiting = [...dropped]
+        .map(([destination, count]) => ({ destination, count }))
+        .sort((a, b) => a.destination.localeCompare(b.destination));
+      return { outbox, inbox, ...(waiting.length > 0 && { waiting }) };
     });
 
   const components = [...(hasOutbox ? ['outbox'] : []), ...(hasInbox ? ['inbox'] : [])];
@@ -60,7 +73,7 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   });
 }
 
-function formatErasure({ outbox, inbox }: Erased, verb: string): string {
+function formatErasure({ outbox, inbox, waiting }: Erased, verb: string): string {
   const lines: string[] = [];
   if (outbox !== undefined) {
     const { events, scheduled, caused, causedLeft, untraced, inFlight } = outbox;
@@ -85,6 +98,10 @@ function formatErasure({ outbox, inbox }: Erased, verb: string): string {
         `This leaves ${pluralize(unattributed, 'record')} of an unknown aggregate: parked messages, results, errors or stored events.`,
       );
     }
+  }
+  if (waiting !== undefined) {
+    const counts = waiting.map(({ destination, count }) => `${count} for ${destination}`);
+    lines.push(`This drops waiting deliveries: ${counts.join(', ')}.`);
   }
   return lines.join('\n');
 }

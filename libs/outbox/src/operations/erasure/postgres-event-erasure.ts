@@ -19,6 +19,12 @@ interface ErasedLog {
   readonly destinations: readonly string[];
 }
 
+/** An erasure's result, and the destination of each of its `undelivered` deliveries. */
+export interface ErasureWithDestinations {
+  readonly erased: ErasedEvents;
+  readonly waitingFor: readonly string[];
+}
+
 /**
  * Erases by deleting rows, which needs no support from dispatchers or connectors of any release. The counter of an
  * ordered aggregate stays, so later events continue its sequence.
@@ -33,6 +39,14 @@ export class PostgresEventErasure implements EventErasure {
   ) {}
 
   async erase(manager: EntityManager, request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents> {
+    return (await this.eraseWithDestinations(manager, request, origin)).erased;
+  }
+
+  async eraseWithDestinations(
+    manager: EntityManager,
+    request: CheckedErasure,
+    origin: EventOrigin,
+  ): Promise<ErasureWithDestinations> {
     const query: Query = async (sql, values) => rowsOf(await manager.query(sql(this.names), [...values]));
     const { aggregateType, aggregateId } = request;
     const isEmitted = origin === 'emitted';
@@ -42,7 +56,7 @@ export class PostgresEventErasure implements EventErasure {
     if (isEmitted || this.application.hasBackgroundRoutes) await requireUsingPolicy(manager, 'select', searched);
     const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
     // Skip the audit entry: the inbox records its own erasure, and most inboxes store no events in the outbox.
-    if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
+    if (!isEmitted && ids.length === 0) return resultOf({ events: 0, scheduled: 0 }, [], counts);
     await requireUsingPolicy(manager, 'select', [this.names.delivery]);
     if (!request.dryRun) await requireUsingPolicy(manager, 'delete', searched);
 
@@ -51,7 +65,7 @@ export class PostgresEventErasure implements EventErasure {
     const scheduled = isEmitted ? (await query(scheduledSql, [ids])).length : 0;
     if (request.dryRun) {
       const deliveries = await query(queries.findDeliveriesSql, [ids, [], key]);
-      return { events: ids.length - scheduled, scheduled, ...countsOf(deliveries), ...counts };
+      return resultOf({ events: ids.length - scheduled, scheduled }, deliveries, counts);
     }
 
     await manager.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(this.names)]);
@@ -73,13 +87,13 @@ export class PostgresEventErasure implements EventErasure {
       queries.ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds: ids, deliveryIds, endpoints }),
     );
 
-    const erased = { events: log.count, scheduled, ...countsOf(deliveries), ...counts };
+    const { erased, waitingFor } = resultOf({ events: log.count, scheduled }, deliveries, counts);
     const entry = auditValues(request, { aggregateType, ...erased });
     await query(
       queries.recordErasureSql,
       queries.RECORD_ERASURE.values({ ...entry, affected: erased.events + erased.scheduled }),
     );
-    return erased;
+    return { erased, waitingFor };
   }
 }
 
@@ -106,11 +120,14 @@ async function findReceived(query: Query, { aggregateType, aggregateId }: Checke
   return { ids: columnOf(own, 'id'), counts: { unattributed: Number(unattributed?.count) } };
 }
 
-function countsOf(deliveries: readonly SqlRow[]): Pick<ErasedEvents, 'undelivered' | 'inFlight'> {
-  return {
-    undelivered: deliveries.filter((row) => row.is_undelivered === 'true').length,
-    inFlight: deliveries.filter((row) => row.is_in_flight === 'true').length,
-  };
+function resultOf(
+  stored: Pick<ErasedEvents, 'events' | 'scheduled'>,
+  deliveries: readonly SqlRow[],
+  counts: Selection['counts'],
+): ErasureWithDestinations {
+  const waitingFor = deliveries.filter((row) => row.is_undelivered === 'true').map((row) => String(row.destination));
+  const inFlight = deliveries.filter((row) => row.is_in_flight === 'true').length;
+  return { erased: { ...stored, undelivered: waitingFor.length, inFlight, ...counts }, waitingFor };
 }
 
 /** The distinct values of a column, without null. */
