@@ -74,6 +74,11 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     ids: ['backfill'],
   },
   {
+    title: 'What does a shorter retention for an aggregate type cost?',
+    text: 'Each [run](../operations/personal-data.md#delete-events-after-their-delivery) reads the whole event log, 10,000 events in each statement.',
+    ids: ['aggregate-retention'],
+  },
+  {
     title: 'What does a long outage leave behind?',
     text: "The aim for an operator's view is about a second. Three miss it: the failures and a rare cause match a pattern in every error, and the delivered events lie behind the whole backlog.",
     ids: ['long-outage'],

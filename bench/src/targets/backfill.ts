@@ -1,30 +1,26 @@
-import { createEvent, OutboxModule } from 'nestjs-transactional-outbox';
+import { OutboxModule } from 'nestjs-transactional-outbox';
 import type { BenchDatabase } from '../measure/bench-server.js';
 import { startProcess } from '../measure/child-process.js';
 import { compare, type Figure, figure } from '../measure/comparison.js';
 import { interleave } from '../measure/interleave.js';
-import { atPace, latenciesOf, monotonicNowMs } from '../measure/latencies.js';
 import { median } from '../measure/statistics.js';
 import { until } from '../measure/until.js';
 import type { BackfillReport } from '../processes/backfill-and-watch.js';
 import { ArrivalTransport } from '../sides/arrival-transport.js';
 import { lookAtTables } from '../sides/backlog.js';
-import { BenchNoted, FILLER } from '../sides/bench-events.js';
+import { FILLER } from '../sides/bench-events.js';
 import { CountingTransport } from '../sides/counting-transport.js';
-import { type Library, startLibrary } from '../sides/library.js';
+import { startLibrary } from '../sides/library.js';
+import { LIVE_PER_SECOND, type LiveApplication, latenciesDuring } from '../sides/live-events.js';
 import type { Bench, Target, TargetResult } from './target.js';
 
 const MIB = 1_048_576;
-const LIVE_PER_SECOND = 50;
 /** Event number n of the log was emitted n ms after this time. */
 const LOG_START_MS = Date.UTC(2026, 0, 1);
 const DELIVERED_WITHIN_MS = 300_000;
 
-interface Application {
+interface Application extends LiveApplication {
   readonly database: BenchDatabase;
-  readonly library: Library;
-  /** The destination that gets the live events. */
-  readonly live: ArrivalTransport;
   /** Shared by the destinations that are backfilled. */
   readonly late: CountingTransport;
 }
@@ -135,25 +131,4 @@ async function runBackfill(app: Application, destination: string, events: number
   } finally {
     await child.stop();
   }
-}
-
-/** Emits live events for whole periods of two seconds, until `work` has ended. */
-async function latenciesDuring({ library: { outbox }, live }: Application, work: Promise<unknown>): Promise<number[]> {
-  let hasEnded = false;
-  const end = (): void => {
-    hasEnded = true;
-  };
-  work.then(end, end);
-  const begun: [string, number][] = [];
-  do {
-    await atPace({ calls: 2 * LIVE_PER_SECOND, perSecond: LIVE_PER_SECOND }, async (number) => {
-      const atMs = monotonicNowMs();
-      const event = createEvent(BenchNoted, { benchId: 'live', number, filler: FILLER });
-      const [id] = await outbox.transaction(() => outbox.emit([event]));
-      begun.push([String(id), atMs]);
-    });
-  } while (!hasEnded);
-  const arrived = [...live.collect()];
-  await until(() => arrived.push(...live.collect()) >= begun.length, { failure: 'the live events did not arrive' });
-  return latenciesOf(begun, arrived);
 }

@@ -1,3 +1,4 @@
+import { aggregateRetention } from './aggregate-retention.js';
 import { backfill } from './backfill.js';
 import { emitOverhead } from './emit-overhead.js';
 import { endToEnd } from './end-to-end.js';
@@ -66,6 +67,7 @@ export const targets: readonly Target[] = [
   http,
   memory,
   backfill,
+  aggregateRetention,
   scaleOut,
   sizing,
   retention,
