@@ -1,6 +1,3 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -12,7 +9,7 @@ import {
   RetentionService,
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { ROOT } from '../../docs/pages.js';
+import { importRelease } from '../../release/import-release.js';
 import { byHand } from '../../support/by-hand.js';
 import type { OutboxApp } from '../../support/outbox-app.js';
 import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../support/partitioned-log.js';
@@ -155,12 +152,7 @@ describe('a backfilled event', () => {
   it('is delivered by an earlier release, whose retention keeps its record as long as the event', async () => {
     const app = await startLate();
     await logEvents(app, { daysAgo: 40, delivered: 3 });
-    await mkdir(join(ROOT, '.tmp'), { recursive: true });
-    const folder = await mkdtemp(join(ROOT, '.tmp/release-'));
-    onTestFinished(() => rm(folder, { recursive: true }));
-    const file = join(folder, 'library.mjs');
-    await writeFile(file, gunzipSync(await readFile(join(ROOT, 'test/release/4a6c54e3/library.mjs.gz'))));
-    const released = await import(file);
+    const released = await importRelease('4a6c54e3');
     const old = await Test.createTestingModule({
       imports: [
         TypeOrmModule.forRoot({ type: 'postgres', url: app.database.url }),

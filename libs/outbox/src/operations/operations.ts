@@ -70,11 +70,12 @@ export function createOutboxOperations(
   const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
   const retentionLock = `retention of ${names.event}`;
   const retentionTurns = new Turns(dataSource, retentionLock);
-  // A backfill starts with the oldest events, which retention could otherwise delete while they are being queued.
+  // Retention could otherwise delete an event while a backfill or a replay is queuing it.
   const writer = new BetweenErasuresClient(dataSource, names, [retentionLock]);
+  const reader = new LogScanClient(dataSource);
   const recovery = new TableRecovery(dataSource, outboxTables(names));
   return {
-    backfills: new BackfillService({ names, reader: new LogScanClient(dataSource), writer }, destinations, emitted),
+    backfills: new BackfillService({ names, reader, writer }, destinations, emitted),
     backlog: new BacklogService(client, names),
     blockedKeys: new BlockedKeyService(client, names, emitted),
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
@@ -91,8 +92,8 @@ export function createOutboxOperations(
     operations: new OperationLogService(client, names),
     partitions,
     relay: new RelayService(relay, emitted),
-    replays: new ReplayService(client, names, new BetweenErasuresClient(dataSource, names), emitted),
-    retention: new RetentionService(client, names, retentionTurns, partitions),
+    replays: new ReplayService(client, names, writer, emitted),
+    retention: new RetentionService(client, names, retentionTurns, partitions, reader),
   };
 }
 

@@ -26,22 +26,37 @@ export function addRetention(cli: CommandContext): void {
 }
 
 async function run({ session, options, terminal }: Invocation<RetentionCommandOptions>): Promise<CommandResult> {
-  const olderThanMs = options.olderThan ?? session.outboxOptions?.retention?.deliveredForMs;
-  if (olderThanMs === undefined) {
+  const configured = session.outboxOptions?.retention;
+  const olderThanMs = options.olderThan ?? configured?.deliveredForMs ?? Infinity;
+  // --older-than may be shorter than the period of an aggregate type.
+  const shorter = Object.entries(configured?.aggregateTypes ?? {}).filter(
+    ([, { deliveredForMs }]) => deliveredForMs < olderThanMs,
+  );
+  if (olderThanMs === Infinity && shorter.length === 0) {
     throw new UsageError('no retention period. Pass --older-than 30d, or configure "retention".');
   }
   const { retention } = await session.outbox();
-  const summary = `Remove events that were delivered everywhere and are older than ${durationInWords(olderThanMs)}.`;
-  return runConfirmed({ summary, data: { olderThanMs } }, options, terminal, async () => {
+  const summary = [
+    ...(olderThanMs === Infinity ? [] : [describeRemoval('events', olderThanMs)]),
+    ...shorter.map(([type, { deliveredForMs }]) =>
+      describeRemoval(`events of the aggregate type ${type}`, deliveredForMs),
+    ),
+  ].join(' ');
+  const periods = { olderThanMs, ...(shorter.length > 0 && { aggregateTypes: Object.fromEntries(shorter) }) };
+  return runConfirmed({ summary, data: periods }, options, terminal, async () => {
     const progress = progressReporter(terminal, options);
     progress.show('removing …');
     const { batchSize } = options;
-    const pruned = await retention.prune({ olderThanMs, ...(batchSize && { batchSize }) }, terminal.signal);
+    const pruned = await retention.prune({ ...periods, ...(batchSize && { batchSize }) }, terminal.signal);
     progress.end();
     const isStopped = terminal.signal.aborted;
     const text = `${pluralize(pruned.events, 'event')} and ${pluralize(pruned.deliveries, 'delivery record')} removed${isStopped ? ', then stopped' : ''}.`;
     return { data: { ...pruned, isStopped }, text, hasProblem: isStopped };
   });
+}
+
+function describeRemoval(events: string, olderThanMs: number): string {
+  return `Remove ${events} that were delivered everywhere and are older than ${durationInWords(olderThanMs)}.`;
 }
 
 export function addRepair(cli: CommandContext): void {

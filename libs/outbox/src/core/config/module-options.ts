@@ -206,9 +206,12 @@ export interface DispatcherOptions {
 export interface OutboxRetentionOptions {
   /**
    * Age in ms, by the database's clock, at which fully delivered events are pruned; 1,000 to ten years. It limits how
-   * far back you can search and replay. Undelivered events and dead letters are never pruned.
+   * far back you can search and replay. Undelivered events and dead letters are never pruned. With `Infinity`, only the
+   * events of `aggregateTypes` are pruned.
    */
   readonly deliveredForMs: number;
+  /** Shorter periods by aggregate type, such as `{ 'phone-subscription': { deliveredForMs: 0 } }`; from 0, default none. */
+  readonly aggregateTypes?: Readonly<Record<string, { readonly deliveredForMs: number }>>;
   /** Maximum time between runs; 100 to 7 days, default 3,600,000 ms. Jitter shortens each wait by up to 25%. */
   readonly everyMs?: number;
   /** Rows removed by one transaction; 1 to 100,000, default 1,000. */

@@ -64,7 +64,7 @@ export const OUTBOX_OPTION_NAMES: OptionNames<OutboxRootOptions> = {
   },
   relay: true,
   wal: { connection: true, leaseMs: true, warnRetainedBytes: true, giveUpRetainedBytes: true },
-  retention: namesOf(RETENTION_NUMBERS),
+  retention: { ...namesOf(RETENTION_NUMBERS), aggregateTypes: [{ deliveredForMs: true }] },
   databaseTimeoutMs: true,
   // resolveHooks() rejects an unknown hook.
   hooks: 'opaque',

@@ -1,8 +1,10 @@
 import { ConfigurationError } from '../support/errors.js';
+import { wholeNumber } from '../support/options.js';
 import { DAY_MS, HOUR_MS } from '../support/timing.js';
 import type { OutboxRetentionOptions } from './module-options.js';
 import { resolveNumbers } from './option-checks.js';
 import type { ResolvedDestination } from './resolve-destination.js';
+import type { Routing } from './resolve-routing.js';
 
 export interface ResolvedRetention extends Required<OutboxRetentionOptions> {
   /** Logged at startup. */
@@ -16,30 +18,84 @@ export const PRUNING_NUMBERS = {
   lockTimeoutMs: { default: 200, min: 1, max: 60_000 },
 };
 
+const LONGEST_PERIOD_MS = 3650 * DAY_MS;
+
 export const RETENTION_NUMBERS = {
-  deliveredForMs: { default: 30 * DAY_MS, min: 1000, max: 3650 * DAY_MS },
+  deliveredForMs: { default: 30 * DAY_MS, min: 1000, max: LONGEST_PERIOD_MS },
   ...PRUNING_NUMBERS,
   aheadDays: { default: 7, min: 1, max: 60 },
 };
 
+type AggregateTypes = OutboxRetentionOptions['aggregateTypes'];
+
 /**
- * Applies the defaults of the retention and checks them against the destinations.
+ * Applies the defaults of the retention and checks them against the destinations and the event classes.
  *
  * @throws ConfigurationError naming the option that is wrong.
  */
 export function resolveRetention(
   options: OutboxRetentionOptions | undefined,
-  destinations: Iterable<ResolvedDestination>,
+  routing: Pick<Routing, 'destinations' | 'aggregateTypes'>,
 ): ResolvedRetention | undefined {
   if (options === undefined) return undefined;
-  if (options.deliveredForMs === undefined) {
+  const isEndless = keepsOtherEvents(options.deliveredForMs, options.aggregateTypes);
+  if (options.deliveredForMs === undefined && !isEndless) {
     throw new ConfigurationError(
       '"retention" has no "deliveredForMs". Specify how long delivered events stay in the event log, for example 30 days: 2592000000.',
     );
   }
-  const numbers = resolveNumbers(RETENTION_NUMBERS, options, 'retention.');
-  const warnings = [...destinations].flatMap((destination) => warningOf(destination, numbers.deliveredForMs));
-  return { ...numbers, warnings };
+  const numbers = isEndless
+    ? {
+        ...resolveNumbers(RETENTION_NUMBERS, { ...options, deliveredForMs: undefined }, 'retention.'),
+        deliveredForMs: Infinity,
+      }
+    : resolveNumbers(RETENTION_NUMBERS, options, 'retention.');
+  const periods = resolveShorterPeriods(options.aggregateTypes, numbers.deliveredForMs, 'retention.');
+  const warnings = [
+    ...[...routing.destinations.values()].flatMap((destination) => warningOf(destination, numbers.deliveredForMs)),
+    ...[...periods.keys()].flatMap((type) => unknownTypeWarning(type, routing.aggregateTypes)),
+  ];
+  return { ...numbers, aggregateTypes: options.aggregateTypes ?? {}, warnings };
+}
+
+/** Whether there is no general period. The types require `Infinity` for that, but JavaScript can also leave it out. */
+export function keepsOtherEvents(generalMs: number | undefined, aggregateTypes: AggregateTypes): boolean {
+  return (generalMs ?? (aggregateTypes ? Infinity : 0)) === Infinity;
+}
+
+/**
+ * The period in ms of each aggregate type that has its own.
+ *
+ * @param prefix precedes the option's name in an error.
+ * @throws ConfigurationError if a period is missing, out of bounds, or longer than the general one.
+ */
+export function resolveShorterPeriods(given: AggregateTypes, generalMs: number, prefix = ''): Map<string, number> {
+  const example = "{ 'phone-subscription': { deliveredForMs: 0 } }";
+  if (given === undefined) return new Map();
+  if (typeof given !== 'object' || given === null || Symbol.iterator in given) {
+    throw new ConfigurationError(`"${prefix}aggregateTypes" must be an object, such as ${example}.`);
+  }
+  return new Map(
+    Object.entries(given).map(([type, period]) => {
+      const name = `${prefix}aggregateTypes.${type}`;
+      if (period?.deliveredForMs === undefined || period.deliveredForMs === null) {
+        throw new ConfigurationError(`"${name}" has no "deliveredForMs". Write it like ${example}.`);
+      }
+      const ms = wholeNumber(`${name}.deliveredForMs`, period.deliveredForMs, 0, 0, LONGEST_PERIOD_MS);
+      if (ms <= generalMs) return [type, ms];
+      throw new ConfigurationError(
+        `"${name}.deliveredForMs" (${ms}) is more than the general retention period (${generalMs}). An aggregate type can only have a shorter one, because the general period deletes the events of every type, and drops whole partitions.`,
+      );
+    }),
+  );
+}
+
+function unknownTypeWarning(type: string, known: ReadonlySet<string>): string[] {
+  if (known.has(type)) return [];
+  const list = [...known].map((name) => JSON.stringify(name)).join(', ') || 'none';
+  return [
+    `"retention.aggregateTypes" names ${JSON.stringify(type)}, but no event class in this process's routes or listeners has that aggregate type. Known: ${list}. If the name is misspelled, the events stay in the event log. Use the "aggregate" of @OutboxEvent, not the event type.`,
+  ];
 }
 
 /** Retention counts from the emit, so an event whose delivery takes longer is pruned as soon as it is delivered. */

@@ -1,5 +1,10 @@
 import { warnAboutAbsentMarks } from '../event/absent-marks.js';
-import { type EventClass, type EventDefinition, requireEventDefinition } from '../event/definition.js';
+import {
+  type EventClass,
+  type EventDefinition,
+  findEventDefinition,
+  requireEventDefinition,
+} from '../event/definition.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { Transport } from '../transport/transport.js';
 import type {
@@ -44,6 +49,8 @@ export interface Routing {
   readonly routes: RouteTable;
   /** The event types that the application routes `to: []`. */
   readonly typesRoutedToNone: ReadonlySet<string>;
+  /** The aggregate types of the event classes that routes and listeners name. */
+  readonly aggregateTypes: ReadonlySet<string>;
   /** Destinations of listeners that run in other processes. This one queues their events and does not dispatch them. */
   readonly remoteDestinations: Pick<ReadonlySet<string>, 'has'>;
   /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
@@ -98,6 +105,11 @@ export function resolveRouting(
     destinations,
     routes: resolveRoutes([...routes, ...listenerRoutes(listeners, routes)], new Set(destinations.keys())),
     typesRoutedToNone: new Set(routes.flatMap(({ events, to }) => (to.length === 0 ? events.map(typeOf) : []))),
+    aggregateTypes: new Set(
+      [...routes, ...listeners, ...unrouted].flatMap(({ events }) =>
+        events.flatMap((event) => findEventDefinition(event)?.aggregateType ?? []),
+      ),
+    ),
     remoteDestinations: { has: (name) => isRemote(listeners.filter(({ consumer }) => consumer === name)) },
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,

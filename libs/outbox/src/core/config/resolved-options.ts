@@ -61,7 +61,7 @@ function applyDefaults(options: OutboxRootOptions, routing: Routing) {
     dispatcher: resolveDispatcher(options.dispatcher ?? {}),
     relay: oneOf('relay', options.relay ?? 'poll', ['poll', 'wal', 'wal-only']),
     wal: resolveWal(options),
-    retention: resolveRetention(options.retention, routing.destinations.values()),
+    retention: resolveRetention(options.retention, routing),
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
     hooks: resolveHooks(options.hooks, [
       'onDelivered',

@@ -1,6 +1,7 @@
 import { type InjectionToken, Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import type { OutboxRootOptions } from '../config/module-options.js';
+import { keepsOtherEvents } from '../config/resolve-retention.js';
 import { type DeclaredListener, hasBuiltInListeners } from '../config/resolve-routing.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import type { AroundHandler } from '../event/around-handler.js';
@@ -41,11 +42,17 @@ export function listenerInboxOptions(outbox: OutboxRootOptions | undefined): Inb
     databaseTimeoutMs,
     currentManager,
     globalEnhancers: false,
-    ...(retention && {
-      retention: { everyMs: retention.everyMs, batchSize: retention.batchSize, lockTimeoutMs: retention.lockTimeoutMs },
-      // An event that can still be replayed must still be recognized as a duplicate.
-      dedupeWindowMs: Math.max(retention.deliveredForMs, DEFAULT_DEDUPE_WINDOW_MS),
-    }),
+    // Without a general period, most events can be replayed forever.
+    ...(retention &&
+      !keepsOtherEvents(retention.deliveredForMs, retention.aggregateTypes) && {
+        retention: {
+          everyMs: retention.everyMs,
+          batchSize: retention.batchSize,
+          lockTimeoutMs: retention.lockTimeoutMs,
+        },
+        // An event that can still be replayed must still be recognized as a duplicate.
+        dedupeWindowMs: Math.max(retention.deliveredForMs, DEFAULT_DEDUPE_WINDOW_MS),
+      }),
   };
 }
 

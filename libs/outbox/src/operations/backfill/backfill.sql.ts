@@ -13,8 +13,11 @@ export const WEBHOOK_DESTINATIONS: readonly string[] = [
   `${WEBHOOK_MESSAGES}-unsent`,
 ];
 
+/** A condition: `e` is a stored message to a customer. It has the aggregate of the event that it reports. */
+export const IS_WEBHOOK_MESSAGE = `(e.type like 'webhook:%' and '${WEBHOOK_MESSAGES}' = any (e.destinations))`;
+
 /** A condition: `e` is neither a stored webhook message nor a request to a background route. */
-export const IS_APPLICATION_EVENT = `not (e.type like 'webhook:%' and '${WEBHOOK_MESSAGES}' = any (e.destinations))
+export const IS_APPLICATION_EVENT = `not ${IS_WEBHOOK_MESSAGE}
   and (e.aggregatetype = 'inbox.' || e.destinations[1]) is not true`;
 
 const SELECTION = {

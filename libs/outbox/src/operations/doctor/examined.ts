@@ -75,6 +75,7 @@ export function examinedAt(
   debezium?: DebeziumSettings,
 ): Examined {
   const client = new DataSourceClient(dataSource);
+  const deliveredForMs = outbox?.options?.retention?.deliveredForMs;
   return {
     database: new DatabaseInspection(dataSource),
     applicationPoolSize: applicationPoolSize(dataSource.options),
@@ -82,7 +83,7 @@ export function examinedAt(
     ...(outbox && {
       outbox: {
         ...outbox,
-        retainForMs: outbox.options?.retention?.deliveredForMs,
+        retainForMs: deliveredForMs === Infinity ? undefined : deliveredForMs,
         component: outboxComponent(outbox.names),
         recovery: new TableRecovery(dataSource, outboxTables(outbox.names)),
         relay: new PostgresRelayControl(dataSource, outbox.names),

@@ -81,6 +81,12 @@ export const retentionCheck: Check = {
         'Unless "retention" is set in OutboxModule, set it, or run `outbox retention run --older-than 30d` regularly.',
       );
     }
+    if (retainForMs === undefined && outbox.options?.retention !== undefined) {
+      return warning(
+        `only the events of "retention.aggregateTypes" are removed; ${oldest}`,
+        'To remove the others too, set "retention.deliveredForMs" to a finite period.',
+      );
+    }
     if (retainForMs === undefined) {
       return warning(
         `no retention is configured; ${oldest}`,

@@ -39,7 +39,7 @@ export interface PartitionOptions extends LockOptions {
 export interface MaintainOptions extends LockOptions {
   /** Number of future days to create partitions for; 1 to 60, default 7. */
   readonly aheadDays?: number;
-  /** Age in ms at which a fully delivered partition is dropped. If omitted, no partition is dropped. */
+  /** Age in ms at which a fully delivered partition is dropped. If omitted or `Infinity`, no partition is dropped. */
   readonly deliveredForMs?: number;
 }
 
@@ -142,7 +142,7 @@ export class PartitionService {
       if (report.postponed.length > 0) break;
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
-    if (options.deliveredForMs === undefined) return report;
+    if (options.deliveredForMs === undefined || options.deliveredForMs === Infinity) return report;
     const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
     for (const partition of layout.partitions) {
       if (!report.shouldContinue(signal)) break;

@@ -1,3 +1,5 @@
+import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
+import { keepsOtherEvents, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
@@ -14,6 +16,7 @@ import {
 } from '../partitions/partition.service.js';
 import { queryRows } from '../query-rows.js';
 import { pruneWebhookAttempts } from '../webhook-attempts.js';
+import { AggregateTypePruning } from './aggregate-type-pruning.js';
 import { MAY_PRUNE_SQL, pruneCancellationsSql, pruneDeliveriesSql, pruneEventsSql } from './retention.sql.js';
 
 const FIRST_CTID = '(0,0)';
@@ -27,6 +30,12 @@ export interface PruneRequest {
   readonly lockTimeoutMs: number;
 }
 
+/** Its `olderThanMs` is `Infinity` if there is no general period. */
+interface RunRequest extends PruneRequest {
+  /** In ms, by aggregate type. */
+  readonly shorterPeriods: ReadonlyMap<string, number>;
+}
+
 /** Counts the rows that retention deleted. */
 export interface PrunedRows {
   /** Completed deliveries that had been kept or archived. */
@@ -37,25 +46,25 @@ export interface PrunedRows {
   readonly yielded: boolean;
 }
 
-interface BatchOptions extends LockOptions {
+interface RunOptions extends LockOptions, Pick<OutboxRetentionOptions, 'aggregateTypes'> {
   /** Rows removed by one transaction; 1 to 100,000, default 1,000. */
   readonly batchSize?: number;
 }
 
 /** The minimum age and batch settings for `prune()`. */
-export interface RetentionOptions extends BatchOptions {
+export interface RetentionOptions extends RunOptions {
   /**
    * Age in ms, by the database's clock, at which delivered events are removed. Removed events cannot be searched or
-   * replayed.
+   * replayed. With `Infinity`, only the events of `aggregateTypes` are removed.
    */
   readonly olderThanMs: number;
 }
 
 /** The retention period, and the batch and partition settings for `enforce()`. */
-export interface RetentionPolicy extends BatchOptions, MaintainOptions {
+export interface RetentionPolicy extends RunOptions, MaintainOptions {
   /**
    * Age in ms, by the database's clock, at which delivered events are removed. Removed events cannot be searched or
-   * replayed.
+   * replayed. With `Infinity`, only the events of `aggregateTypes` are removed.
    */
   readonly deliveredForMs: number;
 }
@@ -75,6 +84,8 @@ export class RetentionService {
     private readonly names: OutboxNames,
     private readonly turns: Turns,
     private readonly partitions: PartitionService,
+    /** Scans the event log for `aggregateTypes`. */
+    private readonly reader: SqlClient = client,
   ) {}
 
   /**
@@ -85,36 +96,39 @@ export class RetentionService {
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const run = new RetentionRun(this.client, this.names, this.turns, requestOf(options.olderThanMs, options), signal);
+    await run.removeAggregateTypes(this.reader);
+    if (!run.hasGeneralPeriod) return run.pruned;
     await run.removeDeliveries();
     await run.removeEvents({ includeDays: true });
-    await run.removeDeliveries(); // the record of a discard can go only after its event
-    await run.removeCancellations();
-    await run.removeWebhookAttempts();
+    await run.removeRecordsOfEvents();
     return run.pruned;
   }
 
   /**
    * Runs retention once, as the `retention` option does: creates and drops partitions if the event log is partitioned,
-   * and deletes expired rows outside daily partitions.
+   * and deletes expired rows outside daily partitions. Expired events of `aggregateTypes` are deleted from all partitions.
    *
    * @param signal stops after the current batch.
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const run = new RetentionRun(this.client, this.names, this.turns, requestOf(policy.deliveredForMs, policy), signal);
+    await run.removeAggregateTypes(this.reader);
     // Completed deliveries go first, because they prevent the partition of their events from being dropped.
-    await run.removeDeliveries();
+    if (run.hasGeneralPeriod) await run.removeDeliveries();
     const partitions = await this.partitions.maintain(policy, signal);
-    await run.removeEvents({ includeDays: false });
-    await run.removeDeliveries(); // the record of a discard can go only after its event
-    await run.removeCancellations();
-    await run.removeWebhookAttempts();
+    if (run.hasGeneralPeriod) {
+      await run.removeEvents({ includeDays: false });
+      await run.removeRecordsOfEvents();
+    }
     return { ...run.pruned, yielded: run.pruned.yielded || partitions.yielded, partitions };
   }
 }
 
-function requestOf(age: number, { batchSize, lockTimeoutMs: given }: BatchOptions): PruneRequest {
+function requestOf(age: number, { aggregateTypes, batchSize, lockTimeoutMs: given }: RunOptions): RunRequest {
+  const olderThanMs = keepsOtherEvents(age, aggregateTypes) ? Infinity : ageMs('retention period', age);
   return {
-    olderThanMs: ageMs('retention period', age),
+    olderThanMs,
+    shorterPeriods: resolveShorterPeriods(aggregateTypes, olderThanMs),
     batchSize: wholeNumber('batchSize', batchSize, 1000, 1, 100_000),
     lockTimeoutMs: lockTimeoutMs(given),
   };
@@ -128,9 +142,22 @@ class RetentionRun {
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
     private readonly turns: Turns,
-    private readonly request: PruneRequest,
+    private readonly request: RunRequest,
     private readonly signal: AbortSignal | undefined,
   ) {}
+
+  get hasGeneralPeriod(): boolean {
+    return this.request.olderThanMs !== Infinity;
+  }
+
+  async removeAggregateTypes(reader: SqlClient): Promise<void> {
+    const { shorterPeriods, batchSize } = this.request;
+    if (shorterPeriods.size === 0) return;
+    const parts = { names: this.names, reader, underLock: this.underLock.bind(this), signal: this.signal };
+    const { events, deliveries } = await new AggregateTypePruning(parts, shorterPeriods, batchSize).removeExpired();
+    this.pruned.events += events;
+    this.pruned.deliveries += deliveries;
+  }
 
   async removeDeliveries(): Promise<void> {
     for (;;) {
@@ -140,8 +167,15 @@ class RetentionRun {
     }
   }
 
+  /** Runs after `removeEvents`, because the record of a discard and a message's attempts can go only after their event. */
+  async removeRecordsOfEvents(): Promise<void> {
+    await this.removeDeliveries();
+    await this.removeCancellations();
+    await this.removeWebhookAttempts();
+  }
+
   /** Removes the audit entries of events that the application canceled, if the role has a grant on them. */
-  async removeCancellations(): Promise<void> {
+  private async removeCancellations(): Promise<void> {
     for (;;) {
       const batch = await this.underLock(async (client) => {
         const [access] = (await client.query(MAY_PRUNE_SQL, [this.names.operation])).rows;
@@ -151,7 +185,7 @@ class RetentionRun {
     }
   }
 
-  async removeWebhookAttempts(): Promise<void> {
+  private async removeWebhookAttempts(): Promise<void> {
     const locking: SqlClient = {
       query: async (text, values) => (await this.underLock((client) => client.query(text, values))) ?? { rows: [] },
     };
