@@ -187,12 +187,12 @@ describe('the ordered events of an aggregate type with a retention period', () =
     },
   );
 
-  it('go by their sequence, even if a scheduled event has the lower id and the run fails halfway', async () => {
+  it('go by their sequence, even if the later one has the lower id and the run fails halfway', async () => {
     const app = await start();
-    await app.emit(Removed, 'a', 'removed', { delayMs: DAY_MS });
     await app.emit(Created, 'a', 'created');
-    await app.database.query('update outbox_event_scheduled set due_at = now()');
+    await app.emit(Removed, 'a', 'removed');
     await app.dispatcher.drain();
+    await app.database.query("update outbox_event set id = '00000000-0000-7000-8000-000000000000' where sequence = 2");
     await app.database.query(`create function refuse() returns trigger language plpgsql as
       $$ begin if (select count(*) from outbox_event) = 1 then raise 'interrupted'; end if; return old; end $$;
       create trigger refuse before delete on outbox_event for each row execute function refuse()`);
@@ -203,10 +203,12 @@ describe('the ordered events of an aggregate type with a retention period', () =
   it('stay behind one that is committed in a part of the log that the run has already read', async () => {
     const app = await start();
     app.outcomes.set('created', 'dead');
-    await app.emit(Created, 'a', 'created', { delayMs: DAY_MS });
+    const runner = app.dataSource.createQueryRunner();
+    await runner.startTransaction();
+    const [id] = await app.outbox.emit(runner.manager, createEvent(Created, { id: 'a', note: 'created' }));
     await app.database.query(`insert into outbox_event (id, aggregatetype, aggregateid, type, destinations)
-      select (substr(s.id::text, 1, 14) || '8000-0000-' || lpad(n::text, 12, '0'))::uuid, 'order', '', '', '{}'
-      from outbox_event_scheduled s, generate_series(1, ${PAGE_SIZE}) n`);
+      select (substr('${id}', 1, 14) || '8000-0000-' || lpad(n::text, 12, '0'))::uuid, 'order', '', '', '{}'
+      from generate_series(1, ${PAGE_SIZE}) n`);
     const [firstPage, resumed] = [gate(), gate()];
     app.dataSource.subscribers.push({
       async afterQuery({ query }) {
@@ -217,8 +219,8 @@ describe('the ordered events of an aggregate type with a retention period', () =
     });
     const run = app.enforce();
     await firstPage.opened;
-    await app.database.query('update outbox_event_scheduled set due_at = now()');
-    await app.dispatcher.drain();
+    await runner.commitTransaction();
+    await runner.release();
     await app.emit(Removed, 'a', 'removed');
     await app.dispatcher.drain();
     resumed.open();
