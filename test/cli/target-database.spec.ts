@@ -50,6 +50,60 @@ describe('--url', () => {
   });
 });
 
+describe('an empty database URL', () => {
+  /** Selects the database as a shell that is set up for `psql` does. */
+  function usePgVariables(): { env: Record<string, string>; warning: unknown } {
+    const { hostname, port, username, password, pathname } = new URL(database.url);
+    const env = {
+      PGHOST: hostname,
+      PGPORT: port,
+      PGUSER: username,
+      PGPASSWORD: password,
+      PGDATABASE: pathname.slice(1),
+    };
+    for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    return { env, warning: expect.stringMatching(`^Warning: .* ${hostname}:${port}, database "${env.PGDATABASE}"`) };
+  }
+
+  it.each([
+    ['status', ''],
+    ['doctor', ''],
+    ['repair --yes', ''],
+    ['migrate --yes', ''],
+    ['relay status', ''],
+    ['status', 'postgres://'],
+    ['status', 'postgresql:///?sslmode=disable'],
+  ])('lets `%s --url "%s"` use the PG variables, and names that database', async (command, url) => {
+    const { env, warning } = usePgVariables();
+    const { code, out, err } = await outboxHere([...command.split(' '), '--json', '--url', url], { env });
+    expect({ code, err }).toEqual({ code: 0, err: warning });
+    expect(JSON.parse(out)).toBeTypeOf('object');
+  });
+
+  it('is also reported in DATABASE_URL and in the configuration', async () => {
+    const { env, warning } = usePgVariables();
+    const expected = { code: 0, err: warning };
+    expect(await outboxHere(['status'], { env: { ...env, DATABASE_URL: '' }, cwd: folder })).toMatchObject(expected);
+    expect(await outboxHere(['status', await configOption({ url: '' })], { env })).toMatchObject(expected);
+  });
+
+  it('is not reported if the operator has selected a database', async () => {
+    const { env } = usePgVariables();
+    const { PGHOST: host, PGDATABASE: name } = env;
+    const silent = { code: 0, err: '' };
+    expect(await outboxHere(['status'], { env, cwd: folder })).toMatchObject(silent);
+    for (const flag of [
+      `--url=${database.url}`,
+      `--url=postgres:///${name}`,
+      `--url=postgres://?host=${host}`,
+      await configOption({ url: '', host, database: name }),
+    ]) {
+      expect(await outboxHere(['status', flag], { env: { ...env, DATABASE_URL: '' } }), flag).toMatchObject(silent);
+    }
+  });
+});
+
 describe.each([
   ["TypeORM's schema option", { schema: 'billing' }],
   ['search_path', { extra: { options: '-c search_path=billing' } }],

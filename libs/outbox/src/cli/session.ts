@@ -20,6 +20,7 @@ import { outboxTables, TableRecovery } from '../operations/recovery/table-recove
 import { RestoredEvents } from '../wal/reader/postgres-reading-store.js';
 import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
 import type { LoadedConfig } from './configuration/outbox-config.js';
+import { emptyUrlWarning, isEmptyUrl } from './empty-url.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
 
 export interface ConnectionOptions {
@@ -68,6 +69,8 @@ export class Session {
   async dataSource(): Promise<DataSource> {
     if (this.opened !== undefined) return this.opened;
     this.opened = await connect(this.connectionOptions);
+    const { emptyUrlSource } = this;
+    if (emptyUrlSource !== undefined) this.terminal.log(await emptyUrlWarning(emptyUrlSource, this.opened));
     if (this.access === 'write' && (await new DatabaseInspection(this.opened).isStandby())) {
       throw new Failure(
         'this command writes, but it is connected to a standby, which is read-only. Connect to the primary, or preview the change with --dry-run. Nothing was changed.',
@@ -162,6 +165,17 @@ export class Session {
 
   private get configured(): DataSourceOptions | undefined {
     return this.config && connectionOptionsOf(this.config);
+  }
+
+  /** Where the URL that should have selected the database is empty; undefined if it is not. */
+  private get emptyUrlSource(): string | undefined {
+    const { configured, given, terminal } = this;
+    if (given.url !== undefined) return isEmptyUrl(given.url) ? '--url' : undefined;
+    if (configured === undefined) {
+      return given.dotenv === undefined && isEmptyUrl(terminal.env.DATABASE_URL) ? 'DATABASE_URL' : undefined;
+    }
+    const isEmpty = configured.type === 'postgres' && isEmptyUrl(configured.url) && !configured.database;
+    return isEmpty ? 'the URL in the configuration' : undefined;
   }
 
   get chosenSchema(): { readonly schema?: string } {
