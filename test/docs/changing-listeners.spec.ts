@@ -3,32 +3,41 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { createEvent, OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { createEvent, OnOutboxEvent, OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { WebhookEndpoints, WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { OrderPlaced } from 'order-events';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
+import { shellWords } from '../cli/shell.js';
 import { type ChildProgram, startChild } from '../support/child-process.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
+import { OrderStep, step } from '../support/outbox-app.js';
 import { startRecordingServer } from '../support/recording-server.js';
 import { exampleOf, loadExample, sectionOf } from './load-example.js';
 import { writeEventFiles } from './page-files.js';
-import { codeBlocks, ROOT } from './pages.js';
+import { pages, ROOT } from './pages.js';
 
 const PAGE = 'guides/changing-listeners.md';
 const PATIENT = { timeout: 90_000, interval: 200 };
 
-/** Runs the commands of a section as printed, and returns the output of the last one. Each must succeed. */
-async function runCommands(heading: string, { url }: TestDatabase): Promise<string> {
-  const [section = ''] = sectionOf(PAGE, heading).split('\n## ');
-  const lines = section.split('\n').filter((line) => line.startsWith('npx outbox '));
+function commandsOf(heading: string): string[] {
+  const [section = ''] = sectionOf(PAGE, heading).split(/\n#+ /);
+  const lines = section.match(/^(npx outbox|psql) .*/gm) ?? [];
   expect(lines).not.toEqual([]);
+  return lines;
+}
+
+/** Runs the commands of a section as printed, and returns the output of the last one. Each must succeed. */
+async function runCommands(heading: string, database: TestDatabase): Promise<string> {
   let output = '';
-  for (const line of lines) {
-    const words = [...line.replace('"$STAGING_URL"', url).matchAll(/'([^']*)'|(\S+)/g)].map(
-      (word) => word[1] ?? word[0],
-    );
-    const { code, out, err } = await outboxHere(words.slice(2), { env: { DATABASE_URL: url } });
+  for (const line of commandsOf(heading)) {
+    const [program, ...words] = shellWords(line, { STAGING_URL: database.url }) ?? [];
+    if (program === 'psql') {
+      expect(words.slice(0, 2)).toEqual(['-d', database.url]);
+      await database.query(String(words.at(-1)));
+      continue;
+    }
+    const { code, out, err } = await outboxHere(words.slice(1), { env: { DATABASE_URL: database.url } });
     expect(code, `${line}\n${out}${err}`).toBe(0);
     output = out;
   }
@@ -97,6 +106,65 @@ describe('the page on changing listeners', () => {
     expect(await outboxHere(['status', '--url', database.url])).toMatchObject({ code: 0 });
   });
 
+  it.each<Record<string, string>>([{}, { STAGING_URL: '' }])(
+    'runs no line of the staging recipe with the variables %j',
+    (env) => {
+      for (const line of commandsOf('Copy production to staging')) expect(shellWords(line, env), line).toBeUndefined();
+    },
+  );
+
+  it('is like every page in passing no URL variable that may be empty', () => {
+    const unguarded = [...pages().values()].flatMap((text) => text.match(/\$\{?[A-Z_]*URL\b(?!:\?)/g) ?? []);
+    expect(unguarded).toEqual([]);
+  });
+
+  it.each([
+    { title: 'a renamed class and method keep the order', name: 'mail', waits: false, order: [1, 2] },
+    { title: 'its steps keep the order across two names', name: 'receipts', waits: true, order: [1, 2] },
+    { title: 'without its steps, a new name overtakes the old one', name: 'receipts', waits: false, order: [2] },
+  ])('$title', async ({ name, waits, order }) => {
+    const database = await newDatabase();
+    const seen: number[] = [];
+    class Mail {
+      @OnOutboxEvent('mail', OrderStep)
+      send(event: OrderStep): void {
+        seen.push(event.step);
+      }
+    }
+    class Receipts {
+      @OnOutboxEvent(name, OrderStep)
+      sendReceipt(event: OrderStep): void {
+        seen.push(event.step);
+      }
+    }
+    const start = async (listener: typeof Mail | typeof Receipts) => {
+      const app = await Test.createTestingModule({
+        imports: [
+          TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
+          OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
+        ],
+        providers: [listener],
+      }).compile();
+      await app.init();
+      const outbox = app.get(OutboxService);
+      const emit = (number: number) => outbox.transaction(() => outbox.emit(step('a', number)));
+      return { app, emit, drain: () => app.get(OutboxDispatcher).drain() };
+    };
+
+    const old = await start(Mail);
+    await old.emit(1);
+    if (waits) {
+      expect(await runCommands('Ordered events', database)).toMatch(/[1-9]/);
+      await old.drain();
+      expect(await runCommands('Ordered events', database)).not.toMatch(/[1-9]/);
+    }
+    await old.app.close();
+    const next = await start(Receipts);
+    await next.emit(2);
+    await next.drain().finally(() => next.app.close());
+    expect(seen).toEqual(order);
+  });
+
   it.each([
     { title: 'without its steps, a copy of production sends mail and webhooks', mails: 4, webhooks: 4 },
     { title: 'after its steps, a copy of production sends only the mail of a new order', mails: 1, webhooks: 0 },
@@ -145,10 +213,7 @@ describe('the page on changing listeners', () => {
     await production.app.close();
     await database.query('update outbox_destination set paused_at = null');
 
-    if (webhooks === 0) {
-      await runCommands('Copy production to staging', database);
-      await database.query(String(codeBlocks('sql').find(({ note }) => note === 'staging')?.text));
-    }
+    if (webhooks === 0) await runCommands('Copy production to staging', database);
     await database.query('update outbox_event_scheduled set due_at = now()');
     const staging = await start();
     await staging.place();
