@@ -5,6 +5,7 @@ import {
 } from '../../operations/backfill/backfill.service.js';
 import { withRate, withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { findUnacceptedTypes } from '../configuration/accepted-types.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
 import { requireKnownDestination, withFilter } from '../selection.js';
@@ -13,10 +14,12 @@ import {
   formatTime,
   type ProgressOptions,
   pluralize,
+  printable,
   progressReporter,
   table,
   UsageError,
 } from '../terminal.js';
+import { discardedAdvice, emptyTypeWarnings, unacceptedTypeWarning } from './backfill-warnings.js';
 
 interface BackfillCommandOptions extends RecordedChangeOptions, ProgressOptions {
   readonly type?: readonly string[];
@@ -25,6 +28,9 @@ interface BackfillCommandOptions extends RecordedChangeOptions, ProgressOptions 
   readonly allowOutOfOrder?: boolean;
   readonly perSecond?: number;
 }
+
+const CHECK_TYPES =
+  'Check that a listener accepts each type: other events stay in its queue, and ordered ones hold back their aggregates.';
 
 export function addBackfill(cli: CommandContext): void {
   const description = 'send a destination the stored events that it never had';
@@ -49,15 +55,23 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
   await requireKnownDestination(destination, session);
   const filter = { destination, types, emittedAfter, emittedBefore };
   const preview = await backfills.preview(filter);
+  const unaccepted = findUnacceptedTypes(session, destination, [...new Set(types)]);
+  const discarded = preview.discarded === undefined ? undefined : await backfills.findDiscarded(filter);
+  // Standard error shows these with --yes and --json too.
+  for (const warning of emptyTypeWarnings(preview)) terminal.log(warning);
+  for (const type of unaccepted ?? []) terminal.log(unacceptedTypeWarning(destination, type));
+  if (discarded !== undefined) terminal.log(discardedAdvice(filter, discarded, options));
   if (preview.count === 0) {
-    throw new Failure(
-      `no event matches: ${destination} has had every stored event of that type and period, or there is none. ${reachOf(preview)} Nothing was changed.`,
-    );
+    const cause =
+      discarded === undefined
+        ? `${destination} has had every stored event of that type and period, or there is none`
+        : `${destination} lacks only discarded events of that type and period`;
+    throw new Failure(`no event matches: ${cause}. ${reachOf(preview)} Nothing was changed.`);
   }
   const total = allowOutOfOrder ? preview.count : preview.count - preview.outOfOrder;
-  if (total === 0) throw new Failure(`${leftOut(preview.outOfOrder)} Nothing was changed.`);
+  if (total === 0) throw new Failure(`${leftOut(preview)} Nothing was changed.`);
   const summary = `Send ${pluralize(total, 'event')} to ${destination}.`;
-  const details = describePreview(destination, preview, options);
+  const details = [describePreview(destination, preview, options), ...(unaccepted ? [] : [CHECK_TYPES])].join('\n');
   return runConfirmed({ summary, details, data: { preview } }, options, terminal, async () => {
     const progress = progressReporter(terminal, options);
     const result = await backfills.backfill(filter, change, {
@@ -68,7 +82,7 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
     });
     progress.end();
     await explainHolds(call, { destination });
-    return report({ ...result, isStopped: terminal.signal.aborted });
+    return report({ ...result, isStopped: terminal.signal.aborted }, preview);
   });
 }
 
@@ -87,10 +101,11 @@ function describePreview(
     ],
   );
   const order = allowOutOfOrder
-    ? `${pluralize(preview.outOfOrder, 'ordered event')} will follow a newer one of the same aggregate.`
-    : leftOut(preview.outOfOrder);
+    ? `${pluralize(preview.outOfOrder, 'ordered event')} will follow a newer one of the same aggregate${examplesOf(preview)}.`
+    : leftOut(preview);
   return [
     `${selected}\n`,
+    ...(preview.types === undefined ? [] : [`${typeTable(preview.types)}\n`]),
     reachOf(preview),
     `A route's "when" is not applied: the destination gets every selected event.`,
     'A renamed listener repeats the work that it did under its old name.',
@@ -98,20 +113,32 @@ function describePreview(
   ].join('\n');
 }
 
+function typeTable(types: NonNullable<BackfillPreview['types']>): string {
+  return table(types, [
+    ['type', ({ type }) => type],
+    ['events', ({ count }) => count],
+  ]);
+}
+
 function reachOf({ logStartsAt }: BackfillPreview): string {
   return logStartsAt ? `The event log reaches back to ${formatTime(logStartsAt)}.` : 'The event log is empty.';
 }
 
-function leftOut(count: number): string {
-  return `Left out: ${pluralize(count, 'ordered event')} that would follow a newer one of the same aggregate. To accept that, pass --allow-out-of-order.`;
+function leftOut(preview: BackfillPreview): string {
+  return `Left out: ${pluralize(preview.outOfOrder, 'ordered event')} that would follow a newer one of the same aggregate${examplesOf(preview)}. To accept that, pass --allow-out-of-order.`;
 }
 
-function report(data: BackfillResult & { readonly isStopped: boolean }): CommandResult {
+function examplesOf({ outOfOrderExamples = [] }: BackfillPreview): string {
+  const names = outOfOrderExamples.map(({ aggregateType, aggregateId }) => `${aggregateType} ${aggregateId}`);
+  return names.length === 0 ? '' : printable(`, such as ${names.join(', ')}`);
+}
+
+function report(data: BackfillResult & { readonly isStopped: boolean }, preview: BackfillPreview): CommandResult {
   const { queued, outOfOrder, unsettled, isStopped } = data;
   const changing = `Left out: ${pluralize(unsettled, 'ordered event')} of aggregates with events on their way. Repeat the command.`;
   const lines = [
     `${queued} queued${isStopped ? ', then stopped. Repeat the command to continue' : ''}.`,
-    ...(outOfOrder > 0 ? [leftOut(outOfOrder)] : []),
+    ...(outOfOrder > 0 ? [leftOut({ ...preview, outOfOrder })] : []),
     ...(unsettled > 0 ? [changing] : []),
   ];
   return { data, text: lines.join('\n'), hasProblem: isStopped || outOfOrder + unsettled > 0 };

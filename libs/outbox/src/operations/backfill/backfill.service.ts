@@ -31,6 +31,34 @@ export interface BackfillPreview {
   readonly newest: Date | undefined;
   /** The emit time of the oldest stored event of any type; undefined if the log is empty. */
   readonly logStartsAt: Date | undefined;
+  /** The share of each type in `count`, which shows a misspelled type as 0. Absent if the filter has only one type. */
+  readonly types?: readonly { readonly type: string; readonly count: number }[];
+  /** Up to five of the aggregates of `outOfOrder`. Absent if there is none. */
+  readonly outOfOrderExamples?: readonly { readonly aggregateType: string; readonly aggregateId: string }[];
+  /** Events of these types and this period that were discarded for the destination. Only a replay sends them. Absent if 0. */
+  readonly discarded?: number;
+}
+
+interface PreviewRow extends Omit<BackfillPreview, 'types' | 'outOfOrderExamples'> {
+  readonly discarded: number;
+  /** A JSON object. */
+  readonly byType: string;
+  /** A JSON array. */
+  readonly examples: string | undefined;
+}
+
+/** The events of a backfill's types and period whose deliveries to its destination were discarded. */
+export interface DiscardedEvents {
+  readonly count: number;
+  /** As many as fit into a command. Those of an aggregate are in order. */
+  readonly firstIds: readonly string[];
+  readonly hasOrdered: boolean;
+  /** Undefined if they have several types. */
+  readonly type: string | undefined;
+  readonly emittedAfter: Date;
+  readonly emittedBefore: Date;
+  /** Whether `type` and the period select no other event that the destination has, awaits or lacks. */
+  readonly fillsPeriod: boolean;
 }
 
 /** Controls the order and the rate of a backfill. */
@@ -73,7 +101,23 @@ export class BackfillService {
    * @throws ConfigurationError for an invalid filter, an unknown destination or one of WebhooksModule.
    */
   async preview(filter: BackfillFilter): Promise<BackfillPreview> {
-    return this.count(selectionOf(await this.check('preview', filter)));
+    const checked = await this.check('preview', filter);
+    const { byType, examples, discarded, ...counts } = await this.count(selectionOf(checked));
+    const countOf = new Map<string, number>(Object.entries(JSON.parse(byType)));
+    const types = [...new Set(checked.types)].map((type) => ({ type, count: countOf.get(type) ?? 0 }));
+    return {
+      ...counts,
+      ...(types.length > 1 && { types }),
+      ...(examples !== undefined && { outOfOrderExamples: JSON.parse(examples) }),
+      ...(discarded > 0 && { discarded }),
+    };
+  }
+
+  /** @internal What a replay of the `discarded` events of a preview must select; undefined if there is none. */
+  async findDiscarded(filter: BackfillFilter): Promise<DiscardedEvents | undefined> {
+    const { reader, names } = this.store;
+    const values = sql.PREVIEW_BACKFILL.values(selectionOf(filter));
+    return (await queryRows<DiscardedEvents>(reader, sql.findDiscardedSql(names), values))[0];
   }
 
   /**
@@ -105,10 +149,10 @@ export class BackfillService {
     return run.result;
   }
 
-  private async count(selection: Selection): Promise<BackfillPreview> {
+  private async count(selection: Selection): Promise<PreviewRow> {
     const { reader, names } = this.store;
     const [preview] = await queryRows(reader, sql.previewBackfillSql(names), sql.PREVIEW_BACKFILL.values(selection));
-    return preview as BackfillPreview; // the statement always returns this row
+    return preview as PreviewRow; // the statement always returns this row
   }
 
   /** Without an end, a backfill that is slower than the emitters would never finish. */

@@ -2,7 +2,7 @@ import { namedParameters } from '../../core/database/sql.js';
 import { isUnread } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
-import { BACKFILLED, wasBackfilled, wasGiven } from './backfill-records.js';
+import { BACKFILLED, isArchivedDelivery, wasBackfilled, wasGiven } from './backfill-records.js';
 
 const WEBHOOK_MESSAGES = 'customer-webhooks';
 
@@ -47,12 +47,27 @@ export const QUEUE_BACKFILLED = namedParameters({
   queuedByOthers: 'bigint',
 });
 
-/** A condition on `e`. Events that an earlier backfill has queued still match. */
-function isSelected(p: typeof PREVIEW_BACKFILL.placeholders): string {
-  return `e.type = any (${p.types}) and ${p.destination} <> all (e.destinations)
+const MOST_EXAMPLES = 5;
+/** A command with this many event ids fits into the 8,191 characters of a Windows command line. */
+const MOST_IDS = 200;
+
+/** A condition on `e`: it has one of the types, and is in the period. */
+function isMatching(p: typeof PREVIEW_BACKFILL.placeholders): string {
+  return `e.type = any (${p.types})
     and (${p.emittedAfter} is null or e.created_at >= ${p.emittedAfter})
     and (${p.emittedBefore} is null or e.created_at < ${p.emittedBefore})
     and ${IS_APPLICATION_EVENT}`;
+}
+
+/** A condition on `e`. Events that an earlier backfill has queued still match. */
+function isSelected(p: typeof PREVIEW_BACKFILL.placeholders): string {
+  return `${isMatching(p)} and ${p.destination} <> all (e.destinations)`;
+}
+
+/** A subquery: each `event_id` whose delivery to the destination was discarded. A replay deletes those rows of the archive. */
+function discardedFor(names: OutboxNames, destination: string): string {
+  return `(select distinct a.event_id from ${names.archive} a
+    where a.destination = ${destination} and a.outcome = 'discarded' and ${isArchivedDelivery('a')})`;
 }
 
 /**
@@ -69,16 +84,52 @@ function newestGiven(names: OutboxNames, destination: string): string {
 )`;
 }
 
-/** One row: the `BackfillPreview`. Reads the whole log and locks nothing. */
+/** One row: the `BackfillPreview`, with its counts by type and its aggregates as JSON. Reads the whole log and locks nothing. */
 export function previewBackfillSql(names: OutboxNames): string {
   const p = PREVIEW_BACKFILL.placeholders;
-  return `with selected as materialized (
-  select e.aggregatetype, e.aggregateid, e.sequence, e.created_at from ${names.event} e
-  where ${isSelected(p)} and not ${wasBackfilled(names, 'e', p.destination)}
-), ${newestGiven(names, p.destination)}
-select count(*)::float8 as count, count(*) filter (where s.sequence < n.sequence)::float8 as out_of_order,
-  min(s.created_at) as oldest, max(s.created_at) as newest, (select min(created_at) from ${names.event}) as log_starts_at
-from selected s left join newest n using (aggregatetype, aggregateid)`;
+  return `with lacking as materialized (
+  select e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at, x.event_id is not null as is_discarded
+  from ${names.event} e left join ${discardedFor(names, p.destination)} x on x.event_id = e.id
+  where ${isMatching(p)} and (x.event_id is not null or not ${wasGiven(names, 'e', p.destination)})
+), selected as not materialized (
+  select type, aggregatetype, aggregateid, sequence, created_at from lacking where not is_discarded
+), ${newestGiven(names, p.destination)}, overtaken as materialized (
+  select aggregatetype, aggregateid, count(*) as count from selected s join newest n using (aggregatetype, aggregateid)
+  where s.sequence < n.sequence group by 1, 2
+)
+select coalesce(sum(count), 0)::float8 as count, min(oldest) as oldest, max(newest) as newest,
+  (select min(created_at) from ${names.event}) as log_starts_at,
+  (select coalesce(sum(count), 0) from overtaken)::float8 as out_of_order,
+  (select count(*) from lacking where is_discarded)::float8 as discarded,
+  coalesce(json_object_agg(type, count), '{}')::text as by_type,
+  (select json_agg(json_build_object('aggregateType', aggregatetype, 'aggregateId', aggregateid))
+    from (select aggregatetype, aggregateid from overtaken order by 1, 2 limit ${MOST_EXAMPLES}) examples)::text as examples
+from (select type, count(*) as count, min(created_at) as oldest, max(created_at) as newest from selected group by type) types`;
+}
+
+/**
+ * The `DiscardedEvents`. Their period is in whole milliseconds, as a Date is. An event that the destination lacks also counts
+ * against `fills_period`, because a backfill may deliver it before the replay. Reads the log twice and locks nothing; zero
+ * rows: none was discarded.
+ */
+export function findDiscardedSql(names: OutboxNames): string {
+  const p = PREVIEW_BACKFILL.placeholders;
+  return `with discarded as materialized (
+  select e.id, e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at
+  from ${names.event} e join ${discardedFor(names, p.destination)} x on x.event_id = e.id where ${isMatching(p)}
+), summary as materialized (
+  select count(*)::float8 as count, count(sequence) > 0 as has_ordered,
+    case when min(type) = max(type) then min(type) end as type,
+    date_trunc('milliseconds', min(created_at)) as emitted_after,
+    date_trunc('milliseconds', max(created_at)) + interval '1 millisecond' as emitted_before
+  from discarded
+)
+select s.count, s.has_ordered, s.type, s.emitted_after, s.emitted_before,
+  array(select id::text from discarded order by aggregatetype, aggregateid, sequence, id limit ${MOST_IDS}) as first_ids,
+  s.count = (select count(*) from ${names.event} e
+    where e.created_at >= s.emitted_after and e.created_at < s.emitted_before and e.type = coalesce(s.type, e.type)
+      and (e.type = any (${p.types}) or ${wasGiven(names, 'e', p.destination)})) as fills_period
+from summary s where s.count > 0`;
 }
 
 /** One row: the database's time, as text that keeps its microseconds. */
