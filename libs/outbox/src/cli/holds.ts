@@ -5,21 +5,34 @@ import type { Hold } from '../operations/search/held-deliveries.sql.js';
 import type { Invocation } from './command.js';
 import { commandLine } from './command-line.js';
 import type { RecordedChangeOptions } from './confirm.js';
+import type { Session } from './session.js';
 import { printable } from './terminal.js';
 
 type Change = Pick<Invocation<RecordedChangeOptions>, 'session' | 'options' | 'terminal'>;
 
 /** After a change that should let events flow, says why they will not. It uses stderr, which scripts do not parse. */
 export async function explainHolds(change: Change, { destination, endpoint }: RetryFilter): Promise<void> {
-  const { events } = await change.session.outbox();
   // The change has been made, so the command must not fail over its advice.
-  const holds = await events.findHolds({ destination, endpoint }).catch((error: unknown) => {
+  const holds = await findHolds(change.session, { destination, endpoint }).catch((error: unknown) => {
     change.terminal.log(
       printable(`Could not check whether anything still holds these events: ${describeError(error)}`),
     );
     return [];
   });
   for (const hold of holds) change.terminal.log(describeHold(hold, change.options));
+}
+
+/** Includes retired destinations, which have no row that could hold their events. */
+async function findHolds(session: Session, filter: RetryFilter): Promise<readonly Hold[]> {
+  const { events, destinations, database } = await session.outbox();
+  const holds = await events.findHolds(filter);
+  const listed = (await destinations.list()).map(({ destination }) => destination);
+  const retired = (await destinations.listUnconfigured()).filter(
+    (name) => !listed.includes(name) && name === (filter.destination ?? name),
+  );
+  const queued = retired.length === 0 ? [] : await database.queuedDestinations(session.outboxNames);
+  const waiting = retired.filter((name) => queued.includes(name));
+  return [...holds, ...waiting.map((destination): Hold => ({ destination, reason: 'unconfigured' }))];
 }
 
 export function describeHold({ destination, reason: cause }: Hold, options: Change['options']): string {

@@ -1,5 +1,6 @@
 import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
+import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
 import { wholeNumber, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
@@ -59,6 +60,8 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
     { session, options, terminal },
     preview.map(({ oldest }) => oldest),
   );
+  const unconfigured = await warnOfUnconfigured(services.destinations, preview);
+  if (unconfigured !== undefined) terminal.log(printable(unconfigured));
   const summary = `Send ${pluralize(total, 'event')} again.`;
   return runConfirmed({ summary, details: previewTable(preview), data: { preview } }, options, terminal, async () => {
     const progress = progressReporter(terminal, options);

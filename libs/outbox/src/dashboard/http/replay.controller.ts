@@ -1,6 +1,7 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
+import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
 import { CHANGE, Fields, Operator, Replies } from './api-controller.js';
@@ -18,7 +19,11 @@ export class ReplayController {
     const filter = Fields.ofFilter(body, REPLAY_FILTER).filter(REPLAY_FILTER);
     const destinations = await this.services.replays.preview(filter);
     const times = destinations.map(({ oldest }) => oldest);
-    this.replies.json(response, { destinations, warning: dedupeWarning(times, this.services.dedupeWindowMs) });
+    const warnings = [
+      dedupeWarning(times, this.services.dedupeWindowMs),
+      await warnOfUnconfigured(this.services.destinations, destinations),
+    ];
+    this.replies.json(response, { destinations, warning: warnings.filter(Boolean).join(' ') || undefined });
   }
 
   @Post()

@@ -1,5 +1,4 @@
 import { SqlClient } from '../../core/database/sql.js';
-import { isInaccessible } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { Signal } from '../../core/support/background.js';
@@ -7,7 +6,7 @@ import { wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './destinations.sql.js';
-import { requireDestination } from './known-destinations.js';
+import { listIfAccessible, listUnconfigured, requireDestination } from './known-destinations.js';
 import { Retirement, type RetirementPreview, type RetirementResult } from './retirement.js';
 
 /** The state of a destination, shared by all dispatchers. */
@@ -64,12 +63,13 @@ export class DestinationService {
   }
 
   /** @internal The destinations whose endpoints belong to customers. None if the role cannot read them. */
-  async listExternal(): Promise<readonly string[]> {
-    const { rows } = await this.client.query(sql.listExternalSql(this.names), []).catch((error: unknown) => {
-      if (isInaccessible(error)) return { rows: [] };
-      throw error;
-    });
-    return rows.map(({ destination }) => String(destination));
+  listExternal(): Promise<readonly string[]> {
+    return listIfAccessible(this.client, sql.listExternalSql(this.names));
+  }
+
+  /** @internal The destinations that were removed or retired. None if the role cannot read them. */
+  listUnconfigured(): Promise<readonly string[]> {
+    return listUnconfigured(this.client, this.names);
   }
 
   /**

@@ -51,3 +51,16 @@ export function resumeDestinationSql(names: OutboxNames): string {
 ), ${recordOperation(names, 'resume', p)}
 select destination from changed`;
 }
+
+/**
+ * The destinations that no dispatcher is known to have: those that are marked so, and those whose row a retirement has
+ * deleted. A dispatcher that has the name again creates a new row. The first condition on the audit log selects the index
+ * `…_op_manual`. Locks nothing.
+ */
+export function listUnconfiguredSql(names: OutboxNames): string {
+  return `select destination::text from ${names.destination} where unconfigured_at <= now()
+union (
+  select details ->> 'destination' from ${names.operation} where action <> 'application-cancel' and action = 'retire'
+  except select destination from ${names.destination}
+)`;
+}

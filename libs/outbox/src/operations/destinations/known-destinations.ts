@@ -1,9 +1,10 @@
 import type { SqlClient } from '../../core/database/sql.js';
+import { isInaccessible } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { queuedDestinationsSql } from '../doctor/inspection.sql.js';
-import { listDestinationsSql } from './destinations.sql.js';
+import { listDestinationsSql, listUnconfiguredSql } from './destinations.sql.js';
 
 interface Request {
   /** The method's name, for the error. */
@@ -29,4 +30,18 @@ export async function requireDestination(
   throw new ConfigurationError(
     `${action}() received ${JSON.stringify(destination)}, which is not a destination. Known destinations: ${[...known].join(', ') || 'none yet'}.`,
   );
+}
+
+/** The destinations that were removed or retired, and that no dispatcher has again. None if the role cannot tell. */
+export function listUnconfigured(client: SqlClient, names: OutboxNames): Promise<readonly string[]> {
+  return listIfAccessible(client, listUnconfiguredSql(names));
+}
+
+/** The `destination` of each row, for a warning that a role without the grant can do without. */
+export async function listIfAccessible(client: SqlClient, statement: string): Promise<readonly string[]> {
+  const { rows } = await client.query(statement, []).catch((error: unknown) => {
+    if (isInaccessible(error)) return { rows: [] };
+    throw error;
+  });
+  return rows.map(({ destination }) => String(destination));
 }

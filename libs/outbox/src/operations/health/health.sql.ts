@@ -50,7 +50,7 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as i
   case when t.failures > 0 or t.failing_since is not null then t.last_error end as error,
   (extract(epoch from clock_timestamp() - t.failing_since) * 1000)::float8 as failing_ms,
   coalesce(t.is_down, false) as is_down,
-  coalesce(t.unconfigured_at <= now(), false) as is_unconfigured,
+  case when t.destination is not null then coalesce(t.unconfigured_at <= now(), false) end as is_unconfigured,
   coalesce(t.is_external, false) as is_external,
   endpoints.count as endpoint_count, endpoints.names as endpoint_names,
   s.expired_leases, s.is_in_flight, s.most_attempts, s.failed_attempts, s.event_error,

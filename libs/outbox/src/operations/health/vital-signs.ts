@@ -1,6 +1,7 @@
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
+import { listUnconfigured } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
 import { readOverdueSql, readVitalSignsSql } from './health.sql.js';
 
@@ -59,7 +60,8 @@ export interface VitalSigns {
 interface VitalSignsRow extends Omit<VitalSigns, 'failingEndpoints' | 'hasScheduledOrphans' | 'refusedEvent'> {
   /** A JSON object. */
   readonly refusedEvent: string | undefined;
-  readonly isUnconfigured: boolean;
+  /** Undefined if the destination has no row: no dispatcher has served it yet, or it was retired. */
+  readonly isUnconfigured: boolean | undefined;
   readonly endpointCount: number;
   /** A JSON array. */
   readonly endpointNames: string;
@@ -74,11 +76,16 @@ export async function readVitalSigns(
   const overdue = await readOverdue(client, names);
   const rows = await queryRows<VitalSignsRow>(client, readVitalSignsSql(names), [[...destinations, ...overdue.keys()]]);
   const scheduled = rows.some((row) => row.isUnconfigured) ? await scheduledDestinations(client, names) : [];
+  const mayBeRetired = rows.some(
+    (row) => row.isUnconfigured === undefined && (row.oldestMs !== undefined || row.dead > 0),
+  );
+  const unconfigured = mayBeRetired ? await listUnconfigured(client, names) : [];
   return rows.map(({ endpointCount, endpointNames, ...signs }) => ({
     ...signs,
+    isUnconfigured: signs.isUnconfigured ?? unconfigured.includes(signs.destination),
     refusedEvent: signs.refusedEvent && JSON.parse(signs.refusedEvent),
     failingEndpoints: { count: endpointCount, names: JSON.parse(endpointNames) },
-    hasScheduledOrphans: signs.isUnconfigured && scheduled.includes(signs.destination),
+    hasScheduledOrphans: signs.isUnconfigured === true && scheduled.includes(signs.destination),
     dueMs: longerOf(signs.dueMs, overdue.get(signs.destination)),
   }));
 }
