@@ -232,6 +232,16 @@ describe("a disabled endpoint's messages", () => {
     expect(printed.out).toContain("3 of them are messages for a customer's endpoint");
   });
 
+  it('are named in a warning before their destination is retired, also with --yes', async () => {
+    const { database } = await startWithKeptMessages();
+    const retire = async (...args: string[]) => (await outboxHere(['retire', ...args, '--url', database.url])).err;
+    const warning = "this discards 3 messages for customers' endpoints. Customers can still have such messages sent";
+    expect(await retire('mail', '--dry-run')).not.toContain('customers');
+    expect(await retire('customer-webhooks', '--dry-run')).toContain(warning);
+    expect(await retire('customer-webhooks', '--reason', 'test', '--yes')).toContain(warning);
+    expect(await retire('customer-webhooks', '--dry-run')).not.toContain('customers');
+  });
+
   it('can be discarded by a role that cannot read the table of destinations', async () => {
     const { database } = await startWithKeptMessages();
     await withRestrictedRole(

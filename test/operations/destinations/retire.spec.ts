@@ -9,6 +9,7 @@ import {
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { exportPassword, shellWords, suggestedCommands } from '../../cli/shell.js';
 import { byHand } from '../../support/by-hand.js';
 import { gate } from '../../support/gate.js';
 import {
@@ -101,6 +102,14 @@ describe('retiring a destination', () => {
     expect(await app.module.get(OperationLogService).list()).toMatchObject([
       { action: 'retire', ...byHand, details: { destination: 'old' }, affected: 4 },
     ]);
+  });
+
+  it('counts in its preview every delivery that is dropped, also of an event that others keep', async () => {
+    const app = await startWithLeftovers();
+    const { out } = await app.cli('retire', 'old', '--dry-run');
+    expect(out).toMatch(/scheduled for others too +1 +kept for the others, dropped for old\n/);
+    expect(out).toContain('In all, old loses 4 events.');
+    expect(JSON.parse((await app.cli('retire', 'old', '--dry-run', '--json')).out)).toMatchObject({ dropped: 4 });
   });
 
   it('leaves canceled events searchable and their dedupe keys free, and discarded ones replayable', async () => {
@@ -225,5 +234,64 @@ describe('retiring a destination', () => {
       const { err } = await app.cli('dead-letters', 'redrive', '--all', '--reason', 'fixed', '--yes');
       expect(err).toContain(`${COMMAND} --url`);
     });
+  });
+});
+
+describe('a replay without a destination', () => {
+  const REPLAY = ['replay', '--aggregate-id', 'a'];
+  const CONFIRMED = ['--reason', 'again', '--yes'];
+  const WARNING = 'no dispatcher is known to have old';
+  const OVERDUE = `update outbox_delivery set available_at = now() - interval '2 minutes';
+    update outbox_destination set progressed_at = null`;
+
+  it.each([
+    ['retired', true],
+    ['removed', false],
+  ])('warns about a %s one, and status prints the command that discards its events', async (_, isRetired) => {
+    const app = await startWithLeftovers(new MemoryTransport());
+    await app.withoutOld(async (next) => {
+      if (isRetired) await app.cli(...RETIRE);
+      expect(await app.cli(...REPLAY, '--dry-run')).toMatchObject({ code: 0, err: expect.stringContaining(WARNING) });
+      expect(await app.cli(...REPLAY, '--destination', 'memory', '--dry-run')).toMatchObject({ code: 0, err: '' });
+      const replayed = await app.cli(...REPLAY, ...CONFIRMED);
+      expect(replayed).toMatchObject({ code: 0, out: '4 queued.\n', err: expect.stringContaining(WARNING) });
+      await next.dispatcher.drain();
+      await app.database.query(OVERDUE);
+
+      const { code, out } = await app.cli('status');
+      const retire = shellWords(/(?<=with: outbox ).*/.exec(out)?.[0] ?? '') ?? [];
+      expect({ code, command: retire.slice(0, 2) }).toEqual({ code: 1, command: ['retire', 'old'] });
+      expect(suggestedCommands(replayed.err)).toEqual([retire]);
+      exportPassword(app.database.url);
+      expect(await outboxHere(retire, { answers: true })).toMatchObject({ code: 0 });
+      expect(await app.cli('status')).toMatchObject({ code: 0 });
+    });
+  });
+
+  it('is silent about a retired one that a dispatcher has again', async () => {
+    const app = await startWithLeftovers(new MemoryTransport());
+    await app.withoutOld(async () => void (await app.cli(...RETIRE)));
+    const destinations = { old: { transport: new MemoryTransport() }, memory: { transport: app.memory } };
+    const restored = await startOutboxApp({ database: app.database, outbox: { destinations } });
+    await restored.dispatcher.drain().finally(() => restored.close());
+    expect(await app.cli(...REPLAY, ...CONFIRMED)).toEqual({ code: 0, out: '4 queued.\n', err: '' });
+  });
+
+  it('does not make status suggest retiring one whose first dispatcher has yet to start', async () => {
+    const app = await startWithLeftovers(new MemoryTransport());
+    await app.cli(...REPLAY, ...CONFIRMED);
+    await app.database.query(`${OVERDUE}; delete from outbox_destination where destination = 'old'`);
+    expect(await app.cli('status')).toMatchObject({ code: 1, out: expect.not.stringContaining('retire') });
+  });
+
+  it('leaves status working for a role that cannot read the audit log', async () => {
+    const app = await startWithLeftovers(new MemoryTransport());
+    await app.withoutOld(async () => void (await app.cli(...RETIRE)));
+    await app.cli(...REPLAY, ...CONFIRMED);
+    await withRestrictedRole(
+      app.database,
+      (role) => `revoke all on outbox_delivery_operation from ${role}`,
+      async (url) => expect((await outboxHere(['status', '--url', url])).out).toMatch(/^old /m),
+    );
   });
 });

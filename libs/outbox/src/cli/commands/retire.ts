@@ -1,3 +1,4 @@
+import { CUSTOMERS_LOSE_MESSAGES } from '../../operations/dead-letters/external-dead-letters.js';
 import type { RetirementPreview } from '../../operations/destinations/retirement.js';
 import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
@@ -25,9 +26,15 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
   } else if ((await destinations.list()).some((state) => state.destination === destination && state.pause)) {
     terminal.log(`Warning: this also ends the pause of ${name}. If a process still has it, pause it again.`);
   }
-  const summary = `Retire ${name}, and discard ${inWords(preview)}.`;
+  const dropped = preview.pending + preview.dead + preview.scheduled;
+  if (dropped > 0 && (await destinations.listExternal()).includes(destination)) {
+    terminal.log(
+      `Warning: this discards ${pluralize(dropped, 'message')} for customers' endpoints. ${CUSTOMERS_LOSE_MESSAGES}`,
+    );
+  }
+  const summary = `Retire ${name}, and discard ${inWords(preview)}. In all, ${name} loses ${pluralize(dropped, 'event')}.`;
   return runConfirmed(
-    { summary, details: describePreview(preview), data: { preview } },
+    { summary, details: describePreview(name, preview), data: { preview, dropped } },
     options,
     terminal,
     async () => {
@@ -48,12 +55,15 @@ function inWords({ pending, dead, scheduled }: Pick<RetirementPreview, 'pending'
   return `${pluralize(pending, 'queued event')}, ${pluralize(dead, 'dead letter')} and its share of ${pluralize(scheduled, 'scheduled event')}`;
 }
 
-function describePreview({ pending, dead, scheduled, shared, inFlight, unread }: RetirementPreview): string {
+function describePreview(
+  name: string,
+  { pending, dead, scheduled, shared, inFlight, unread }: RetirementPreview,
+): string {
   const rows = [
     { what: 'queued', count: pending, outcome: 'discarded' },
     { what: 'dead letters', count: dead, outcome: 'discarded' },
     { what: 'scheduled only for it', count: scheduled - shared, outcome: 'canceled' },
-    { what: 'scheduled for others too', count: shared, outcome: 'kept for the others' },
+    { what: 'scheduled for others too', count: shared, outcome: `kept for the others, dropped for ${name}` },
     { what: 'in flight or unread', count: inFlight + unread, outcome: 'left for a repetition' },
   ];
   return table(rows, [
