@@ -212,6 +212,21 @@ it('a write to the log that fails or hangs repeats no request', async () => {
 });
 
 it.each([
+  ['accept', 'application/json', 'Application error'],
+  ['Accept', 'application/json', 'expected application/json'],
+  ['accept-encoding', 'identity', 'Identity not found'],
+  ['accept-language', 'en-US', 'en-US is not supported'],
+  ['cache-control', 'no-transform', 'Transform failed'],
+  ['prefer', 'return=representation', 'No representation'],
+  ['x-requested-with', 'XMLHttpRequest', 'Bad HttpRequest'],
+])('the standard header %s: %s masks nothing, but the same value in another header does', (name, value, body) => {
+  const keptWith = (requestHeaders: Record<string, string>) =>
+    responseText({ durationMs: 1, requestHeaders, responseStart: Buffer.from(body) }, 40);
+  expect(keptWith({ [name]: value })).toBe(body);
+  expect(keptWith({ [name]: value, [`svix-${name}`]: value })).toContain('[masked]');
+});
+
+it.each([
   ['the token alone', 'bad token s3cr/et+key=1', 'bad token [masked]'],
   ['an encoded token', 's3cr%2Fet%2Bkey%3D1 s3cr\\/et+key=1', '[masked] [masked]'],
   ['a token with Unicode escapes', '"s3cr/et\\u002Bkey\\u003d1"', '"[masked]"'],

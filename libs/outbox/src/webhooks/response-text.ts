@@ -1,14 +1,29 @@
 import type { HttpAttempt } from '../http/transport/index.js';
 
 const MASK = '[masked]';
-/** These are not secret, and a response is easier to read with them. */
-const PUBLIC_HEADERS: readonly string[] = [
+/** These are not secret, and their values have common words that a response may use. Any other header may hold a key. */
+const PUBLIC_HEADERS: ReadonlySet<string> = new Set([
+  'accept',
+  'accept-charset',
+  'accept-encoding',
+  'accept-language',
+  'cache-control',
+  'content-encoding',
+  'content-language',
   'content-type',
-  'user-agent',
+  'date',
+  'mime-version',
+  'origin',
   'outbox-attempt',
+  'pragma',
+  'prefer',
+  'priority',
+  'traceparent',
+  'user-agent',
   'webhook-id',
   'webhook-timestamp',
-];
+  'x-requested-with',
+]);
 const SHORTEST_SECRET = 3;
 /** Shorter parts of a value are words such as `Bearer`. */
 const SHORTEST_PART = 8;
@@ -94,7 +109,7 @@ function secretsIn(headers: HttpAttempt['requestHeaders']): Set<string> {
   // A header of Svix is public only as a copy of the standard one. Otherwise the endpoint has set it.
   const isPublic = (name: string, value: string): boolean => {
     const standard = name.replace(/^svix-/, 'webhook-');
-    return PUBLIC_HEADERS.includes(standard) && headers[standard] === value;
+    return PUBLIC_HEADERS.has(standard.toLowerCase()) && headers[standard] === value;
   };
   const values = Object.entries(headers).flatMap(([name, value]) => (isPublic(name, value) ? [] : value));
   const secrets = values.flatMap(withParts).filter(({ length }) => length >= SHORTEST_SECRET);
