@@ -37,6 +37,7 @@ describe.each([
   ['a table', true],
   ['memory', { provider: () => new MemoryCache() }],
 ])('a query cache in %s', (kind, cache) => {
+  const isTable = kind === 'a table';
   let database: TestDatabase;
   let dataSource: DataSource;
   let app: OutboxApp;
@@ -126,9 +127,9 @@ describe.each([
   });
 
   it.each<['storeInCache' | 'remove', (id: string) => Promise<unknown> | undefined, string[]]>([
-    ['storeInCache', (id) => change(id, 5).then(() => read(id)), ['acme']],
+    ['storeInCache', (id) => read(id), ['acme']],
     ['remove', (id) => dataSource.queryResultCache?.remove([id]), ['acme', 'acme']],
-  ])("has its caller's async context in %s() after the commit", async (method, work, expected) => {
+  ])("has its caller's async context in %s()", async (method, work, expected) => {
     const id = await create();
     const tenant = new AsyncLocalStorage<string>();
     const tenants: unknown[] = [];
@@ -153,7 +154,6 @@ describe.each([
   it.each<[string, (id: string, other: string) => Promise<unknown>]>([
     ['only reads', (id) => call(() => read(id))],
     ['reads and then writes', (id, other) => call(() => read(id).then(() => change(other, 1)))],
-    ['writes and then reads', (id, other) => call(() => change(other, 1).then(() => read(id)))],
     ['reads and emits', (id) => call(() => read(id).then(() => app.outbox.emit(noted(id))))],
     [
       'is an inbox handler',
@@ -164,6 +164,39 @@ describe.each([
     const id = await create();
     await work(id, await create());
     expect(await cached(id)).toBe(10);
+  });
+
+  it(`${isTable ? 'is' : 'is not'} filled by a call that writes and then reads`, async () => {
+    const [id, other] = [await create(), await create()];
+    await call(() => change(other, 1).then(() => read(id)));
+    expect(await cached(id)).toBe(isTable ? 10 : undefined);
+  });
+
+  it.each(['before', 'during'])('gets no rolled-back row if setOptions() creates it %s the call', async (when) => {
+    const id = await create();
+    if (when === 'before') dataSource.setOptions({ cache });
+    const work = async () => {
+      if (when === 'during') dataSource.setOptions({ cache });
+      await change(id, 999);
+      expect(await read(id)).toBe(999);
+      expect(
+        await dataSource.queryResultCache?.getFromCache(
+          { identifier: id, duration: 60_000 },
+          dataSource.manager.queryRunner,
+        ),
+      ).toBeFalsy();
+      throw failure;
+    };
+    await expect(call(work)).rejects.toBe(failure);
+    expect(await read(id)).toBe(10);
+  });
+
+  it('is invalidated again after the commit if setOptions() has created it', async () => {
+    const id = await create();
+    dataSource.setOptions({ cache });
+    const remove = vi.spyOn(Object.getPrototypeOf(dataSource.queryResultCache), 'remove').mockResolvedValue(undefined);
+    await call(async () => dataSource.queryResultCache?.remove([id]));
+    await expect.poll(() => remove.mock.calls).toHaveLength(2);
   });
 
   it('is read in a call', async () => {
@@ -225,6 +258,30 @@ describe.each([
     expect(await late).toBe(10);
   });
 
+  if (!isTable) {
+    it.each<[string, (work: () => Promise<unknown>) => Promise<unknown>]>([
+      ['its own transaction', call],
+      [
+        'a transaction that it joined',
+        (work) =>
+          dataSource.transaction(() =>
+            app.outbox.runEmitting([], async () => ({ result: await work(), emissions: [] })),
+          ),
+      ],
+    ])('gets no value from a call in %s that another process invalidates before the commit', async (_, run) => {
+      const [id, other] = [await create(), await create()];
+      await run(async () => {
+        await change(other, 1);
+        await read(id);
+        // The hooks of this process see neither step.
+        await outsideTransaction(() => change(id, 5));
+        await MemoryCache.prototype.remove.call(dataSource.queryResultCache, [id]);
+      });
+      expect(await read(id)).toBe(5);
+    });
+    return;
+  }
+
   it('does not fail a committed call if it cannot store an entry', async () => {
     const id = await create();
     const error = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
@@ -232,8 +289,6 @@ describe.each([
     expect(await call(() => change(id, 5).then(() => read(id)))).toBe(5);
     expect(error.mock.calls[0]?.[0]).toContain(failure.message);
   });
-
-  if (kind !== 'a table') return;
 
   it("gets no entry from a call whose search path may name a tenant's table", async () => {
     const id = await create();

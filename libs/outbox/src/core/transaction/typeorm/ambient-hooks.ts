@@ -15,7 +15,7 @@ import { committedError, rolledBackError } from '../transaction-errors.js';
 import { noteSaved, noteWrite } from '../watch/watched-calls.js';
 import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
-import { queryCacheHooks } from './query-cache-hooks.js';
+import { queryCacheHook } from './query-cache-hooks.js';
 import { withOwnData } from './runner-data.js';
 import { scopeOn } from './runner-hooks.js';
 
@@ -42,11 +42,12 @@ const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release']
 export function enlistDataSource(dataSource: DataSource): () => void {
   const prototype = entityManagerPrototype(dataSource.manager);
   const builders = writingBuilderPrototypes(dataSource);
+  const cacheHook = queryCacheHook(dataSource);
   const hooks = [
     ...managerHooks(prototype),
     ...builders.map((builder) => hook(builder, 'execute', executeInScope)),
-    ...dataSourceHooks(dataSource),
-    ...queryCacheHooks(dataSource),
+    ...dataSourceHooks(dataSource, cacheHook),
+    cacheHook,
     ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
   ];
   let hadTransactional = hasTypeormTransactional(dataSource);
@@ -99,7 +100,7 @@ function runnerFor(dataSource: DataSource | undefined, named: QueryRunner | unde
   return transaction.runner;
 }
 
-function dataSourceHooks(dataSource: DataSource): Hook[] {
+function dataSourceHooks(dataSource: DataSource, cacheHook: Hook): Hook[] {
   /** Adds the runner only if it differs from the caller's, because other packages count the arguments. */
   function withRunner(self: DataSource | undefined, args: unknown[], position: number): unknown[] {
     if (!usesDriverOf(dataSource, self)) return args;
@@ -110,9 +111,11 @@ function dataSourceHooks(dataSource: DataSource): Hook[] {
   return [
     hook(dataSource, 'query', (query, self, args) => query.apply(self, withRunner(self, args, 2))),
     // Lazy relations of entities that were loaded outside come through here too.
-    hook(dataSource, 'createQueryBuilder', (create, self, args) =>
-      create.apply(self, withRunner(self, args, args[1] ? 2 : 0)),
-    ),
+    hook(dataSource, 'createQueryBuilder', (create, self, args) => {
+      // Every cached read starts here, and the cache may have been replaced since its call began.
+      if (currentScopes().length > 0) cacheHook.restore();
+      return create.apply(self, withRunner(self, args, args[1] ? 2 : 0));
+    }),
   ];
 }
 

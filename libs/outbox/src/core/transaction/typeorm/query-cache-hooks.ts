@@ -19,9 +19,23 @@ const MAX_POSTPONED = 1000;
 
 const instances = new WeakMap<Cache, QueryCacheHooks>();
 
-export function queryCacheHooks(dataSource: DataSource): Hook[] {
-  const cache = dataSource.queryResultCache;
-  if (cache === undefined) return [];
+/** The hooks of the DataSource's current cache. `setOptions()` can replace it, and `restore()` then hooks the new one. */
+export function queryCacheHook(dataSource: DataSource): Hook {
+  let hooked: Cache | undefined;
+  let hooks: readonly Hook[] = [];
+  function install(): void {
+    hooked = dataSource.queryResultCache;
+    hooks = hooked === undefined ? [] : hooksOf(dataSource, hooked);
+    for (const one of hooks) one.install();
+  }
+  function restore(): void {
+    if (dataSource.queryResultCache !== hooked) install();
+    else for (const one of hooks) one.restore();
+  }
+  return { install, restore };
+}
+
+function hooksOf(dataSource: DataSource, cache: Cache): Hook[] {
   const hooks = instances.get(cache) ?? new QueryCacheHooks(dataSource, 'queryResultCacheTable' in cache);
   instances.set(cache, hooks);
   return [
@@ -35,8 +49,8 @@ export function queryCacheHooks(dataSource: DataSource): Hook[] {
 /**
  * Keeps the uncommitted rows of a call out of TypeORM's query cache, and its cached reads from locking the cache table.
  *
- * A result is stored after the commit, unless it may be wrong by then. A cache outside the database gets it at once if
- * the transaction has written nothing, because an invalidation by another process could come before the commit.
+ * The table gets a result after the commit, unless it may be wrong by then. A cache outside the database gets it at once
+ * if the transaction has written nothing, and otherwise never: a later store could undo another process's invalidation.
  */
 class QueryCacheHooks {
   private invalidations = 0;
@@ -55,9 +69,9 @@ class QueryCacheHooks {
     const { transaction } = scope;
     const { applicationWrites, isOwned } = transaction;
     const hasOnlyCommittedRows = isOwned && applicationWrites === 0;
-    if (hasOnlyCommittedRows && !this.isTable) return store.apply(cache, args);
+    if (!this.isTable) return hasOnlyCommittedRows ? store.apply(cache, args) : Promise.resolve();
     // After the commit, the name of the table would be resolved without the transaction's search path.
-    const mayUseOtherTable = this.isTable && (!isOwned || transaction.hasChangedSettings);
+    const mayUseOtherTable = !isOwned || transaction.hasChangedSettings;
     if (mayUseOtherTable || transaction.isOver) return Promise.resolve();
     const { invalidations } = this;
     // A write that was sent behind the read has been counted already, but the result does not show it.
