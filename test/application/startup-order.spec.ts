@@ -1,13 +1,21 @@
-import { type DynamicModule, Global, Injectable, Module } from '@nestjs/common';
+import { type DynamicModule, Global, Injectable, Module, type Provider, type Type } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
+  DeadLetterService,
+  EmitsEvent,
+  EventNotStoredError,
   InboxModule,
+  InboxService,
+  InboxUnavailableError,
   inboxMigrations,
   OutboxModule,
   type OutboxRootOptions,
+  OutboxService,
   outboxAndInboxMigrations,
   outboxMigrations,
+  SchemaVersionError,
 } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { clearOutbox, drain } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhook, webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
@@ -142,14 +150,140 @@ describe('a provider that runs the migrations in onModuleInit', () => {
   });
 });
 
+function inInit<T>(service: Type<T>, work: (service: T) => Promise<unknown>): Provider {
+  return { provide: 'hook', useFactory: (one: T) => ({ onModuleInit: () => work(one) }), inject: [service] };
+}
+
+describe('a provider that uses the tables in onModuleInit', () => {
+  const sold = () => Object.assign(new ItemSold(), { sku: 'lamp' });
+  const emit = inInit(OutboxService, (service) => service.transaction(() => service.emit(sold())));
+  const erasure = { aggregateType: 'item', aggregateId: 'lamp' };
+  const failureOf = (imports: DynamicModule[], ...providers: Provider[]): Promise<Error> =>
+    harness.start({ imports, providers: [Mail, ...providers] }).then(
+      () => expect.unreachable(),
+      (error: Error) => error,
+    );
+
+  @Injectable()
+  class Seeder {
+    @EmitsEvent(ItemSold)
+    async onModuleInit(): Promise<{ sku: string }> {
+      return { sku: 'lamp' };
+    }
+  }
+
+  it.each<[string, Provider]>([
+    ['emit()', emit],
+    ['@EmitsEvent', Seeder],
+    ['cancel()', inInit(OutboxService, (service) => service.transaction(() => service.cancel({ key: 'k' })))],
+    ['erase()', inInit(OutboxService, (service) => service.erase(erasure))],
+    ['an operator service', inInit(DeadLetterService, (service) => service.list())],
+  ])('gets the error of the startup check from %s if they are missing', async (_, provider) => {
+    const { message } = await failureOf([typeOrm(), outbox()]);
+    const error = await failureOf([typeOrm(), outbox()], provider);
+    expect(error).toBeInstanceOf(SchemaVersionError);
+    expect(error).toMatchObject({ message, cause: { code: '42P01' } });
+  });
+
+  it('gets that error if they are outdated', async () => {
+    const migrations = outboxMigrations().slice(0, 1);
+    const error = await failureOf([typeOrm({ migrations, migrationsRun: true }), outbox()], emit);
+    expect(error).toBeInstanceOf(SchemaVersionError);
+    expect(error.message).toMatch(/have version 1, this library needs.*outboxAndInboxMigrations/);
+  });
+
+  it('gets the advice if its hook runs before the check', async () => {
+    const early = { module: class Early {}, global: true, providers: [emit] };
+    const error = await failureOf([early, typeOrm(), outbox()]);
+    expect(error).toBeInstanceOf(SchemaVersionError);
+    expect(error.message).toMatch(/outbox tables .* are missing or outdated\..*outboxAndInboxMigrations/);
+  });
+
+  it('gets that error from the inbox, where an event that can be delivered again has it as the cause', async () => {
+    const imports = () => [typeOrm(), InboxModule.forRoot({})];
+    const message = { consumer: 'c', event: { id: 'a', type: 't', payload: {} } };
+    const process = inInit(InboxService, (inbox) => inbox.process(message, async () => undefined));
+    const unavailable = await failureOf(imports(), process);
+    expect(unavailable).toBeInstanceOf(InboxUnavailableError);
+    const erase = inInit(InboxService, (inbox) => inbox.erase(erasure));
+    for (const error of [unavailable.cause, await failureOf(imports(), erase)]) {
+      expect(error).toBeInstanceOf(SchemaVersionError);
+      expect(String(error)).toMatch(/inbox tables .* are missing\..*inboxMigrations/);
+    }
+  });
+
+  it("keeps the error of the application's own statement", async () => {
+    const read = inInit(OutboxService, (service) => service.transaction((manager) => manager.query('table absent')));
+    expect(await failureOf([typeOrm(), outbox()], read)).toMatchObject({ name: 'QueryFailedError' });
+  });
+
+  it('can emit after it has run the migrations, and tables that are dropped later are reported as such', async () => {
+    const hook = inInit(OutboxService, (service) =>
+      app
+        .get(DataSource)
+        .runMigrations()
+        .then(() => service.transaction(() => service.emit(sold()))),
+    );
+    const imports = [typeOrm({ migrations: outboxAndInboxMigrations() }), outbox()];
+    const app: Awaited<ReturnType<typeof start>> = await harness.compile({ imports, providers: [Mail, hook] });
+    expect(await mailsOf(await app.init())).toEqual(['lamp', 'lamp']);
+    await app.get(DataSource).synchronize(true);
+    await expect(sell(app)).rejects.toThrow(EventNotStoredError);
+  });
+});
+
+@Global()
+@Module({})
+class Shared {}
+
+function sharing(dataSource: DataSource): DynamicModule {
+  return { module: Shared, providers: [{ provide: DataSource, useValue: dataSource }], exports: [DataSource] };
+}
+
+describe('a DataSource that outlives a failed start', () => {
+  it('serves the next start after the migration', async () => {
+    const dataSource = await harness.dataSource(database);
+    await expect(start(sharing(dataSource), outbox())).rejects.toThrow(SchemaVersionError);
+    for (const Migration of outboxAndInboxMigrations()) {
+      const runner = dataSource.createQueryRunner();
+      await new Migration().up(runner).finally(() => runner.release());
+    }
+    expect(await mailsOf(await start(sharing(dataSource), outbox()))).toEqual(['lamp']);
+  });
+
+  it.each(['onModuleInit', 'onApplicationBootstrap'])(
+    'serves the next start if %s of an earlier module failed',
+    async (hook) => {
+      const shared = sharing(await harness.dataSource(database));
+      const failing = { provide: 'hook', useValue: { [hook]: () => Promise.reject(new Error('not ready')) } };
+      const module = { module: class Failing {}, global: hook !== 'onModuleInit', providers: [failing] };
+      await expect(start(module, shared, outbox({ migrate: 'auto' }))).rejects.toThrow('not ready');
+      expect(await mailsOf(await start(shared, outbox()))).toEqual(['lamp']);
+    },
+  );
+
+  it('serves the next start if the dispatcher could not start', async () => {
+    const shared = sharing(await harness.dataSource(database));
+    const attach = (): never => {
+      throw new Error('not ready');
+    };
+    const destinations = { other: { transport: Object.assign(new MemoryTransport(), { attach }) } };
+    await expect(start(shared, outbox({ migrate: 'auto', destinations }))).rejects.toThrow('not ready');
+    expect(await mailsOf(await start(shared, outbox()))).toEqual(['lamp']);
+  });
+});
+
 describe('a hot reload on one DataSource', () => {
-  @Global()
-  @Module({})
-  class Shared {}
+  it('starts only one of two applications that start together', async () => {
+    const shared = sharing(await harness.dataSource(database));
+    const results = await Promise.allSettled([1, 2].map(() => start(shared, outbox({ migrate: 'auto' }))));
+    expect(results.filter(({ status }) => status === 'rejected')).toMatchObject([
+      { reason: { message: expect.stringContaining('another application') } },
+    ]);
+  });
 
   async function createTwo() {
-    const provider = { provide: DataSource, useValue: await harness.dataSource(database) };
-    const shared = { module: Shared, providers: [provider], exports: [DataSource] };
+    const shared = sharing(await harness.dataSource(database));
     const create = () => harness.compile({ imports: [shared, outbox({ migrate: 'auto' })], providers: [Mail] });
     const old = await (await create()).init();
     return { old, next: await create(), create };

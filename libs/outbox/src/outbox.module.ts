@@ -52,7 +52,7 @@ import {
 } from './core/listeners/listener-inbox-options.js';
 import { InProcessTransport } from './core/listeners/transport/in-process-transport.js';
 import { outboxComponent } from './core/schema/outbox-schema.js';
-import { OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
+import { type ExpectedTables, OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
 import { Signal } from './core/support/background.js';
 import { describeError, logLine } from './core/support/log-text.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
@@ -247,25 +247,21 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     provide(TELEMETRY, ({ telemetry }) => telemetry),
     provide(EMITTED, ({ emitted }) => emitted),
     provide(
+      TableOwnership,
+      // A second global outbox for the DataSource would make injection ambiguous.
+      ({ dataSource, names }, modules: ModulesContainer) =>
+        new TableOwnership(modules, dataSource, isGlobal ? [names.event, dataSourceName] : [names.event]),
+      [ModulesContainer],
+    ),
+    provide(
       OutboxStarter,
       (
         { dataSource, names, options },
         inbox: ListenerInbox | false,
-        modules: ModulesContainer,
+        ownership: TableOwnership,
         startup: SchemaStartup,
-      ) => {
-        // A second global outbox for the DataSource would make injection ambiguous.
-        const owned = isGlobal ? [names.event, dataSourceName] : [names.event];
-        return new OutboxStarter(
-          dataSource,
-          names,
-          options,
-          inbox,
-          new TableOwnership(modules, dataSource, owned),
-          startup,
-        );
-      },
-      [ListenerInbox, ModulesContainer, SchemaStartup],
+      ) => new OutboxStarter(dataSource, names, options, inbox, ownership, startup),
+      [ListenerInbox, TableOwnership, SchemaStartup],
     ),
     fromOptions(ShutdownHooksCheck, (options) => new ShutdownHooksCheck(options)),
     fromOptions(
@@ -279,10 +275,10 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
     ]),
     provide(
       outboxToken(OutboxDispatcher, dataSource),
-      (internals, moduleRef: ModuleRef, shutdown: ShutdownOrder) =>
-        new OutboxDispatcher({ ...internals, moduleRef, shutdown }),
+      (internals, moduleRef: ModuleRef, shutdown: ShutdownOrder, ownership: TableOwnership) =>
+        new OutboxDispatcher({ ...internals, moduleRef, shutdown, ownership }),
       // The gauges are injected only so that they start before the dispatcher and stop after it.
-      [ModuleRef, ShutdownOrder, OutboxGauges],
+      [ModuleRef, ShutdownOrder, TableOwnership, OutboxGauges],
     ),
     provide(MissedEventWatch, (internals, shutdown: ShutdownOrder) => new MissedEventWatch(internals, shutdown), [
       ShutdownOrder,
@@ -374,6 +370,8 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
 
 /** Checks the schema at startup, and keeps a second OutboxModule from using the same tables until shutdown. */
 class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
+  private readonly tables: ExpectedTables;
+
   constructor(
     private readonly dataSource: DataSource,
     private readonly names: OutboxNames,
@@ -381,17 +379,15 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     private readonly inbox: ListenerInbox | false,
     private readonly ownership: TableOwnership,
     private readonly startup: SchemaStartup,
-  ) {}
+  ) {
+    this.tables = { dataSource, component: outboxComponent(names), mode: options.migrate, moduleName: 'OutboxModule' };
+    startup.expect(this.tables);
+    if (inbox) startup.expect({ ...this.tables, component: inbox.internals.database.component });
+  }
 
   async onModuleInit(): Promise<void> {
-    this.ownership.acquire();
-    await this.startup.prepare({
-      dataSource: this.dataSource,
-      component: outboxComponent(this.names),
-      mode: this.options.migrate,
-      moduleName: 'OutboxModule',
-      proceed: () => this.checkTables(),
-    });
+    this.ownership.requireFree();
+    await this.startup.prepare({ ...this.tables, proceed: () => this.checkTables() });
     if (this.inbox) await this.inbox.start(this.startup);
   }
 

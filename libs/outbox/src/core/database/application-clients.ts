@@ -1,5 +1,6 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
 import { destroyedError, onDestroy } from '../support/on-destroy.js';
+import { withSchemaError } from '../support/unready-tables.js';
 import type { ReserveUse } from '../transaction/connection/borrowers.js';
 import { clientBeside, clientOf, poolOf } from '../transaction/connection/pg-client.js';
 import { withConnection } from '../transaction/owned-transaction.js';
@@ -17,7 +18,7 @@ export class DataSourceClient implements SqlClient {
   async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
     const raw: unknown = await withConnection(
       this.dataSource,
-      (runner) => this.dataSource.query(text, [...values], runner),
+      (runner) => withSchemaError(this.dataSource, this.dataSource.query(text, [...values], runner)),
       this.lockLimitMs,
       this.reserveUse,
     );

@@ -1,4 +1,5 @@
 import type { DataSource } from 'typeorm';
+import { withSchemaError } from '../support/unready-tables.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
 import { withDefaultTypes } from '../transaction/connection/default-types.js';
 import { runOwnTransaction } from '../transaction/owned-transaction.js';
@@ -9,7 +10,7 @@ import { rowsOf, type SqlClient } from './sql.js';
  * commits, whatever the default isolation level is.
  */
 export function inLibraryTransaction<T>(dataSource: DataSource, work: (client: SqlClient) => Promise<T>): Promise<T> {
-  return outsideTransaction(() =>
+  const transaction = outsideTransaction(() =>
     runOwnTransaction(
       dataSource,
       'READ COMMITTED',
@@ -22,4 +23,5 @@ export function inLibraryTransaction<T>(dataSource: DataSource, work: (client: S
       { reserveUse: 'in-transaction' },
     ),
   );
+  return withSchemaError(dataSource, transaction);
 }

@@ -1,8 +1,9 @@
-import { DatabaseUnreachableError } from '../support/errors.js';
+import { DatabaseUnreachableError, SchemaVersionError } from '../support/errors.js';
 
-/** SQLSTATE of node-postgres' error, or of the one that TypeORM wrapped. */
+/** SQLSTATE of node-postgres' error, or of the one that TypeORM or the startup check wrapped. */
 export function sqlStateOf(error: unknown): string | undefined {
   if (typeof error !== 'object' || error === null) return undefined;
+  if (error instanceof SchemaVersionError) return sqlStateOf(error.cause);
   const { code, driverError } = error as { code?: unknown; driverError?: unknown };
   if (typeof code === 'string' && /^[0-9A-Z]{5}$/.test(code)) return code;
   return driverError === error ? undefined : sqlStateOf(driverError);

@@ -7,8 +7,9 @@ const running = new WeakMap<DataSource, Map<string, TableOwnership>>();
 
 /**
  * Makes sure that one set of tables is served by one module only: a module that is imported twice would run two
- * dispatchers, and Nest makes two instances of two `forRoot()` calls. An application that has not started owns nothing, so a
- * hot reload can create it while its predecessor runs.
+ * dispatchers, and Nest makes two instances of two `forRoot()` calls. An application owns nothing until its dispatcher starts.
+ * So a hot reload can create it while its predecessor runs, and a failed startup, after which Nest calls no shutdown hook,
+ * does not block the next one.
  */
 export class TableOwnership {
   /**
@@ -33,16 +34,28 @@ export class TableOwnership {
   }
 
   /** @throws ConfigurationError if another application runs on the same DataSource and tables. */
-  acquire(): void {
-    const owners = running.get(this.dataSource) ?? new Map<string, TableOwnership>();
-    const taken = this.tables.find((name) => (owners.get(name) ?? this) !== this);
+  requireFree(): void {
+    const owners = running.get(this.dataSource);
+    const taken = this.tables.find((name) => (owners?.get(name) ?? this) !== this);
     if (taken !== undefined) {
       throw new ConfigurationError(
         `OutboxModule is registered twice for ${taken}: another application is running on the same DataSource. Close it before this one starts.`,
       );
     }
+  }
+
+  /** Owns the tables from now on, unless `start` fails. @throws the error of `requireFree()` */
+  async acquireFor(start: () => Promise<void>): Promise<void> {
+    this.requireFree();
+    const owners = running.get(this.dataSource) ?? new Map<string, TableOwnership>();
     for (const name of this.tables) owners.set(name, this);
     running.set(this.dataSource, owners);
+    try {
+      await start();
+    } catch (error) {
+      this.release();
+      throw error;
+    }
   }
 
   release(): void {

@@ -4,6 +4,7 @@ import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { finishCancelRequests } from '../database/finish-cancel-requests.js';
 import type { OutboxNames } from '../database/table-names.js';
+import type { TableOwnership } from '../database/table-ownership.js';
 import type { EventRelay, RunningRelay } from '../emit/store/event-relay.js';
 import { SCHEDULED_WAKE_UP } from '../emit/store/event-store.js';
 import { PostgresScheduledStore, presenceOf, ScheduledEvents } from '../scheduled/scheduled-events.js';
@@ -34,6 +35,7 @@ export interface OutboxDispatcherParts {
   readonly moduleRef: ModuleRef;
   readonly telemetry: OutboxTelemetry;
   readonly shutdown: ShutdownOrder;
+  readonly ownership: TableOwnership;
   /** Name of the schedule in the SchedulerRegistry. */
   readonly scheduleName: string;
 }
@@ -74,6 +76,10 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
 
   /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
   async onApplicationBootstrap(): Promise<void> {
+    await this.parts.ownership.acquireFor(() => this.start());
+  }
+
+  private async start(): Promise<void> {
     await runDetached(async () => {
       const { dataSource, names, options, emitted, polled, relay, moduleRef, telemetry } = this.parts;
       if (options.dispatcher.enabled) attachTransports(options, moduleRef, this.unfinished);

@@ -13,6 +13,7 @@ import {
 import type { Signal } from '../support/background.js';
 import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
 import { UnknownOptions } from '../support/options.js';
+import { withSchemaError } from '../support/unready-tables.js';
 import { carriesTrace, isTracing } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
@@ -132,7 +133,9 @@ export class OutboxService {
     origin: EventOrigin,
     managers: readonly EntityManager[] = [],
   ): Promise<ErasedEvents> {
-    return this.context.run((manager) => this.erasure.erase(manager, request, origin), {
+    const erase = (manager: EntityManager): Promise<ErasedEvents> =>
+      withSchemaError(dataSourceOf(manager), this.erasure.erase(manager, request, origin), 'outbox');
+    return this.context.run(erase, {
       managers,
       joinsPlainTransaction: true,
       precedesEmits: true,

@@ -17,9 +17,11 @@ import {
   OutboxError,
 } from '../support/errors.js';
 import { monotonicMs, waitFor } from '../support/timing.js';
+import { schemaErrorFor, withSchemaError } from '../support/unready-tables.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';
 import { interruptStatement } from '../transaction/connection/connection-watchdog.js';
+import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
 import type { WatchedCall } from '../transaction/watch/warnings.js';
@@ -119,7 +121,9 @@ export class InboxService {
         "erase() was given a manager without an active transaction of this inbox's DataSource, and nothing was erased. Pass the manager of dataSource.transaction(), or none.",
       );
     }
-    return this.context.run((manager) => this.eraseFromInbox(manager, request), {
+    const erase = (manager: EntityManager): Promise<InboxErasureResult> =>
+      withSchemaError(dataSourceOf(manager), this.eraseFromInbox(manager, request), 'inbox');
+    return this.context.run(erase, {
       managers,
       joinsPlainTransaction: true,
     });
@@ -144,6 +148,7 @@ export class InboxService {
       const entries = batch.map(({ entry }) => entry);
       const recorded = new Set(
         await this.recording(
+          manager,
           message,
           this.store.recordAll(manager, entries, { waitMs: this.limits.waitMs, idleLimitMs }),
         ),
@@ -236,7 +241,7 @@ export class InboxService {
     message: InboxMessage,
     handler: (manager: EntityManager) => Promise<T>,
   ): Promise<InboxResult<T>> {
-    const recorded = await this.recording(message, record);
+    const recorded = await this.recording(manager, message, record);
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
     if (message.onStale !== undefined && (await this.staleEvents.skips(manager, message))) {
       return { outcome: 'duplicate', result: undefined, isStale: true };
@@ -250,8 +255,10 @@ export class InboxService {
   }
 
   /** Treats a canceled or denied inbox insert as unavailability. Unlike in a handler, the event cannot be the cause. */
-  private recording<T>(message: InboxMessage, record: Promise<T>): Promise<T> {
+  private recording<T>(manager: EntityManager, message: InboxMessage, record: Promise<T>): Promise<T> {
     return record.catch((error: unknown) => {
+      const schemaError = schemaErrorFor(dataSourceOf(manager), error, 'inbox');
+      if (schemaError !== undefined) throw this.unavailable(message, schemaError);
       throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;
     });
   }

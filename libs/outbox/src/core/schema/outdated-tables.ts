@@ -8,21 +8,29 @@ export interface OutdatedTables {
   readonly component: SchemaComponent;
   /** The module whose `migrate` option applies to them. */
   readonly moduleName: 'OutboxModule' | 'InboxModule';
-  /** Zero if they are missing. */
-  readonly version: number;
+  /** Zero if they are missing. Undefined if a statement has failed before the version was read. */
+  readonly version: number | undefined;
 }
 
 const COMMAND = '`npx typeorm migration:run -d <your data source file>`';
 
 /** The error for `first`. Its advice also covers the other tables of that DataSource, so that no second error follows it. */
-export function outdatedTablesError(first: OutdatedTables, all: readonly OutdatedTables[]): SchemaVersionError {
-  const { component, version, dataSource } = first;
-  const state =
-    version === 0 ? 'are missing' : `have version ${version}, this library needs ${latestVersion(component)}`;
+export function outdatedTablesError(
+  first: OutdatedTables,
+  all: readonly OutdatedTables[],
+  cause?: unknown,
+): SchemaVersionError {
+  const { component, dataSource } = first;
   const related = all.filter((one) => one.dataSource === dataSource);
   return new SchemaVersionError(
-    `the ${component.name} tables in schema ${component.schema} ${state}. ${adviceFor(dataSource, related)}`,
+    `the ${component.name} tables in schema ${component.schema} ${stateOf(first)}. ${adviceFor(dataSource, related)}`,
+    cause,
   );
+}
+
+function stateOf({ component, version }: OutdatedTables): string {
+  if (version === undefined) return 'are missing or outdated';
+  return version === 0 ? 'are missing' : `have version ${version}, this library needs ${latestVersion(component)}`;
 }
 
 function adviceFor(dataSource: DataSource, tables: readonly OutdatedTables[]): string {
@@ -35,7 +43,7 @@ function adviceFor(dataSource: DataSource, tables: readonly OutdatedTables[]): s
     return `"synchronize" creates only the tables of entities. Set migrate: 'auto' in ${modules} where it is on. ${afterReset} For a database that migrations build, ${otherwise}.`;
   }
   // The migrations may be listed in a separate data source file, and the tests may synchronize over another connection.
-  if (dataSource.migrations.length === 0 && tables.every(({ version }) => version === 0)) {
+  if (dataSource.migrations.length === 0 && tables.every(({ version = 0 }) => version === 0)) {
     return `If tests build this database with synchronize, set migrate: 'auto' in ${modules} during tests. Otherwise add ${add}.`;
   }
   if (unlisted.length > 0) return `Add ${add}, or set migrate: 'auto' for development.`;

@@ -4,32 +4,42 @@ import type { DataSource } from 'typeorm';
 import type { MigrateMode } from '../config/module-options.js';
 import { ConfigurationError } from '../support/errors.js';
 import { setDistance } from '../support/shutdown.js';
+import { reportUnreadyTables } from '../support/unready-tables.js';
 import type { SchemaComponent } from './component.js';
 import { findOutdatedVersion, migrate } from './migrate.js';
 import { type OutdatedTables, outdatedTablesError } from './outdated-tables.js';
 
-interface NeededTables extends Omit<OutdatedTables, 'version'> {
+export interface ExpectedTables extends Omit<OutdatedTables, 'version'> {
   readonly mode: MigrateMode;
+}
+
+interface NeededTables extends ExpectedTables {
   /** The rest of the module's startup, which uses the tables. */
   proceed(): Promise<void>;
 }
 
 /**
  * Checks the tables of one application at startup. If they or the connection are missing, it checks again after all
- * `onModuleInit` hooks, because one of those may run the migrations.
+ * `onModuleInit` hooks, because one of those may run the migrations. If a hook uses them instead, its statement
+ * fails with the error of the check.
  */
 export class SchemaStartup {
   private readonly needed: NeededTables[] = [];
   private readonly postponed: NeededTables[] = [];
+  private readonly unready = new Map<SchemaComponent, OutdatedTables>();
   private haveHooksEnded = false;
+
+  /** Announces tables that `prepare()` will check, because a hook of the application can run before it. */
+  expect(tables: ExpectedTables): void {
+    if (tables.mode !== 'verify') return;
+    this.unready.set(tables.component, { ...tables, version: undefined });
+    this.report(tables.dataSource);
+  }
 
   /** @throws SchemaVersionError, DatabaseUnreachableError */
   async prepare(tables: NeededTables): Promise<void> {
-    const { dataSource, component, mode } = tables;
     this.needed.push(tables);
-    if (dataSource.isInitialized && (await findOutdatedVersion(dataSource, component, mode)) === undefined) {
-      return tables.proceed();
-    }
+    if (tables.dataSource.isInitialized && (await this.check(tables)) === undefined) return tables.proceed();
     this.postponed.push(tables);
     if (this.haveHooksEnded) await this.finish();
   }
@@ -46,7 +56,7 @@ export class SchemaStartup {
           `the DataSource is not initialized, so the ${component.name} tables cannot be checked. Await dataSource.initialize() in an onModuleInit hook, or before the application starts.`,
         );
       }
-      const version = await findOutdatedVersion(dataSource, component, mode);
+      const version = await this.check(tables);
       if (version !== undefined) outdated.push({ ...tables, version });
     }
     if (outdated[0] !== undefined) throw outdatedTablesError(outdated[0], outdated);
@@ -62,6 +72,26 @@ export class SchemaStartup {
       if (rows.length === 0) dropped.push(component);
     }
     for (const component of dropped) await migrate(dataSource, component);
+  }
+
+  private async check(tables: ExpectedTables): Promise<number | undefined> {
+    const version = await findOutdatedVersion(tables.dataSource, tables.component, tables.mode);
+    if (version === undefined) this.unready.delete(tables.component);
+    else this.unready.set(tables.component, { ...tables, version });
+    this.report(tables.dataSource);
+    return version;
+  }
+
+  private report(dataSource: DataSource): void {
+    const all = [...this.unready.values()].filter((one) => one.dataSource === dataSource);
+    reportUnreadyTables(
+      dataSource,
+      all.map((one) => ({
+        name: one.component.name,
+        isOutdated: one.version !== undefined,
+        toError: (cause) => outdatedTablesError(one, all, cause),
+      })),
+    );
   }
 }
 

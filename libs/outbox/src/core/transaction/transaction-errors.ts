@@ -8,8 +8,9 @@ import {
   TransactionEndedError,
   TransactionNotCommittedError,
 } from '../support/errors.js';
+import { schemaErrorFor } from '../support/unready-tables.js';
 import { hasLostConnection } from './connection/connection-state.js';
-import { hasState, IN_FAILED_TRANSACTION } from './connection/pg-client.js';
+import { dataSourceOf, hasState, IN_FAILED_TRANSACTION } from './connection/pg-client.js';
 import { asRefusal } from './scope/unhandled-rejections.js';
 
 export function rolledBackError(): TransactionEndedError {
@@ -127,6 +128,9 @@ const UNDEFINED_TABLE = '42P01';
 /** The error for a failed statement that was to store events. */
 export function asNotStored(error: unknown, runner: QueryRunner, what = 'the events'): OutboxError {
   if (error instanceof OutboxError) return error;
+  const dataSource = dataSourceOf(runner.manager ?? {});
+  const schemaError = schemaErrorFor(dataSource, error, 'outbox');
+  if (schemaError !== undefined) return schemaError;
   if (hasState(error, IN_FAILED_TRANSACTION)) return swallowedError(error);
   // Check the error too, because the server's FATAL message arrives before the connection closes.
   if (hasLostConnection(runner) || hasState(error, ADMIN_SHUTDOWN) || Object(error).severity === 'FATAL') {
