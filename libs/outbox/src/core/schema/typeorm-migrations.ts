@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
+import { hasOtherDriver, otherDriverError } from '../transaction/connection/other-drivers.js';
+import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import { hasDefaultNames, type SchemaComponent, type SchemaStep } from './component.js';
 import { applyStep, revertStep } from './migrate.js';
 import { type OutboxSchemaOptions, outboxComponent, resolveOutboxNames } from './outbox-schema.js';
@@ -27,7 +29,11 @@ function migrationClass(component: SchemaComponent, step: SchemaStep): Migration
   return class implements MigrationInterface {
     readonly name = name;
     up(runner: QueryRunner): Promise<void> {
-      return applyStep(runner, component, step);
+      return applyStep(runner, component, step).catch((error: unknown) => {
+        // Only a failure is explained, because PGlite can run the migrations.
+        const dataSource = dataSourceOf(runner.manager ?? {});
+        throw dataSource !== undefined && hasOtherDriver(dataSource) ? otherDriverError(dataSource, error) : error;
+      });
     }
     down(runner: QueryRunner): Promise<void> {
       return revertStep(runner, component, step);

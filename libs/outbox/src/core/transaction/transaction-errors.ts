@@ -10,6 +10,7 @@ import {
 } from '../support/errors.js';
 import { schemaErrorFor } from '../support/unready-tables.js';
 import { hasLostConnection } from './connection/connection-state.js';
+import { hasOtherDriver, otherDriverError } from './connection/other-drivers.js';
 import { dataSourceOf, hasState, IN_FAILED_TRANSACTION } from './connection/pg-client.js';
 import { asRefusal } from './scope/unhandled-rejections.js';
 
@@ -129,6 +130,7 @@ const UNDEFINED_TABLE = '42P01';
 export function asNotStored(error: unknown, runner: QueryRunner, what = 'the events'): OutboxError {
   if (error instanceof OutboxError) return error;
   const dataSource = dataSourceOf(runner.manager ?? {});
+  if (dataSource !== undefined && hasOtherDriver(dataSource)) return otherDriverError(dataSource, error);
   const schemaError = schemaErrorFor(dataSource, error, 'outbox');
   if (schemaError !== undefined) return schemaError;
   if (hasState(error, IN_FAILED_TRANSACTION)) return swallowedError(error);

@@ -1,0 +1,128 @@
+import { type DynamicModule, Logger } from '@nestjs/common';
+import type { TestingModule } from '@nestjs/testing';
+import {
+  ConfigurationError,
+  InboxModule,
+  InboxService,
+  OutboxModule,
+  type OutboxRootOptions,
+  OutboxService,
+  outboxAndInboxMigrations,
+} from 'nestjs-transactional-outbox';
+import { drain, emittedEvents, OutboxTestingModule, RecordingOutbox } from 'nestjs-transactional-outbox/testing';
+import pg from 'pg';
+import { newDb } from 'pg-mem';
+import { DataSource } from 'typeorm';
+import { PGliteDriver } from 'typeorm-pglite';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ItemSold, Mail, sell } from '../core/listeners/listener-app.js';
+import { ModuleHarness } from '../support/module-harness.js';
+
+const harness = new ModuleHarness();
+afterEach(async () => {
+  vi.restoreAllMocks();
+  // close() repeats the error of a failed startup.
+  await harness.endApplications().catch(() => undefined);
+});
+afterAll(async () => {
+  await harness.end().catch(() => undefined);
+});
+
+function start(dataSource: DataSource, module: DynamicModule): Promise<TestingModule> {
+  vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
+  const providers = [{ provide: DataSource, useValue: dataSource }];
+  const shared = { module: class Shared {}, global: true, providers, exports: [DataSource] };
+  return harness.start({ imports: [shared, module], providers: [Mail] });
+}
+
+function outbox(options: OutboxRootOptions): DynamicModule {
+  return OutboxModule.forRoot({ listeners: { classes: 'provided' }, dispatcher: { schedule: false }, ...options });
+}
+
+function pgMem(): unknown {
+  const database = newDb();
+  // TypeORM calls these when it connects.
+  for (const [name, result] of Object.entries({ current_database: 'test', version: 'PostgreSQL 16.0' })) {
+    database.public.registerFunction({ name, implementation: () => result });
+  }
+  return database.adapters.createPg();
+}
+
+describe.each([
+  ['typeorm-pglite', (): unknown => new PGliteDriver().driver],
+  ['pg-mem', pgMem],
+])('with %s', (name, createDriver) => {
+  let dataSource: DataSource;
+  beforeAll(async () => {
+    const migrations = outboxAndInboxMigrations();
+    dataSource = await new DataSource({ type: 'postgres', driver: createDriver(), migrations }).initialize();
+  });
+  afterAll(() => dataSource.destroy());
+
+  async function expectRefusal(work: Promise<unknown>): Promise<void> {
+    await expect(work).rejects.toThrow(ConfigurationError);
+    await expect(work).rejects.toThrow(new RegExp(`uses ${name},.*PostgreSQL server.*OutboxTestingModule`));
+  }
+  const idle = (): DynamicModule => outbox({ migrate: 'off', dispatcher: { enabled: false } });
+
+  it.each(['verify', 'auto', 'off'] as const)('startup names the driver (migrate: %s)', async (migrate) => {
+    await expectRefusal(start(dataSource, outbox({ migrate })));
+  });
+
+  it('the startup of an inbox names the driver', async () => {
+    await expectRefusal(start(dataSource, InboxModule.forRoot({})));
+  });
+
+  it('an application that neither checks the tables nor dispatches starts, and its own statements work', async () => {
+    await start(dataSource, idle());
+    const read = (): Promise<unknown> => dataSource.query('select 1 as one');
+    expect([await read(), await dataSource.transaction(read)]).toEqual([[{ one: 1 }], [{ one: 1 }]]);
+  });
+
+  it('a call, an emit and the inbox name the driver in such an application', async () => {
+    const app = await start(dataSource, idle());
+    await expectRefusal(sell(app));
+    const event = Object.assign(new ItemSold(), { sku: 'lamp' });
+    await expectRefusal(dataSource.transaction((manager) => app.get(OutboxService).emit(manager, event)));
+    const inbox = (await start(dataSource, InboxModule.forRoot({ migrate: 'off' }))).get(InboxService);
+    await expectRefusal(inbox.process({ consumer: 'c', event: { id: 'a', type: 't', payload: {} } }, async () => 1));
+  });
+
+  it('OutboxTestingModule records events', async () => {
+    const app = await start(dataSource, OutboxTestingModule.forRoot({}));
+    await sell(app);
+    expect(await emittedEvents(app.get(RecordingOutbox))).toHaveLength(1);
+  });
+
+  if (name === 'pg-mem') {
+    it('the migrations name the driver', async () => {
+      vi.spyOn(dataSource.logger, 'logMigration').mockImplementation(() => undefined);
+      await expectRefusal(dataSource.runMigrations());
+    });
+  } else {
+    it('the migrations run', async () => {
+      expect(await dataSource.runMigrations()).toHaveLength(outboxAndInboxMigrations().length);
+    });
+  }
+});
+
+class OwnClient extends pg.Client {}
+class OwnPool extends pg.Pool {
+  constructor(options: pg.PoolConfig) {
+    super({ ...options, Client: OwnClient });
+  }
+}
+const ProxiedPool = new Proxy(pg.Pool, { construct: (Pool, [options]) => new Proxy(new Pool(options), {}) });
+
+it.each([
+  ['subclasses of the pool and the client', OwnPool],
+  ['a proxy of the pool', ProxiedPool],
+])('a driver with %s of node-postgres delivers events', async (_, Pool) => {
+  const { url } = await harness.database();
+  const dataSource = await new DataSource({ type: 'postgres', url, driver: { ...pg, Pool } }).initialize();
+  onTestFinished(() => dataSource.destroy());
+  const app = await start(dataSource, outbox({ migrate: 'auto' }));
+  await sell(app);
+  await drain(app);
+  expect(app.get(Mail).seen).toEqual(['lamp']);
+});
