@@ -61,7 +61,7 @@ async function start(
   return { app, left, destinations: event?.destinations, warnings: warnings.filter((line) => /Mail/.test(line)) };
 }
 
-function replacements(onSold: (event: ItemSold) => void): Record<string, Override> {
+function replacements(onSold: (event: ItemSold) => void, token: unknown = Mail): Record<string, Override> {
   class Unrelated {
     onSold = onSold;
   }
@@ -72,11 +72,11 @@ function replacements(onSold: (event: ItemSold) => void): Record<string, Overrid
     }
   }
   return {
-    'a value': (builder) => builder.overrideProvider(Mail).useValue({ onSold }),
-    'a factory': (builder) => builder.overrideProvider(Mail).useFactory({ factory: async () => ({ onSold }) }),
-    'another class': (builder) => builder.overrideProvider(Mail).useClass(Unrelated),
-    'a subclass': (builder) => builder.overrideProvider(Mail).useClass(Overriding),
-    'an instance of a subclass': (builder) => builder.overrideProvider(Mail).useValue(new Overriding()),
+    'a value': (builder) => builder.overrideProvider(token).useValue({ onSold }),
+    'a factory': (builder) => builder.overrideProvider(token).useFactory({ factory: async () => ({ onSold }) }),
+    'another class': (builder) => builder.overrideProvider(token).useClass(Unrelated),
+    'a subclass': (builder) => builder.overrideProvider(token).useClass(Overriding),
+    'an instance of a subclass': (builder) => builder.overrideProvider(token).useValue(new Overriding()),
   };
 }
 
@@ -103,6 +103,87 @@ describe.each(Object.keys(replacements(() => undefined)))('a listener that is re
     const app = await override(
       Test.createTestingModule({ imports: [OutboxTestingModule], providers: [Mail] }),
     ).compile();
+    await app.get(TestListeners).deliver(Object.assign(new ItemSold(), { sku: 'lamp' }));
+    expect(onSold).toHaveBeenCalledOnce();
+  });
+});
+
+describe('a listener that is provided with useClass under another token', () => {
+  abstract class Mailer {}
+  const inDynamicModule = (provider: Provider) => [{ module: class Mailing {}, providers: [provider] }] as never[];
+
+  describe.each<[string, unknown]>([
+    ['a class', Mailer],
+    ['a string', 'mailer'],
+  ])('which is %s', (_, provide) => {
+    const provider = { provide, useClass: Mail } as Provider;
+
+    it.each(Object.keys(replacements(() => undefined)))('passes its events to %s that replaces it', async (kind) => {
+      const onSold = vi.fn();
+      const override = replacements(onSold, provide)[kind] as Override;
+      expect(await start(override, {}, [provider])).toMatchObject({ left: [], destinations: ['mail'], warnings: [] });
+      expect(onSold.mock.calls).toEqual([[{ sku: 'lamp' }]]);
+    });
+  });
+
+  const provider = { provide: Mailer, useClass: Mail };
+  const withValue =
+    (value: object): Override =>
+    (builder) =>
+      builder.overrideProvider(Mailer).useValue(value);
+
+  it('is found in a dynamic module', async () => {
+    const onSold = vi.fn();
+    await start(withValue({ onSold }), {}, [], inDynamicModule(provider));
+    expect(onSold).toHaveBeenCalledOnce();
+  });
+
+  it('gets no events, with a warning, if the replacement lacks the method', async () => {
+    expect(await start(withValue({}), {}, [provider])).toMatchObject({
+      destinations: [],
+      warnings: [expect.stringMatching(/Mail\.onSold.*no events/)],
+    });
+  });
+
+  it.each(['a value', 'a subclass', 'an instance of a subclass'])(
+    'leaves its events to another process if it is in listeners.classes and %s replaces it',
+    async (kind) => {
+      const onSold = vi.fn();
+      const override = replacements(onSold, Mailer)[kind] as Override;
+      const started = await start(override, { listeners: { classes: [Mail] } }, [provider]);
+      expect(started).toMatchObject({ destinations: ['mail'] });
+      expect(onSold).not.toHaveBeenCalled();
+    },
+  );
+
+  it('is called once if it inherits the listener from its token', async () => {
+    @Injectable()
+    class SmtpMail extends Mail {}
+    const onSold = vi.fn();
+    await start((builder) => builder.overrideProvider(Mail).useValue({ onSold }), {}, [
+      { provide: Mail, useClass: SmtpMail },
+    ]);
+    expect(onSold).toHaveBeenCalledOnce();
+  });
+
+  it('keeps its events if the class is also provided itself', async () => {
+    const onSold = vi.fn();
+    const { app } = await start(withValue({ onSold }), {}, [provider, Mail]);
+    expect(app.get(Mail).seen).toEqual(['lamp']);
+    expect(onSold).not.toHaveBeenCalled();
+  });
+
+  it('is no listener if a later entry of the module provides the token', async () => {
+    const onSold = vi.fn();
+    const providers = [provider, { provide: Mailer, useValue: { onSold } }];
+    const started = start((builder) => builder, {}, providers);
+    await expect(started).rejects.toThrow('no route names');
+  });
+
+  it('is called by TestListeners', async () => {
+    const onSold = vi.fn();
+    const builder = Test.createTestingModule({ imports: [OutboxTestingModule], providers: [provider] });
+    const app = await withValue({ onSold })(builder).compile();
     await app.get(TestListeners).deliver(Object.assign(new ItemSold(), { sku: 'lamp' }));
     expect(onSold).toHaveBeenCalledOnce();
   });

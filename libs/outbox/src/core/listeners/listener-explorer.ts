@@ -6,7 +6,12 @@ import type { OutboxRootOptions } from '../config/module-options.js';
 import type { DeclaredListener, RouteTable } from '../config/resolve-routing.js';
 import type { EventQueue } from '../event/handlers.js';
 import { type FormedListener, groupForms } from '../inbox/discovery/describe-handler.js';
-import { findReplacedListeners, isImplemented, type ReplacedListener } from '../inbox/discovery/replaced-listeners.js';
+import {
+  classesBehind,
+  findReplacedListeners,
+  isImplemented,
+  type ReplacedListener,
+} from '../inbox/discovery/replaced-listeners.js';
 import { findConsumer } from '../inbox/nest/consumer.decorator.js';
 import { isInProcessHandler } from '../inbox/nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../inbox/nest/parameter.decorators.js';
@@ -63,11 +68,14 @@ export class ListenerExplorer implements OnModuleInit {
       );
     }
     if (!this.options?.listeners) return;
-    for (const { instance, token } of this.discovery.getProviders()) {
+    for (const provider of this.discovery.getProviders()) {
+      const { instance, token } = provider;
       const type: unknown = Object.getPrototypeOf(instance ?? {})?.constructor;
       // A listed class that a factory creates is no replacement, and would wait for another process.
       const [missed] =
-        type === token && this.listed.includes(type) ? this.listenersOf(type) : this.addedBy(type, token);
+        type === token && this.listed.includes(type)
+          ? this.listenersOf(type)
+          : this.addedBy(type, classesBehind(provider));
       if (missed === undefined || missed.isProvided) continue;
       throw new ConfigurationError(
         `${missed.where} would receive no events, because its class is provided with useFactory or useValue. List the class in "providers", or use useClass.`,
@@ -105,7 +113,7 @@ export class ListenerExplorer implements OnModuleInit {
     // A listener whose destination comes from `forFeature()` need not be listed: every process has its routes.
     const [unlisted] = [...this.provided]
       .filter((one) => !classes.includes(one))
-      .flatMap((one) => this.addedBy(one, this.listedTokenOf(one)))
+      .flatMap((one) => this.addedBy(one, this.listedClassesBehind(one)))
       .filter(({ consumer }) => !this.features.some(({ destinations }) => destinations?.[consumer]));
     if (unlisted !== undefined) {
       throw new ConfigurationError(
@@ -122,16 +130,16 @@ export class ListenerExplorer implements OnModuleInit {
     return [...ofListed, ...this.replaced];
   }
 
-  /** The listed class that `type` replaces, if any. */
-  private listedTokenOf(type: unknown): unknown {
-    return this.discovery.getProviders().find(({ metatype, token }) => metatype === type && this.listed.includes(token))
-      ?.token;
+  /** The listed classes that `type` replaces. */
+  private listedClassesBehind(type: unknown): unknown[] {
+    const providers = this.discovery.getProviders().filter(({ metatype }) => metatype === type);
+    return providers.flatMap(classesBehind).filter((replaced) => this.listed.includes(replaced));
   }
 
-  /** The listeners of a class, apart from those that it shares with the class that is its token. */
-  private addedBy(type: unknown, token: unknown): FoundListener[] {
+  /** The listeners of a class, apart from those that it shares with the classes that it replaces. */
+  private addedBy(type: unknown, replaced: readonly unknown[]): FoundListener[] {
     const own = this.listenersOf(type);
-    const shared = own.length === 0 ? [] : this.listenersOf(token);
+    const shared = own.length === 0 ? [] : replaced.flatMap((one) => this.listenersOf(one));
     return own.filter(
       ({ methodName, consumer }) => !shared.some((one) => one.methodName === methodName && one.consumer === consumer),
     );

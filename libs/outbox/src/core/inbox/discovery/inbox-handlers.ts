@@ -15,12 +15,8 @@ import {
   refuseUnsafeMethods,
 } from './describe-handler.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
-import {
-  findReplacedListeners,
-  isReplacementOf,
-  type ProviderWrapper,
-  type ReplacedListener,
-} from './replaced-listeners.js';
+import type { ProviderWrapper } from './overridden-class.js';
+import { findReplacedListeners, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
 
 export interface RegisteredHandler {
   readonly method: HandlerMethod;

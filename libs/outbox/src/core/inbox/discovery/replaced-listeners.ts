@@ -4,10 +4,9 @@ import { findEventDefinition } from '../../event/definition.js';
 import { InboxGuard } from '../nest/inbox.guard.js';
 import { consumerOf } from './describe-handler.js';
 import { type HandlerMethod, methodsOf, withMetadataOf } from './handler-method.js';
+import { overriddenClassOf, type ProviderWrapper } from './overridden-class.js';
 
-export type ProviderWrapper = ReturnType<DiscoveryService['getProviders']>[number];
-
-/** A listener of a class that is only the token of another provider, as after `overrideProvider()`. */
+/** A listener of a class that another provider stands for, as after `overrideProvider()`. */
 export interface ReplacedListener {
   /** The method of the replaced class. Its decorators declare the listener. */
   readonly method: HandlerMethod;
@@ -23,14 +22,26 @@ export function findReplacedListeners(discovery: DiscoveryService): ReplacedList
     methodsOf(type, scanner).filter(({ isInProcess }) => isInProcess);
   const providers = discovery.getProviders();
   const provided = new Set<unknown>([...discovery.getControllers(), ...providers].map(({ metatype }) => metatype));
-  const byToken = new Map(providers.filter(({ token }) => !provided.has(token)).map((one) => [one.token, one]));
-  const replaced = [...byToken].flatMap(([token, provider]) =>
-    listenersOf(token).map((method) => ({ method, provider })),
+  const byClass = new Map(providers.flatMap((one) => classesBehind(one).map((type) => [type, one] as const)));
+  const all = [...byClass]
+    .filter(([type]) => !provided.has(type))
+    .flatMap(([type, provider]) => listenersOf(type).map((method) => ({ method, provider })));
+  // The class of `useClass` has taken the place of its token's listeners, as it would without the override.
+  const replaced = all.filter(
+    ({ method, provider }) =>
+      method.controller !== provider.token ||
+      !listenersOf(overriddenClassOf(provider)).some((own) => own.name === method.name || sharesEvents(method, own)),
   );
   const declared = replaced.length === 0 ? [] : [...provided].flatMap(listenersOf);
   return replaced
     .map((one) => ({ ...one, isSuperseded: () => declared.some((other) => isReplacementOf(one, other)) }))
     .filter((one) => !one.isSuperseded() && !declared.some((other) => sharesEvents(one.method, other)));
+}
+
+/** The classes whose listeners a provider may stand for. */
+export function classesBehind(provider: ProviderWrapper): unknown[] {
+  const overridden = overriddenClassOf(provider);
+  return overridden === undefined ? [provider.token] : [provider.token, overridden];
 }
 
 /** Whether `other` is the method of the replacing class. That of an alias or a factory is known once it is resolved. */
