@@ -10,19 +10,34 @@ export type Around<Self> = (original: Method<Self>, self: Self, args: unknown[])
  *
  * - An inherited method is looked up for each call, so a later patch of the prototype runs.
  * - A copy that `Object.assign` has made carries the wrapper, but reaches the method of its own class.
+ * - Instrumentation that has wrapped the method earlier can still remove its own wrapper. This one then stays.
  *
  * @returns the wrapper.
  */
 export function wrapMethod<Self extends object>(target: Self, name: string, around: Around<Self>): Method<Self> {
   const methods = target as Record<string, Method<Self>>; // the name is that of a method
-  const own = Object.hasOwn(target, name) ? methods[name] : undefined;
-  function wrapper(this: Self, ...args: unknown[]): unknown {
-    return around(own ?? inheritedMethod(target, this, name), this, args);
+  function wrapperOf(own: Method<Self> | undefined): Method<Self> {
+    function wrapper(this: Self, ...args: unknown[]): unknown {
+      return around(own ?? inheritedMethod(target, this, name), this, args);
+    }
+    if (own === undefined) return wrapper;
+    // Packages check the signatures of the methods that they patch.
+    Object.defineProperties(wrapper, { name: { value: own.name }, length: { value: own.length } });
+    if (!isInstrumented(own)) return wrapper;
+    const uninstrumented = wrapperOf(own.__original);
+    const unwrap = (): void => {
+      if (methods[name] === wrapper) methods[name] = uninstrumented;
+    };
+    return Object.assign(wrapper, { __wrapped: true, __original: uninstrumented, __unwrap: unwrap });
   }
-  // Packages check the signatures of the methods that they patch.
-  if (own !== undefined) Object.defineProperties(wrapper, { name: { value: own.name }, length: { value: own.length } });
-  methods[name] = wrapper;
-  return wrapper;
+  const outermost = wrapperOf(Object.hasOwn(target, name) ? methods[name] : undefined);
+  methods[name] = outermost;
+  return outermost;
+}
+
+/** OpenTelemetry marks its wrappers as the package shimmer does, and looks for the marks only on the outermost function. */
+function isInstrumented<Self>(method: Method<Self>): method is Method<Self> & { readonly __original: Method<Self> } {
+  return Reflect.get(method, '__wrapped') === true && typeof Reflect.get(method, '__original') === 'function';
 }
 
 function inheritedMethod<Self extends object>(target: Self, self: Self, name: string): Method<Self> {
