@@ -111,4 +111,28 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     proxy.refuse(undefined);
     await expect.poll(() => client.status, PATIENT).toBe('end');
   });
+
+  it('does not let a node of a supplied cluster reconnect, but those of its duplicate', async () => {
+    const seed = attach(await startRedisCluster());
+    const cluster = new Cluster([seed.url], { clusterNodeRetryStrategy: () => 1 });
+    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: () => cluster })), [1]);
+    const duplicate = cluster.duplicate();
+    onTestFinished(() => duplicate.disconnect());
+    await duplicate.ping();
+
+    const eventAfterLoss = async (client: Cluster): Promise<string> => {
+      const nodeOfSeed = () => client.nodes().find(({ options }) => options.port === seed.port);
+      await client.get('{b}'); // slot 3300, which the seed serves
+      const node = nodeOfSeed() ?? expect.unreachable();
+      const next = new Promise<string>((resolve) => {
+        for (const name of ['end', 'reconnecting']) node.once(name, () => resolve(name));
+      });
+      await seed.client.client('KILL', 'ID', await node.client('ID'));
+      return next;
+    };
+    expect(await eventAfterLoss(cluster)).toBe('end');
+    // The cluster has created this node after the transport connected.
+    expect(await eventAfterLoss(cluster)).toBe('end');
+    expect(await eventAfterLoss(duplicate)).toBe('reconnecting');
+  });
 });

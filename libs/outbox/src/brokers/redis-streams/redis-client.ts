@@ -35,8 +35,18 @@ export async function closeClient(client: Redis | Cluster): Promise<void> {
 /** The clients that must not reconnect, their options, and the strategies that prevent it. */
 const DISABLED = new WeakSet<object>();
 
-/** `duplicate()` copies the options, so another client that has received this strategy gets the original one. */
 function disableReconnection(client: Redis | Cluster): void {
+  if (client.isCluster && !DISABLED.has(client)) {
+    // Each node gets `clusterNodeRetryStrategy` as its own strategy. The cluster replaces a node that has closed.
+    const cluster = client as Cluster; // `isCluster` does not narrow the type
+    for (const node of cluster.nodes()) disableStrategy(node);
+    cluster.on('+node', disableStrategy);
+  }
+  disableStrategy(client);
+}
+
+/** `duplicate()` copies the options, so another client that has received this strategy gets the original one. */
+function disableStrategy(client: Redis | Cluster): void {
   const option = client.isCluster ? 'clusterRetryStrategy' : 'retryStrategy';
   const original: unknown = Reflect.get(client.options, option);
   // ioredis calls a strategy as a method of the options, or of the cluster.
