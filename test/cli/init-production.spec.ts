@@ -189,7 +189,7 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
   });
 
   it('prints a manual step for a "migrations" list that it cannot edit, and still edits the other DataSource', async () => {
-    const layout = layoutOf({ ...FILES, 'src/settings.ts': settings('const migrations: string[] = [];') });
+    const layout = layoutOf({ ...FILES, 'src/settings.ts': settings('const { migrations } = readSettings();') });
     const step = /1\. In src\/settings\.ts, add to the "migrations"[\s\S]*\.\.\.outboxAndInboxMigrations\(\)/;
     expect(await init(layout)).toMatchObject({ code: 1, out: expect.stringMatching(step) });
     const edited = layout.read('ormconfig.ts');

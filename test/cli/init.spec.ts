@@ -215,6 +215,52 @@ describe('outbox init', () => {
     expect(layout.read('src/settings.ts')).toBe(settings);
   });
 
+  const withOptions = (before: string, options: string): Files => ({
+    'src/app.module.ts': `import { Module } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
+${before}
+
+@Module({ imports: [TypeOrmModule.forRoot({ type: 'postgres', ${options}, migrationsRun: true })] })
+export class AppModule {}
+`,
+    'src/list.ts': 'export class First1700000000000 {}\nexport const migrations = [First1700000000000];\n',
+    'src/classes.ts': 'export class First1700000000000 {}\n',
+  });
+
+  it.each([
+    ['a list with a type', "const migrations: string[] = ['dist/*.js'];", 'migrations', 'migrations'],
+    ['a list with another use', "const migrations = ['a'];\nconsole.log(migrations);", 'migrations', 'migrations'],
+    ['an imported list', "import { migrations } from './list.js';", 'migrations', 'Object.values(migrations)'],
+    ['a namespace', "import * as migrations from './classes.js';", 'migrations', 'Object.values(migrations)'],
+    ['an object', 'const migrations = { first: class {} };', 'migrations', 'Object.values(migrations)'],
+    ['another name', "import { migrations as all } from './list.js';", 'migrations: all', 'Object.values(all)'],
+  ])('adds the migrations to a variable that is %s', async (name, before, options, spread) => {
+    const layout = layoutOf(name, withOptions(before, options), { type: 'module' });
+    expect(await init(layout, '--yes')).toMatchObject({ code: 0, err: '' });
+    expect(layout.read()).toContain(`migrations: [...${spread}, ...outboxAndInboxMigrations()]`);
+    expect(compilerOn(layout.directory)).toBe('');
+    expect((await init(layout, '--yes')).out).toContain('Nothing was changed');
+  });
+
+  it('finds the short form in options whose type is computed', async () => {
+    const layout = layoutOf('short and computed', {
+      ...moduleOf('imports: [DatabaseModule],'),
+      'src/db.ts': "import { migrations, type } from './settings';\nexport const db = { type, migrations };\n",
+    });
+    expect(await init(layout, '--yes')).toMatchObject({ code: 0 });
+    expect(layout.read('src/db.ts')).toContain('...outboxAndInboxMigrations()');
+  });
+
+  it.each([
+    'let migrations: string[] | undefined;',
+    "const migrations = process.env.MIGRATIONS?.split(',');",
+    'const { migrations } = settings;',
+  ])('leaves a variable that may be undefined to the user, and promises no tables until then: %s', async (before) => {
+    const { code, out } = await init(layoutOf(before, withOptions(before, 'migrations')), '--yes');
+    expect(code).toBe(1);
+    expect(out).toMatch(/add to the "migrations".*Once the setup is finished, the tables are created/s);
+  });
+
   it("prints whether startup or the application's migration command creates the tables", async () => {
     const own = moduleOf(
       "imports: [TypeOrmModule.forRoot({ type: 'postgres', migrations: ['dist/migrations/*.js'] })],",

@@ -58,7 +58,7 @@ async function initialize(
     for (const file of files) write(project.directory, file);
     const paragraphs = [`Written: ${data.files.join(', ')}.`, ...remaining];
     if (keepsEventsForever) paragraphs.push(RETENTION_OPTIONS);
-    if (migratedBy !== undefined) paragraphs.push(TABLES[migratedBy](migrationCommand));
+    if (migratedBy !== undefined) paragraphs.push(TABLES[migratedBy]({ migrationCommand, hasProblem }));
     if (warning !== undefined) paragraphs.push(warning);
     if (example) paragraphs.push(TRY);
     return { data, text: paragraphs.join('\n\n'), hasProblem };
@@ -71,9 +71,10 @@ function write(directory: string, { path, after }: FileChange): void {
 }
 
 const TABLES = {
-  start: () => 'The tables are created when the application starts.',
-  command: (command: string) =>
-    `Run the migrations now (${command}): the application does not start without the tables.`,
+  start: ({ hasProblem }: { readonly hasProblem: boolean }) =>
+    `${hasProblem ? 'Once the setup is finished, the' : 'The'} tables are created when the application starts.`,
+  command: ({ migrationCommand }: { readonly migrationCommand: string }) =>
+    `Run the migrations now (${migrationCommand}): the application does not start without the tables.`,
 };
 const RETENTION_FLAG = 'Delivered events will be kept forever. To delete them after 30 days, pass --retention.';
 const RETENTION_OPTIONS = `Delivered events are kept forever. To delete them after 30 days, add these options:

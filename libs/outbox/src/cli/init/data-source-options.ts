@@ -8,6 +8,8 @@ export interface DataSourceLiteral {
   readonly hasMigrations: boolean;
   /** Undefined if `migrations` is missing or is not an array literal in this file. */
   readonly migrations: ts.ArrayLiteralExpression | undefined;
+  /** Set if `migrations` is a variable that cannot be undefined: the property, and the code that spreads its migrations. */
+  readonly variable: { readonly property: ts.Node; readonly spread: string } | undefined;
   /** The source text of `migrationsRun`, if the option is set. */
   readonly migrationsRun: string | undefined;
 }
@@ -63,6 +65,7 @@ function literalsIn(source: SourceText, matches: typeof isOfPostgres): DataSourc
       options,
       hasMigrations: property(options, 'migrations') !== undefined,
       migrations: migrationsOf(source, options),
+      variable: variableOf(source, options),
       migrationsRun: property(options, 'migrationsRun')?.getText(),
     }));
 }
@@ -117,7 +120,7 @@ function migrationsOf(
   options: ts.ObjectLiteralExpression,
 ): ts.ArrayLiteralExpression | undefined {
   const found = property(options, 'migrations');
-  const value = found !== undefined && compiler.isPropertyAssignment(found) ? found.initializer : found?.name;
+  const value = found && expressionOf(compiler, found);
   if (value === undefined) return undefined;
   if (compiler.isArrayLiteralExpression(value)) return value;
   if (!compiler.isIdentifier(value)) return undefined;
@@ -129,6 +132,43 @@ function migrationsOf(
   const { type, initializer } = declaration;
   const isPlainList = type === undefined && initializer !== undefined && compiler.isArrayLiteralExpression(initializer);
   return isPlainList ? initializer : undefined;
+}
+
+function variableOf(source: SourceText, options: ts.ObjectLiteralExpression): DataSourceLiteral['variable'] {
+  const { compiler, tree } = source;
+  const found = property(options, 'migrations');
+  const value = found && expressionOf(compiler, found);
+  if (found === undefined || value === undefined || !compiler.isIdentifier(value)) return undefined;
+  const shapes = descendants(tree)
+    .filter((node) => compiler.isIdentifier(node) && node.text === value.text)
+    .filter((node) => Reflect.get(node.parent, 'name') === node)
+    .flatMap(({ parent }) => shapeOf(source, parent) ?? []);
+  if (shapes.length === 0 || shapes.includes('unknown')) return undefined;
+  // TypeORM also takes an object of migrations, and `Object.values()` reads both.
+  const list = shapes.every((shape) => shape === 'array') ? value.text : `Object.values(${value.text})`;
+  return { property: found, spread: `...${list}` };
+}
+
+/** What a declaration tells about its variable. Undefined if the node declares none. */
+function shapeOf({ compiler }: SourceText, node: ts.Node): 'array' | 'array or object' | 'unknown' | undefined {
+  if (compiler.isImportSpecifier(node) || compiler.isNamespaceImport(node) || compiler.isImportClause(node)) {
+    return 'array or object';
+  }
+  if (compiler.isBindingElement(node)) return 'unknown';
+  if (!compiler.isVariableDeclaration(node) && !compiler.isParameter(node)) return undefined;
+  const { type, initializer } = node;
+  if (compiler.isParameter(node) && node.questionToken !== undefined) return 'unknown';
+  if (type !== undefined && compiler.isArrayTypeNode(type)) return 'array';
+  // Another type, such as that of the option, may allow undefined.
+  if (type !== undefined || initializer === undefined) return 'unknown';
+  if (compiler.isArrayLiteralExpression(initializer)) return 'array';
+  return compiler.isObjectLiteralExpression(initializer) ? 'array or object' : 'unknown';
+}
+
+/** The initializer of a property, or its name in the short form. */
+function expressionOf(compiler: SourceText['compiler'], found: ts.ObjectLiteralElementLike): ts.Node | undefined {
+  if (compiler.isPropertyAssignment(found)) return found.initializer;
+  return compiler.isShorthandPropertyAssignment(found) ? found.name : undefined;
 }
 
 function property(options: ts.ObjectLiteralExpression, name: string): ts.ObjectLiteralElementLike | undefined {

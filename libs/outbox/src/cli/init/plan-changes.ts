@@ -212,13 +212,17 @@ function setUpMigrations(sources: Sources): MigrationSetup {
 }
 
 function register(literal: DataSourceLiteral, additions: readonly Addition[]): Step[] {
-  const { source, options, hasMigrations, migrations } = literal;
-  const isEditable = source.path.endsWith('.ts') && (migrations !== undefined || !hasMigrations);
+  const { source, options, hasMigrations, migrations, variable } = literal;
+  const isEditable =
+    source.path.endsWith('.ts') && (migrations !== undefined || variable !== undefined || !hasMigrations);
   if (!isEditable) return [stepFor(source.path, additions)];
   const calls = additions.map(({ code }) => code);
   importFor(source, additions);
   if (migrations !== undefined) {
     addToList(source, migrations, calls);
+  } else if (variable !== undefined) {
+    const { property, spread } = variable;
+    source.replace(property.getStart(), property.end, `migrations: [${[spread, ...calls].join(', ')}]`);
   } else {
     const property = `migrations: [${calls.join(', ')}]`;
     addToList(source, options, isFirstList(literal) ? [property, 'migrationsRun: true'] : [property]);

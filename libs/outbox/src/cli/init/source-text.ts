@@ -165,7 +165,7 @@ const LEFT_OUT = /(^|\/)(node_modules|dist)\/|\.(spec|test|e2e-spec|d)\.ts$/;
 const OF_INTEREST = [
   /\b(OutboxModule|InboxModule|outboxMigrations|inboxMigrations|currentManager|InboxGuard)\b|@Inbox\(/,
   /\boutboxAndInboxMigrations\b|\blisteners:/,
-  /DataSource|TypeOrm|ConnectionOptions|\b(entities|migrations|autoLoadEntities):|['"`]postgres['"`]/,
+  /DataSource|TypeOrm|ConnectionOptions|\b(entities|migrations|autoLoadEntities)\s*[:,}]|['"`]postgres['"`]/,
   /\b(NestFactory|enableShutdownHooks|enableInboxRoutes|SIGTERM|ClsPluginTransactional)\b/,
 ];
 export const DATA_SOURCE_ARGUMENT = /(?:^|\s)(?:-d|--dataSource)[\s=]+["']?([^\s"']+)/g;
