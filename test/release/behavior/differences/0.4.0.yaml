@@ -69,3 +69,11 @@
     - file: test/core/transaction/differences-from-typeorm.spec.ts
       test: a statement on a second connection > succeeds again after a pool-exhaustion timeout, even if other queries keep the pool's queue non-empty
       failure: instead of rejecting
+
+- kind: corrected
+  reason: >-
+    `outbox init` left a variable in "migrations" to the user although it can edit it. It now makes the edit.
+  tests:
+    - file: test/cli/init-production.spec.ts
+      test: 'outbox init with a separate DataSource for the CLI > prints a manual step for a "migrations" list that it cannot edit, and still edits the other DataSource'
+      failure: "to match object { code: 1, out: StringMatching{…} }"

@@ -35,3 +35,26 @@
     - file: test/docs/snippets.spec.ts
       test: the snippets and links of the documentation > every link leads to a page or a file that exists
       failure: links to ../../libs/outbox/src/
+
+- kind: corrected
+  reason: >-
+    `outbox init` left a variable in "migrations" to the user although it can edit it. It now makes the edit.
+  tests:
+    - file: test/cli/init-production.spec.ts
+      test: 'outbox init with a separate DataSource for the CLI > prints a manual step for a "migrations" list that it cannot edit, and still edits the other DataSource'
+      failure: "to match object { code: 1, out: StringMatching{…} }"
+
+- kind: corrected
+  reason: >-
+    An external cache got a result after the commit, which could undo the invalidation of another process. It now stores nothing that a
+    call reads after a write.
+  tests:
+    - file: test/core/transaction/query-cache.spec.ts
+      test: a query cache in memory > has its caller's async context in storeInCache() after the commit
+      failure: expected [] to deeply equal
+    - file: test/core/transaction/query-cache.spec.ts
+      test: a query cache in memory > is filled by a call that writes and then reads
+      failure: expected undefined to be 10
+    - file: test/core/transaction/query-cache.spec.ts
+      test: a query cache in memory > does not fail a committed call if it cannot store an entry
+      failure: (undefined and string) is invalid for this assertion
