@@ -15,7 +15,7 @@ const PROGRAMS = [
 
 /** Bundles the sample applications into `dir`, which gets the layout of apps/. */
 export async function bundleApps(dir) {
-  // The demo finds the bundled programs, and the library finds the dashboard's page in its own build.
+  // The demo finds the bundled programs.
   const urlOf = (file) => pathToFileURL(file.startsWith(APPS) ? join(dir, relative(APPS, file)) : file);
   const moduleUrls = {
     name: 'module-urls',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { isAbsolute, join, posix } from 'node:path';
 import { build } from 'rolldown';
 import { addCommonJsBridges } from './commonjs-bridges.mjs';
+import { embedPage, useEmbeddedPage } from './dashboard-page.mjs';
 import { readDeclarations } from './declarations.mjs';
 
 const subpaths = Object.values(JSON.parse(readFileSync(new URL('../subpaths.json', import.meta.url), 'utf8')));
@@ -38,6 +39,7 @@ export async function bundle(compiled, dist) {
     ...[...esm, ...commonJs].map((file) => [file.fileName, file.code ?? file.source]),
     ...readDeclarations(compiled, ENTRIES),
     ...ENTRIES.map((entry) => [`${entry}.d.cts`, DECLARATIONS]),
+    await embedPage(compiled),
     ['require-esm.cjs', readFileSync(new URL('require-esm.cjs', import.meta.url), 'utf8')],
   ]);
   addCommonJsBridges(files);
@@ -49,6 +51,7 @@ async function bundleEntries(compiled, entries, outputOptions) {
     input: Object.fromEntries(entries.map((entry) => [entry, join(compiled, `${entry}.js`)])),
     platform: 'node',
     external: (id) => !id.startsWith('.') && !isAbsolute(id),
+    plugins: [useEmbeddedPage],
     treeshake: false,
     tsconfig: false,
     write: false,

@@ -1,8 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { extname } from 'node:path';
-
-/** The build bundles this file into dashboard/index.js, so it must stay in that folder. */
-const FOLDER = new URL('./page/', import.meta.url);
+import { readPageTexts } from './page-texts.js';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
@@ -17,13 +14,12 @@ interface Asset {
 
 /** The page's files, loaded once. A request can never name another file on the disk. */
 export class PageFiles {
-  private readonly html = readFileSync(new URL('index.html', FOLDER), 'utf8');
+  private readonly texts = readPageTexts();
+  private readonly html = this.texts['index.html'] ?? '';
   private readonly assets = new Map<string, Asset>(
-    readdirSync(FOLDER).flatMap((name) => {
+    Object.entries(this.texts).flatMap(([name, text]) => {
       const contentType = CONTENT_TYPES[extname(name)];
-      return contentType === undefined
-        ? []
-        : [[name, { contentType, text: readFileSync(new URL(name, FOLDER), 'utf8') }]];
+      return contentType === undefined ? [] : [[name, { contentType, text }]];
     }),
   );
 
