@@ -9,6 +9,10 @@ interface CronJob {
   stop(): void | Promise<void>;
 }
 
+interface SchedulePackage {
+  SchedulerRegistry: new () => Scheduler;
+}
+
 interface CronPackage {
   CronJob: { from(parameters: { cronTime: string; onTick: () => void; name: string }): CronJob };
 }
@@ -95,7 +99,7 @@ export class DispatchSchedule {
   }
 
   private async makeCronJob(expression: string, tick: () => void): Promise<CronJob> {
-    const cron = await importOptional<CronPackage>('cron');
+    const cron = await importCron();
     warnAboutVersions('cron');
     if (cron === undefined) {
       throw new ConfigurationError(
@@ -124,7 +128,7 @@ export interface Scheduler {
 
 /** The application's SchedulerRegistry, if it imports ScheduleModule. This library never imports it by itself. */
 async function findScheduler(moduleRef: ModuleRef): Promise<Scheduler | undefined> {
-  const schedule = await importOptional<{ SchedulerRegistry: new () => Scheduler }>('@nestjs/schedule');
+  const schedule = await importSchedule();
   if (schedule === undefined) return undefined;
   try {
     const scheduler = moduleRef.get<Scheduler>(schedule.SchedulerRegistry, { strict: false });
@@ -136,13 +140,28 @@ async function findScheduler(moduleRef: ModuleRef): Promise<Scheduler | undefine
   }
 }
 
-async function importOptional<T>(name: string): Promise<T | undefined> {
+// Each package has its own function: a bundler includes only a literal name, and tolerates its absence only in a try block.
+
+async function importSchedule(): Promise<SchedulePackage | undefined> {
   try {
-    return (await import(name)) as T;
+    return await import('@nestjs/schedule');
   } catch (error) {
-    const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
-    // The second code comes from require(), which the CommonJS build and bundlers use.
-    if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return undefined;
+    if (isNotInstalled(error)) return undefined;
     throw error;
   }
+}
+
+async function importCron(): Promise<CronPackage | undefined> {
+  try {
+    return await import('cron');
+  } catch (error) {
+    if (isNotInstalled(error)) return undefined;
+    throw error;
+  }
+}
+
+function isNotInstalled(error: unknown): boolean {
+  const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
+  // The second code comes from require(), which the CommonJS build and bundlers use.
+  return code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND';
 }
