@@ -1,5 +1,5 @@
 // The main entry of undici installs its agent as the dispatcher of the global `fetch`. These files do not, and the
-// dependency has an exact version, so their paths cannot change.
+// dependency's range allows only patch releases, which keep their paths.
 import type * as undici from 'undici';
 // @ts-expect-error The file has no declarations.
 import connect from 'undici/lib/core/connect.js';
