@@ -2,6 +2,7 @@ import { types } from 'node:util';
 import { Logger } from '@nestjs/common';
 import { lastValueFrom, type Observable } from 'rxjs';
 import { runIsolated } from '../../core/support/background.js';
+import { isClassNamed } from '../../core/support/class-name.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
@@ -182,7 +183,7 @@ export interface KafkaClient {
 
 /** False for subclasses, which may have another constructor and may map patterns to topics. */
 function isKafkaClient(client: object): client is KafkaClient {
-  return client.constructor?.name === 'ClientKafka';
+  return isClassNamed(client.constructor, 'ClientKafka');
 }
 
 /** Whether an error of a `ClientKafka` or a subclass comes from Kafka. With `send`, it can also be a handler's reply. */

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import type { INestApplication } from '@nestjs/common';
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
+import { declaredName } from '../../core/support/class-name.js';
 import { decodeText, FORM, isJson, mediaTypeOf } from '../../formats/message.js';
 import { withholdAcknowledgement } from './acknowledgement.js';
 import { decompress, reportLargeBody } from './inbound-request.js';
@@ -58,7 +59,7 @@ export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplicatio
     let endpoint: Endpoint | undefined;
     if (limit !== undefined && !hasInboxRoute) {
       hasInboxRoute = true;
-      const position = stack.findIndex((layer) => layer === marker || PARSER_NAME.test(layer.name));
+      const position = stack.findIndex((layer) => layer === marker || PARSER_NAME.test(declaredName(layer.name)));
       express.use((request, response, next) => bodies.readIfExpected(request, response, next));
       stack.splice(position, 0, ...stack.splice(-1));
     }

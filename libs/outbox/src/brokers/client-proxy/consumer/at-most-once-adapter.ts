@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../core/event/json.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { isClassNamed } from '../../../core/support/class-name.js';
 import { bodyOf, headerTexts, type RawMessage } from '../../../formats/message.js';
 import type { BrokerAdapter, BrokerMessage } from '../../shared/broker-message.js';
 import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js';
@@ -64,7 +65,8 @@ const PACKETS = new WeakMap<object, unknown>();
 /** Records each packet's text. Nest passes on only parsed data, in which a rounded number cannot be detected. */
 function keepPacketTexts(server: ParsingServer): void {
   const { deserializer } = server;
-  if (deserializer === undefined || !JSON_DESERIALIZERS.includes(deserializer.constructor.name)) return;
+  if (deserializer === undefined || !JSON_DESERIALIZERS.some((name) => isClassNamed(deserializer.constructor, name)))
+    return;
   // Nest deserializes a packet in the same tick in which it parses it.
   let current: string | undefined;
   const noting =

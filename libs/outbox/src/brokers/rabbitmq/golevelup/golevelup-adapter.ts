@@ -6,6 +6,7 @@ import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import { attachMessages } from '../../../core/inbox/inbound-message.js';
 import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { isClassNamed } from '../../../core/support/class-name.js';
 import { ConfigurationError, DeliveryError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
@@ -147,7 +148,7 @@ function connectionsOf(modules: ModulesContainer): AmqpConnection[] {
 function isConnection(instance: unknown): instance is AmqpConnection {
   return (
     typeof instance === 'object' &&
-    instance?.constructor?.name === 'AmqpConnection' &&
+    isClassNamed(instance?.constructor, 'AmqpConnection') &&
     (instance as Partial<AmqpConnection>).configuration !== undefined
   );
 }

@@ -1,3 +1,4 @@
+import { isClassNamed } from '../../support/class-name.js';
 import 'reflect-metadata';
 import { GUARDS_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
@@ -150,7 +151,12 @@ export class NackError extends DeliveryError {
 }
 
 export function throwIfNack(result: unknown): void {
-  if (typeof result === 'object' && result?.constructor?.name === 'Nack' && 'requeue' in result) {
+  if (
+    typeof result === 'object' &&
+    result !== null &&
+    isClassNamed(result.constructor, 'Nack') &&
+    'requeue' in result
+  ) {
     throw new NackError(result);
   }
 }

@@ -1,0 +1,19 @@
+/** What bundlers add to a name even without minifying: `_ServerKafka`, `ServerKafka2` and `ServerKafka$1`. */
+const ADDED_BY_BUNDLERS = /^_|\$?\d+$/g;
+
+/** The name that a class or function had before it was bundled. */
+export function declaredName(name: string): string {
+  return name.replace(ADDED_BY_BUNDLERS, '');
+}
+
+/** Recognizes a class of a package that the library does not import. False for its subclasses. */
+export function isClassNamed(type: unknown, name: string): boolean {
+  if (typeof type !== 'function' || typeof type.name !== 'string') return false;
+  // An application may call its own subclass `ServerKafka2`.
+  return type.name === name || (declaredName(type.name) === name && !isOrExtends(Object.getPrototypeOf(type), name));
+}
+
+/** Whether a class or one of its base classes has this name. */
+export function isOrExtends(type: unknown, name: string): boolean {
+  return typeof type === 'function' && (isClassNamed(type, name) || isOrExtends(Object.getPrototypeOf(type), name));
+}
