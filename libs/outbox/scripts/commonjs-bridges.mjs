@@ -10,6 +10,12 @@ const PACKAGES = ['typeorm', 'uuid'];
 const DEFERRED = ['class-validator'];
 
 /**
+ * Optional CommonJS packages that the sources load with import(). A bundler must include them if they are installed, and succeed if
+ * they are not. Older versions of webpack do so only for a require() in a try block.
+ */
+const OPTIONAL = ['cron', 'kafkajs', 'pg-logical-replication'];
+
+/**
  * Makes ES modules import those packages through a CommonJS file that exports only the names in use.
  *
  * @param files the content of each file by its path; changed in place.
@@ -28,6 +34,29 @@ export function addCommonJsBridges(files) {
       (name) => `exports.${name} = (...args) => (loaded ??= ${call}).${name}(...args);\n`,
     );
     files.set(bridgeOf(specifier), `let loaded;\n${exports.join('')}`);
+  }
+  for (const specifier of OPTIONAL) {
+    redirectDynamicImports(files, specifier);
+    const body = `try { return require("${specifier}"); } catch (error) { throw error; }`;
+    files.set(
+      bridgeOf(specifier),
+      `// The try block tells bundlers that the package is optional.\nexports.load = () => { ${body} };\n`,
+    );
+  }
+}
+
+/** In the CommonJS copy, each import() is already a require() in a promise. */
+function redirectDynamicImports(files, specifier) {
+  const call = `import("${specifier}")`;
+  const load = `load_${specifier.replaceAll('-', '_')}`;
+  for (const [path, code] of files) {
+    const bridge = bridgeFrom(path, specifier);
+    if (path.endsWith('.cjs')) {
+      files.set(path, code.replaceAll(`require("${specifier}")`, `require("${bridge}").load()`));
+    } else if (path.endsWith('.js') && code.includes(call)) {
+      const redirected = code.replaceAll(call, `Promise.resolve().then(${load})`);
+      files.set(path, `import { load as ${load} } from "${bridge}";\n${redirected}`);
+    }
   }
 }
 

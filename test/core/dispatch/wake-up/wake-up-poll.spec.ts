@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
-import type { ModuleRef } from '@nestjs/core';
+import { type ModuleRef, ModulesContainer } from '@nestjs/core';
 import type { DispatcherOptions } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -15,11 +15,7 @@ import { startTcpProxy, type TcpProxy } from '../../../support/tcp-proxy.js';
 
 const LISTENING = /outbox-listen/;
 /** Without ScheduleModule. */
-const NO_SCHEDULER = {
-  get: () => {
-    throw new Error('not imported');
-  },
-} as unknown as ModuleRef;
+const NO_SCHEDULER = { get: () => new ModulesContainer() } as unknown as ModuleRef;
 
 function dispatcherOf(options: DispatcherOptions) {
   const transport = new MemoryTransport();

@@ -34,7 +34,6 @@ const CONSEQUENCES = {
   '@nestjs/common': 'Rejected requests can receive the wrong status',
   '@nestjs/core': "Nest's own providers cannot be injected",
   '@nestjs/microservices': 'Broker servers may not be recognized',
-  '@nestjs/schedule': 'The scheduler cannot be injected',
   '@nestjs/terminus': 'The health indicator may not be recognized',
 };
 

@@ -1,4 +1,4 @@
-import type { ModuleRef } from '@nestjs/core';
+import { type ModuleRef, ModulesContainer } from '@nestjs/core';
 import type { ResolvedDispatcher } from '../../config/resolved-options.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { warnAboutVersions } from '../../support/optional-packages.js';
@@ -7,10 +7,6 @@ import { type Random, systemRandom } from '../../support/timing.js';
 interface CronJob {
   start(): void;
   stop(): void | Promise<void>;
-}
-
-interface SchedulePackage {
-  SchedulerRegistry: new () => Scheduler;
 }
 
 interface CronPackage {
@@ -46,7 +42,7 @@ export class DispatchSchedule {
   async start(tick: () => void): Promise<void> {
     const { schedule } = this.options;
     if (schedule === false) return;
-    this.scheduler = await findScheduler(this.moduleRef);
+    this.scheduler = findScheduler(this.moduleRef);
     if (schedule === 'loop') {
       this.poll = (afterMs) => this.tickAfter(afterMs, tick);
       this.poll(this.random() * this.intervalMs());
@@ -126,42 +122,34 @@ export interface Scheduler {
   deleteCronJob(name: string): void;
 }
 
-/** The application's SchedulerRegistry, if it imports ScheduleModule. This library never imports it by itself. */
-async function findScheduler(moduleRef: ModuleRef): Promise<Scheduler | undefined> {
-  const schedule = await importSchedule();
-  if (schedule === undefined) return undefined;
-  try {
-    const scheduler = moduleRef.get<Scheduler>(schedule.SchedulerRegistry, { strict: false });
-    warnAboutVersions('@nestjs/schedule');
-    return scheduler;
-  } catch {
-    // Nest throws when the application does not import ScheduleModule: then there is nothing to register with.
-    return undefined;
-  }
+/** The application's SchedulerRegistry, if it imports ScheduleModule. */
+function findScheduler(moduleRef: ModuleRef): Scheduler | undefined {
+  const modules = [...moduleRef.get(ModulesContainer, { strict: false }).values()];
+  const token = modules.flatMap(({ providers }) => [...providers.keys()]).find(isSchedulerClass);
+  if (token === undefined) return undefined;
+  warnAboutVersions('@nestjs/schedule');
+  return moduleRef.get(token, { strict: false });
 }
 
-// Each package has its own function: a bundler includes only a literal name, and tolerates its absence only in a try block.
-
-async function importSchedule(): Promise<SchedulePackage | undefined> {
-  try {
-    return await import('@nestjs/schedule');
-  } catch (error) {
-    if (isNotInstalled(error)) return undefined;
-    throw error;
-  }
+/** Checks members, because importing the optional package would make a bundler require it. A subclass does not match. */
+function isSchedulerClass(token: unknown): boolean {
+  const members: readonly (keyof Scheduler)[] = [
+    'addInterval',
+    'deleteInterval',
+    'doesExist',
+    'addCronJob',
+    'deleteCronJob',
+  ];
+  return typeof token === 'function' && members.every((member) => Object.hasOwn(token.prototype ?? {}, member));
 }
 
 async function importCron(): Promise<CronPackage | undefined> {
   try {
     return await import('cron');
   } catch (error) {
-    if (isNotInstalled(error)) return undefined;
+    const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
+    // The second code comes from require(), which the built package uses.
+    if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return undefined;
     throw error;
   }
-}
-
-function isNotInstalled(error: unknown): boolean {
-  const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
-  // The second code comes from require(), which the CommonJS build and bundlers use.
-  return code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND';
 }
