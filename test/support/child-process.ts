@@ -7,6 +7,7 @@ export interface ChildOptions {
   readonly args?: readonly string[];
   /** Added to the environment of this process. */
   readonly env?: Readonly<Record<string, string>>;
+  readonly cwd?: string;
 }
 
 const alive = new Set<ChildProgram>();
@@ -23,6 +24,7 @@ process.once('exit', () => {
 export function startChild(file: string | URL, options: ChildOptions = {}): ChildProgram {
   const child = spawn(process.execPath, [file instanceof URL ? file.pathname : file, ...(options.args ?? [])], {
     env: { ...process.env, ...options.env },
+    cwd: options.cwd,
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true, // a process group of its own, so that what the program started can be ended with it
   });

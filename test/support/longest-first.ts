@@ -14,6 +14,7 @@ const LONGEST = [
   'test/core/transaction/model/transaction-model.spec.ts',
   'test/core/transaction/differential/',
   'test/system/faults/crashing-message.spec.ts',
+  'test/package/bundling/application.spec.ts',
   'test/system/e2e/demo.spec.ts',
   'test/system/e2e/golevelup.spec.ts',
   'test/system/chaos/listener-swallowed.spec.ts',
