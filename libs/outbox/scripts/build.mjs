@@ -1,12 +1,13 @@
 // Compiles each module into libs/outbox/build, and writes libs/outbox/dist: declarations, bundles and the dashboard's page.
 // Also copies the manual into the package.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { bundle } from './bundle.mjs';
 import { readManual } from './manual.mjs';
 
+const PAGE = 'dashboard/page';
 const library = fileURLToPath(new URL('../', import.meta.url));
 const dist = join(library, 'dist');
 const compiler = fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescript-7/package.json')));
@@ -14,9 +15,22 @@ const compiler = fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescrip
 const { status } = spawnSync(process.execPath, [compiler, '-b'], { cwd: library, stdio: 'inherit' });
 if (status !== 0) process.exit(status ?? 1);
 
-update(dist, await bundle(join(library, 'build'), dist), /\.(c?js|map|d\.ts|html|css|svg)$/);
+const bundles = await bundle(join(library, 'build'), dist);
+update(dist, new Map([...bundles, ...readPage()]), /\.(c?js|map|d\.ts|html|css|svg)$/);
 
 update(library, readManual(), /^docs\/.*\.\w+$/);
+
+/**
+ * The library uses an embedded copy of the page. These files are shipped because the build of a bundled application may copy them.
+ *
+ * @returns {Map<string, Buffer>} the files of the dashboard's page, by their path in src and dist.
+ */
+function readPage() {
+  const source = join(library, 'src');
+  const names = readdirSync(join(source, PAGE), { recursive: true }).map((name) => join(PAGE, name));
+  const files = names.filter((name) => statSync(join(source, name)).isFile());
+  return new Map(files.map((name) => [name, readFileSync(join(source, name))]));
+}
 
 /**
  * Writes the files into the folder. Leaves unchanged files alone, because a running test may be reading them.

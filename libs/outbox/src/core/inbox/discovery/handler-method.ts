@@ -1,7 +1,7 @@
-import { isClassNamed } from '../../support/class-name.js';
 import 'reflect-metadata';
 import { GUARDS_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
+import { isClassNamed } from '../../support/class-name.js';
 import { DeliveryError } from '../../support/errors.js';
 import { InboxGuard } from '../nest/inbox.guard.js';
 import { isInProcessHandler } from '../nest/on-outbox-event.decorator.js';
