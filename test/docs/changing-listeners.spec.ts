@@ -22,7 +22,7 @@ const PATIENT = { timeout: 90_000, interval: 200 };
 
 function commandsOf(heading: string): string[] {
   const [section = ''] = sectionOf(PAGE, heading).split(/\n#+ /);
-  const lines = section.match(/^(npx outbox|psql) .*/gm) ?? [];
+  const lines = section.match(/(?<=^`?)(npx outbox|psql) [^`\n]*/gm) ?? [];
   expect(lines).not.toEqual([]);
   return lines;
 }

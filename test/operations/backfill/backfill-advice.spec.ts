@@ -123,7 +123,7 @@ describe('a backfill of events that were discarded', () => {
       code: 1,
       err: expect.stringContaining('3 selected events were discarded for late'),
     });
-    expect(err).not.toMatch(/has had every|--include-discarded/);
+    expect(err).not.toMatch(/has had every|--include-discarded|delivered before/);
     expect(await followAdvice(app, BOTH)).toHaveLength(1);
     expect(await app.received()).toEqual([...delivered, ...history]);
     expect((await app.cli(...BOTH, ...CONFIRMED)).err).toContain('has had every stored event');
@@ -137,6 +137,15 @@ describe('a backfill of events that were discarded', () => {
     expect(await app.backfills.preview(NOTED)).toMatchObject({ count: 1, discarded: 2 });
     const err = expect.stringContaining('2 selected events were discarded');
     expect(await app.cli(...NOTES, ...CONFIRMED)).toEqual({ code: 0, out: '1 queued.\n', err });
+  });
+
+  it('says that they may have been delivered if a replay had queued them', async () => {
+    const app = await startLate();
+    await app.emitLive(...notes(1));
+    await app.received();
+    await app.cli('replay', '--destination', 'late', ...CONFIRMED);
+    await discardQueue(app);
+    expect((await app.cli(...NOTES, '--dry-run')).err).toContain('check that they were not delivered before');
   });
 
   it('selects many by their period if it has no other event for the destination', async () => {

@@ -24,6 +24,7 @@ it('the preview and the result of erase count the waiting deliveries of each des
   await app.dispatcher.drain();
   await app.outbox.transaction(() => app.outbox.emit(['first', 'second'].map((note) => changed('a', { note }))));
   await app.dispatcher.drain();
+  await app.outbox.transaction(() => app.outbox.emit(changed('a'), { delayMs: 3_600_000 }));
   const erase = async (id: string, ...flags: string[]) => {
     const selection = ['--aggregate-type', 'customer', '--aggregate-id', id, '--reason', 'request'];
     return (await outboxHere(['erase', '--url', app.database.url, ...selection, ...flags])).out;
@@ -31,10 +32,11 @@ it('the preview and the result of erase count the waiting deliveries of each des
 
   expect(await erase('settled', '--dry-run')).not.toContain('waiting');
   expect(JSON.parse(await erase('a', '--dry-run', '--json')).waiting).toEqual([
-    { destination: 'crm', count: 1 },
-    { destination: 'sms', count: 2 },
+    { destination: 'crm', count: 2 },
+    { destination: 'index', count: 1 },
+    { destination: 'sms', count: 3 },
   ]);
   for (const flag of ['--dry-run', '--yes']) {
-    expect(await erase('a', flag)).toContain('This drops waiting deliveries: 1 for crm, 2 for sms.');
+    expect(await erase('a', flag)).toContain('This drops waiting deliveries: 2 for crm, 1 for index, 3 for sms.');
   }
 });

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../../cli/outbox-cli.js';
 import { codeBlocks } from '../../docs/pages.js';
 import { eventually } from '../../support/eventually.js';
 import { type LogicalServer, startLogicalServer } from '../../support/logical-server.js';
@@ -36,6 +37,8 @@ it('the WAL relay does not queue an erased event, even if it reads the event bef
   await (await startWalApp({ database })).module.close();
   const emitter = await startOutboxApp({ database, outbox: { dispatcher: { enabled: false } } });
   await emitSteps(emitter, 'a', 1, 2);
+  const preview = ['erase', '--url', database.url, '--aggregate-type', 'order', '--aggregate-id', 'a', '--dry-run'];
+  expect((await outboxHere(preview)).out).toContain('waiting deliveries: 2 for memory');
   const runner = emitter.dataSource.createQueryRunner();
   await runner.startTransaction();
   expect(await emitter.outbox.erase(runner.manager, ORDER)).toMatchObject({ events: 2, undelivered: 0 });

@@ -18,7 +18,7 @@ export function unacceptedTypeWarning(destination: string, type: string): string
 /** Suggests a replay that sends nothing but discarded events: by id, or by period if they are many and alone in it. */
 export function discardedAdvice(
   { destination }: BackfillFilter,
-  { count, firstIds, hasOrdered, fillsPeriod, type, emittedAfter, emittedBefore }: DiscardedEvents,
+  { count, firstIds, hasOrdered, wereSentAgain, fillsPeriod, type, emittedAfter, emittedBefore }: DiscardedEvents,
   connection: ConnectionOptions,
 ): string {
   const hasMore = firstIds.length < count;
@@ -30,6 +30,7 @@ export function discardedAdvice(
   const sentences = [
     `${count === 1 ? '1 selected event was' : `${count} selected events were`} discarded for ${printable(destination)}, and a backfill does not send those again.`,
     ...(hasOrdered ? ['A replay does, even after newer events of their aggregates, so run it first.'] : []),
+    ...(wereSentAgain ? ['Some had been replayed or redriven: check that they were not delivered before.'] : []),
     hasMore && !fillsPeriod
       ? `Replay the first ${firstIds.length}, and repeat this command for the next. To preview that, run:`
       : 'To preview their replay, run:',

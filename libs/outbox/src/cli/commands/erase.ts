@@ -2,7 +2,6 @@ import {
   type CheckedErasure,
   checkErasure,
   type ErasedEvents,
-  type EventOrigin,
   type InboxErasureResult,
 } from '../../core/manual-changes/erasure.js';
 import { inboxErasure } from '../../operations/erasure/message-erasure.js';
@@ -23,7 +22,7 @@ interface EraseOptions extends RecordedChangeOptions {
 interface Erased {
   readonly outbox: ErasedEvents | undefined;
   readonly inbox: InboxErasureResult | undefined;
-  /** The pending deliveries and dead letters that are dropped. Absent if there are none. */
+  /** The scheduled and pending deliveries and the dead letters that are dropped. Absent if there are none. */
   readonly waiting?: readonly { readonly destination: string; readonly count: number }[];
 }
 
@@ -39,22 +38,18 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const request = checkErasure({ aggregateType, aggregateId, includeCaused, ...manualChangeOf(options) });
   const { hasOutbox, hasInbox } = await findComponents(session);
   if (hasOutbox) await session.outbox(); // checks the tables
-  const events = hasOutbox ? new PostgresEventErasure(session.outboxNames) : undefined;
   const messages = hasInbox ? (await session.inbox()).erasure : undefined;
 
   const dataSource = await session.dataSource();
   const run = (checked: CheckedErasure): Promise<Erased> =>
     dataSource.transaction(async (manager) => {
       const dropped = new Map<string, number>();
-      const eraseEvents =
-        events &&
-        (async (origin: EventOrigin): Promise<ErasedEvents> => {
-          const { erased, waitingFor } = await events.eraseWithDestinations(manager, checked, origin);
-          for (const destination of waitingFor) dropped.set(destination, (dropped.get(destination) ?? 0) + 1);
-          return erased;
-        });
-      const queues = eraseEvents ? [{ erase: () => eraseEvents('received') }] : [];
-      const outbox = await eraseEvents?.('emitted');
+      const count = (destinations: readonly string[]): void => {
+        for (const destination of destinations) dropped.set(destination, (dropped.get(destination) ?? 0) + 1);
+      };
+      const events = hasOutbox ? new PostgresEventErasure(session.outboxNames, undefined, count) : undefined;
+      const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
+      const outbox = await events?.erase(manager, checked, 'emitted');
       const inbox = messages && (await inboxErasure(messages, () => queues)(manager, checked));
       const waiting = [...dropped]
         .map(([destination, count]) => ({ destination, count }))

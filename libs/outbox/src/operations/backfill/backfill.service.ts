@@ -53,6 +53,8 @@ export interface DiscardedEvents {
   /** As many as fit into a command. Those of an aggregate are in order. */
   readonly firstIds: readonly string[];
   readonly hasOrdered: boolean;
+  /** Whether one had been replayed or redriven, and so may have been delivered before it was discarded. */
+  readonly wereSentAgain: boolean;
   /** Undefined if they have several types. */
   readonly type: string | undefined;
   readonly emittedAfter: Date;

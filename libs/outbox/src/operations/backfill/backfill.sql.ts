@@ -124,7 +124,9 @@ export function findDiscardedSql(names: OutboxNames): string {
     date_trunc('milliseconds', max(created_at)) + interval '1 millisecond' as emitted_before
   from discarded
 )
-select s.count, s.has_ordered, s.type, s.emitted_after, s.emitted_before,
+select exists (select from ${names.archive} a join discarded d on d.id = a.event_id
+    where a.destination = ${p.destination} and a.history @? '$[*].redrivenBy') as were_sent_again,
+  s.count, s.has_ordered, s.type, s.emitted_after, s.emitted_before,
   array(select id::text from discarded order by aggregatetype, aggregateid, sequence, id limit ${MOST_IDS}) as first_ids,
   s.count = (select count(*) from ${names.event} e
     where e.created_at >= s.emitted_after and e.created_at < s.emitted_before and e.type = coalesce(s.type, e.type)

@@ -122,6 +122,17 @@ from ${names.delivery} d join found f on f.id = d.id`;
 }
 
 /**
+ * The `destination` of each undelivered row of `findDeliveriesSql`, and of each delivery that the events $1 still await because
+ * they are scheduled or unread in the WAL. Locks no row.
+ */
+export function findWaitingSql(names: OutboxNames): string {
+  return `select destination::text from (${findDeliveriesSql(names)}) queued where is_undelivered = 'true'
+union all select unnest(destinations) from ${names.scheduled} where id = any ($1::uuid[])
+union all select unnest(e.destinations) from ${names.event} e
+  where e.id = any ($1::uuid[]) and ${isUnread(names, 'e')} and not exists (select from ${names.delivery} d where d.event_id = e.id)`;
+}
+
+/**
  * Locks the rows of `findDeliveriesSql`. That query uses a join, because PostgreSQL would process an array of ids again
  * for each row that was updated concurrently.
  */

@@ -19,12 +19,6 @@ interface ErasedLog {
   readonly destinations: readonly string[];
 }
 
-/** An erasure's result, and the destination of each of its `undelivered` deliveries. */
-export interface ErasureWithDestinations {
-  readonly erased: ErasedEvents;
-  readonly waitingFor: readonly string[];
-}
-
 /**
  * Erases by deleting rows, which needs no support from dispatchers or connectors of any release. The counter of an
  * ordered aggregate stays, so later events continue its sequence.
@@ -36,17 +30,11 @@ export class PostgresEventErasure implements EventErasure {
   constructor(
     private readonly names: OutboxNames,
     private readonly application = { hasBackgroundRoutes: true },
+    /** Receives the destination of each delivery that an erasure drops, including those that are not queued yet. */
+    private readonly onDropped?: (destinations: readonly string[]) => void,
   ) {}
 
   async erase(manager: EntityManager, request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents> {
-    return (await this.eraseWithDestinations(manager, request, origin)).erased;
-  }
-
-  async eraseWithDestinations(
-    manager: EntityManager,
-    request: CheckedErasure,
-    origin: EventOrigin,
-  ): Promise<ErasureWithDestinations> {
     const query: Query = async (sql, values) => rowsOf(await manager.query(sql(this.names), [...values]));
     const { aggregateType, aggregateId } = request;
     const isEmitted = origin === 'emitted';
@@ -56,25 +44,27 @@ export class PostgresEventErasure implements EventErasure {
     if (isEmitted || this.application.hasBackgroundRoutes) await requireUsingPolicy(manager, 'select', searched);
     const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
     // Skip the audit entry: the inbox records its own erasure, and most inboxes store no events in the outbox.
-    if (!isEmitted && ids.length === 0) return resultOf({ events: 0, scheduled: 0 }, [], counts);
+    if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
     await requireUsingPolicy(manager, 'select', [this.names.delivery]);
     if (!request.dryRun) await requireUsingPolicy(manager, 'delete', searched);
 
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
+    this.onDropped?.((await query(queries.findWaitingSql, [ids, [], key])).map((row) => String(row.destination)));
     const scheduledSql = request.dryRun ? queries.findScheduledSql : queries.eraseScheduledSql;
     const scheduled = isEmitted ? (await query(scheduledSql, [ids])).length : 0;
     if (request.dryRun) {
       const deliveries = await query(queries.findDeliveriesSql, [ids, [], key]);
-      return resultOf({ events: ids.length - scheduled, scheduled }, deliveries, counts);
+      return { events: ids.length - scheduled, scheduled, ...countsOf(deliveries), ...counts };
     }
 
-    await manager.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(this.names)]);
+    const client: SqlClient = { query: async (text, values) => ({ rows: await query(() => text, values) }) };
+    await shareErasureLock(client, this.names);
     await query(queries.eraseQuotesSql, [ids]);
     const [logged] = await query(queries.eraseLoggedSql, [ids]);
     const log: ErasedLog = JSON.parse(String(logged?.result));
     const deliveries = await query(queries.lockDeliveriesSql, [ids, log.fences, key]);
     const archived = await query(queries.eraseDeliveriesSql, [columnOf(deliveries, 'id'), ids]);
-    await eraseWebhookAttempts({ query: async (text, values) => ({ rows: await query(() => text, values) }) }, ids);
+    await eraseWebhookAttempts(client, ids);
 
     const endpoints = columnOf(deliveries, 'endpoint');
     const deliveryIds = columnOf([...deliveries, ...archived], 'id');
@@ -87,13 +77,13 @@ export class PostgresEventErasure implements EventErasure {
       queries.ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds: ids, deliveryIds, endpoints }),
     );
 
-    const { erased, waitingFor } = resultOf({ events: log.count, scheduled }, deliveries, counts);
+    const erased = { events: log.count, scheduled, ...countsOf(deliveries), ...counts };
     const entry = auditValues(request, { aggregateType, ...erased });
     await query(
       queries.recordErasureSql,
       queries.RECORD_ERASURE.values({ ...entry, affected: erased.events + erased.scheduled }),
     );
-    return { erased, waitingFor };
+    return erased;
   }
 }
 
@@ -120,14 +110,11 @@ async function findReceived(query: Query, { aggregateType, aggregateId }: Checke
   return { ids: columnOf(own, 'id'), counts: { unattributed: Number(unattributed?.count) } };
 }
 
-function resultOf(
-  stored: Pick<ErasedEvents, 'events' | 'scheduled'>,
-  deliveries: readonly SqlRow[],
-  counts: Selection['counts'],
-): ErasureWithDestinations {
-  const waitingFor = deliveries.filter((row) => row.is_undelivered === 'true').map((row) => String(row.destination));
-  const inFlight = deliveries.filter((row) => row.is_in_flight === 'true').length;
-  return { erased: { ...stored, undelivered: waitingFor.length, inFlight, ...counts }, waitingFor };
+function countsOf(deliveries: readonly SqlRow[]): Pick<ErasedEvents, 'undelivered' | 'inFlight'> {
+  return {
+    undelivered: deliveries.filter((row) => row.is_undelivered === 'true').length,
+    inFlight: deliveries.filter((row) => row.is_in_flight === 'true').length,
+  };
 }
 
 /** The distinct values of a column, without null. */
@@ -175,6 +162,11 @@ from pg_advisory_xact_lock(hashtextextended($1, 0))`;
 
 function erasureLockOf(names: OutboxNames): string {
   return `erasure of ${names.event}`;
+}
+
+/** Keeps replays and backfills from queuing events until the client's transaction ends. */
+export async function shareErasureLock(client: SqlClient, names: OutboxNames): Promise<void> {
+  await client.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(names)]);
 }
 
 /** Runs each statement in its own transaction while no erasure is open, so that it sees every finished erasure. */
