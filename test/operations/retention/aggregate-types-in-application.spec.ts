@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Injectable } from '@nestjs/common';
@@ -183,9 +183,21 @@ describe("the manual's retention for phone numbers", () => {
     expect((await run('retention', 'run', '--dry-run')).out).toContain(
       'events of the aggregate type phone-subscription',
     );
-    expect((await run('retention', 'run', '--yes')).out).toContain('1 event and');
+    expect(await run('retention', 'run', '--yes')).toMatchObject({
+      out: expect.stringContaining('1 event and'),
+      err: '',
+    });
     expect((await run('doctor')).out).toContain('only the events of "retention.aggregateTypes" are removed');
     expect((await run('retention', 'run', '--older-than', '1d', '--yes')).out).toContain('2 events and');
+
+    const config = join(cwd, 'outbox.config.cjs');
+    writeFileSync(
+      join(cwd, 'routed.cjs'),
+      readFileSync(config, 'utf8').replace('listeners: true', 'destinations: {}, routes: []'),
+    );
+    expect((await outboxHere(['retention', 'run', '--yes', '--config', 'routed.cjs'], { cwd })).err).toContain(
+      'names "phone-subscription", but no event class',
+    );
   });
 });
 

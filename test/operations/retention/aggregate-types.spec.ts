@@ -66,6 +66,7 @@ async function start(outbox = {}) {
   return {
     ...app,
     outcomes,
+    late,
     emit: (eventClass: typeof PhoneEvent, id: string, note: string, options?: EmitOptions) =>
       app.outbox.transaction(() => app.outbox.emit(createEvent(eventClass, { id, note }), options)),
     enforce: (policy = {}, signal?: AbortSignal) =>
@@ -200,14 +201,23 @@ describe('the ordered events of an aggregate type with a retention period', () =
     expect(await app.notes()).toEqual(['removed']);
   });
 
-  it('stay behind one that is committed in a part of the log that the run has already read', async () => {
+  it.each([
+    ['its own transaction', 'ffffffff'],
+    ['the transaction of its successor', '00000000'],
+  ])('stay behind one that is committed during the scan, in %s', async (transaction, idPrefix) => {
     const app = await start();
+    const isShared = transaction !== 'its own transaction';
     app.outcomes.set('created', 'dead');
     const runner = app.dataSource.createQueryRunner();
     await runner.startTransaction();
     const [id] = await app.outbox.emit(runner.manager, createEvent(Created, { id: 'a', note: 'created' }));
+    if (isShared) await app.outbox.emit(runner.manager, createEvent(Removed, { id: 'a', note: 'removed' }));
+    // A whole page lies between the two events. Only a separate transaction can give the earlier one the higher id.
+    const movedId = `${idPrefix}-0000-7000-8000-000000000000`;
+    await runner.query('update outbox_event set id = $1 where id = $2', [movedId, id]);
+    await runner.query('update outbox_delivery set event_id = $1 where event_id = $2', [movedId, id]);
     await app.database.query(`insert into outbox_event (id, aggregatetype, aggregateid, type, destinations)
-      select (substr('${id}', 1, 14) || '8000-0000-' || lpad(n::text, 12, '0'))::uuid, 'order', '', '', '{}'
+      select ('${idPrefix.slice(0, 7)}1-0000-7000-8000-' || lpad(n::text, 12, '0'))::uuid, 'order', '', '', '{}'
       from generate_series(1, ${PAGE_SIZE}) n`);
     const [firstPage, resumed] = [gate(), gate()];
     app.dataSource.subscribers.push({
@@ -221,11 +231,68 @@ describe('the ordered events of an aggregate type with a retention period', () =
     await firstPage.opened;
     await runner.commitTransaction();
     await runner.release();
-    await app.emit(Removed, 'a', 'removed');
+    if (!isShared) await app.emit(Removed, 'a', 'removed');
     await app.dispatcher.drain();
     resumed.open();
     await run;
     expect(await app.notes()).toEqual(['created', 'removed']);
+  });
+
+  describe.each(['backfill', 'replay'])('during a %s', (kind) => {
+    /** Runs retention after the first event is queued and delivered, and then stops the work if `stops` is set. */
+    async function queueWithRetention({ stops }: { stops: boolean }) {
+      const app = await start();
+      await app.emit(Created, 'a', 'created');
+      await app.emit(Removed, 'a', 'removed');
+      await app.dispatcher.drain();
+      await app.emit(Verified, 'a', 'unordered');
+      await app.dispatcher.drain();
+      app.memory.clear();
+      let [batches, isQueuing] = [0, false];
+      const [firstBatch, resumed, stop] = [gate(), gate(), new AbortController()];
+      app.dataSource.subscribers.push({
+        async afterTransactionCommit() {
+          if (!isQueuing) return;
+          isQueuing = false;
+          firstBatch.open();
+          await resumed.opened;
+        },
+        afterQuery({ query }) {
+          if (query.includes('as queued') && ++batches === 1) isQueuing = true;
+        },
+      });
+      const options = { perSecond: 1, signal: stop.signal };
+      const selection = { destination: 'late', types: ['phone.created', 'phone.removed'] };
+      const work =
+        kind === 'backfill'
+          ? app.module.get(BackfillService).backfill(selection, byHand, options)
+          : app.module.get(ReplayService).replay({ aggregateType: 'phone' }, byHand, options);
+      await firstBatch.opened;
+      await app.dispatcher.drain();
+      await app.enforce();
+      if (stops) stop.abort();
+      resumed.open();
+      await work;
+      await app.dispatcher.drain();
+      return app;
+    }
+
+    it('stay until all are queued, unlike unordered ones', async () => {
+      const app = await queueWithRetention({ stops: false });
+      const { accepted } = kind === 'backfill' ? app.late : app.memory;
+      expect(accepted.map(({ envelope }) => noteOf(envelope))).toEqual(['created', 'removed']);
+      expect(await app.notes()).toEqual(['created', 'removed']);
+      expect(await app.enforce()).toMatchObject({ events: 2 });
+      expect(await columnsWith(app.database, 'until')).toEqual([]);
+    });
+
+    it('stay for an hour after it was interrupted', async () => {
+      const app = await queueWithRetention({ stops: true });
+      expect(await app.enforce()).toMatchObject({ events: 0 });
+      await app.database.query(`update outbox_delivery_operation set details = jsonb_set(details, '{hold,until}',
+        to_jsonb((details #>> '{hold,until}')::timestamptz - interval '1 hour'))`);
+      expect(await app.enforce()).toMatchObject({ events: 2 });
+    });
   });
 
   it('stay behind one that another transaction has locked', async () => {
@@ -295,6 +362,14 @@ describe('a retention period of an aggregate type', () => {
     expect(await app.count('outbox_event')).toBe(2);
   });
 
+  it('deletes each event once if several runs overlap', async () => {
+    const app = await start();
+    await app.database.query(`insert into outbox_event (id, aggregatetype, aggregateid, type, sequence, destinations)
+      select gen_random_uuid(), 'phone', (n / 7)::text, 'phone.created', n % 7 + 1, '{memory}' from generate_series(1, 2000) n`);
+    const runs = await Promise.all([10, 13, 50].map((batchSize) => app.enforce({ batchSize })));
+    expect(runs.reduce((sum, run) => sum + run.events, 0)).toBe(2000);
+  });
+
   it('keeps the dedupe key of a deleted event', async () => {
     const app = await start();
     const ids = await app.emit(Verified, 'a', 'first', { dedupeKey: 'request' });
@@ -304,13 +379,13 @@ describe('a retention period of an aggregate type', () => {
     expect(await app.notes()).toEqual([]);
   });
 
-  it('deletes nothing if it is aborted, or while another process is pruning', async () => {
+  it('deletes nothing if it is aborted, but does not give way to another process that is pruning', async () => {
     const app = await start();
     await app.emit(Verified, 'a', 'delivered');
     await app.dispatcher.drain();
     expect(await app.enforce({}, AbortSignal.abort())).toMatchObject({ events: 0, yielded: false });
     await app.open(`select pg_advisory_xact_lock(hashtextextended('retention of "public"."outbox_event"', 0))`);
-    expect(await app.enforce()).toMatchObject({ events: 0, yielded: true });
+    expect(await app.enforce()).toMatchObject({ events: 1 });
   });
 
   it('deletes what a process of the last recorded release has delivered, which keeps working', async () => {
@@ -352,9 +427,10 @@ describe('a retention period of an aggregate type', () => {
     const other = await app.open('select pg_advisory_xact_lock(1)');
     const replay = app.module.get(ReplayService).replay({ aggregateType: 'phone' }, byHand);
     await eventually(async () => expect(await app.database.query(LOCK_WAITS)).toHaveLength(1));
-    await app.enforce();
+    const run = app.enforce();
+    await eventually(async () => expect(await app.database.query(LOCK_WAITS)).toHaveLength(2));
     await other.query('rollback');
-    expect(await replay).toBe(1);
+    expect([await replay, await run]).toMatchObject([1, { events: 0 }]);
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
   });
 

@@ -19,6 +19,7 @@ import { PostgresLogConversion, PostgresPartitionStore } from './partitions/post
 import { obstaclesOf } from './recovery/obstacles.js';
 import { outboxTables, TableRecovery } from './recovery/table-recovery.js';
 import { ReplayService } from './replay/replay.service.js';
+import { AggregateTypePruning } from './retention/aggregate-type-pruning.js';
 import { RetentionService } from './retention/retention.service.js';
 import { EventLogService } from './search/event-log.service.js';
 import { SearchIndex } from './search/search-index.js';
@@ -70,12 +71,11 @@ export function createOutboxOperations(
   const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
   const retentionLock = `retention of ${names.event}`;
   const retentionTurns = new Turns(dataSource, retentionLock);
-  // Retention could otherwise delete an event while a backfill or a replay is queuing it.
+  // A backfill starts with the oldest events, which retention could otherwise delete while they are being queued.
   const writer = new BetweenErasuresClient(dataSource, names, [retentionLock]);
-  const reader = new LogScanClient(dataSource);
   const recovery = new TableRecovery(dataSource, outboxTables(names));
   return {
-    backfills: new BackfillService({ names, reader, writer }, destinations, emitted),
+    backfills: new BackfillService({ names, reader: new LogScanClient(dataSource), writer }, destinations, emitted),
     backlog: new BacklogService(client, names),
     blockedKeys: new BlockedKeyService(client, names, emitted),
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
@@ -92,8 +92,14 @@ export function createOutboxOperations(
     operations: new OperationLogService(client, names),
     partitions,
     relay: new RelayService(relay, emitted),
-    replays: new ReplayService(client, names, writer, emitted),
-    retention: new RetentionService(client, names, retentionTurns, partitions, reader),
+    replays: new ReplayService(client, names, new BetweenErasuresClient(dataSource, names), emitted),
+    retention: new RetentionService(
+      client,
+      names,
+      retentionTurns,
+      partitions,
+      new AggregateTypePruning(dataSource, names),
+    ),
   };
 }
 

@@ -35,6 +35,7 @@ async function run({ session, options, terminal }: Invocation<RetentionCommandOp
   if (olderThanMs === Infinity && shorter.length === 0) {
     throw new UsageError('no retention period. Pass --older-than 30d, or configure "retention".');
   }
+  if (shorter.length > 0) for (const warning of configured?.warnings ?? []) terminal.log(`Warning: ${warning}`);
   const { retention } = await session.outbox();
   const summary = [
     ...(olderThanMs === Infinity ? [] : [describeRemoval('events', olderThanMs)]),

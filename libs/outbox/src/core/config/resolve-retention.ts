@@ -35,7 +35,7 @@ type AggregateTypes = OutboxRetentionOptions['aggregateTypes'];
  */
 export function resolveRetention(
   options: OutboxRetentionOptions | undefined,
-  routing: Pick<Routing, 'destinations' | 'aggregateTypes'>,
+  routing: Pick<Routing, 'destinations' | 'aggregateTypes' | 'hasUnknownListeners'>,
 ): ResolvedRetention | undefined {
   if (options === undefined) return undefined;
   const isEndless = keepsOtherEvents(options.deliveredForMs, options.aggregateTypes);
@@ -53,7 +53,9 @@ export function resolveRetention(
   const periods = resolveShorterPeriods(options.aggregateTypes, numbers.deliveredForMs, 'retention.');
   const warnings = [
     ...[...routing.destinations.values()].flatMap((destination) => warningOf(destination, numbers.deliveredForMs)),
-    ...[...periods.keys()].flatMap((type) => unknownTypeWarning(type, routing.aggregateTypes)),
+    ...(routing.hasUnknownListeners ? [] : [...periods.keys()]).flatMap((type) =>
+      unknownTypeWarning(type, routing.aggregateTypes),
+    ),
   ];
   return { ...numbers, aggregateTypes: options.aggregateTypes ?? {}, warnings };
 }

@@ -3,6 +3,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { newEventIdAt, orderingKey } from '../../core/event/envelope.js';
 import { monotonicMs, waitFor, wallClockMs } from '../../core/support/timing.js';
 import { queryRows } from '../query-rows.js';
+import { RetentionHold } from '../retention/retention-hold.js';
 import * as sql from './backfill.sql.js';
 
 const QUEUED_AT_ONCE = 500;
@@ -58,6 +59,7 @@ interface PageMark {
 export class BackfillRun {
   readonly result = { queued: 0, outOfOrder: 0, unsettled: 0 };
   private readonly batchSize: number;
+  private readonly hold: RetentionHold;
   private nextBatchAtMs = 0;
   /** The ordering key of an aggregate whose remaining events must wait for the next pass, because an earlier one does. */
   private heldKey: string | undefined;
@@ -67,6 +69,7 @@ export class BackfillRun {
     private readonly settings: RunSettings,
   ) {
     this.batchSize = Math.min(QUEUED_AT_ONCE, settings.perSecond || QUEUED_AT_ONCE);
+    this.hold = new RetentionHold(store.reader, store.names, settings.operation);
   }
 
   async queueAll(): Promise<void> {
@@ -74,9 +77,10 @@ export class BackfillRun {
     await this.queueUnordered();
     for (let pass = 1; !signal.aborted; pass += 1) {
       await this.passOverOrdered();
-      if (this.result.unsettled === 0 || pass === MOST_PASSES) return;
+      if (this.result.unsettled === 0 || pass === MOST_PASSES) break;
       await waitFor(PAUSE_BETWEEN_PASSES_MS, signal);
     }
+    if (!signal.aborted && this.result.unsettled === 0) await this.hold.release();
   }
 
   private async queueUnordered(): Promise<void> {
@@ -129,6 +133,7 @@ export class BackfillRun {
   }
 
   private async queueOrdered(batch: readonly OrderedEvent[], mark: PageMark): Promise<void> {
+    await this.hold.extend(batch);
     const events = batch
       .map((event) => ({ ...event, key: orderingKey(event.aggregateType, event.aggregateId) }))
       .filter(({ key }) => key !== this.heldKey);

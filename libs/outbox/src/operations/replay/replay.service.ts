@@ -9,6 +9,7 @@ import { wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
 import { queryRows } from '../query-rows.js';
+import { RetentionHold } from '../retention/retention-hold.js';
 import * as sql from './replay.sql.js';
 
 const FILTER = [...REPLAY_FILTER, 'includeDiscarded'] as const;
@@ -135,14 +136,17 @@ export class ReplayService {
     const { rows } = await this.client.query(sql.beginReplaySql(this.names), operationValues(change, filter));
     const operation = Number(rows[0]?.id);
     const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
+    const hold = new RetentionHold(this.client, this.names, operation);
     let queued = 0;
     for (let from = 0; from < selected.length && !signal.aborted; from += size) {
       const step = selected.slice(from, from + size);
+      if (selected.length > size) await hold.extend(step.filter(({ isOrdered }) => isOrdered));
       queued += await this.queueBatch(operation, change.by, step);
       for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
       onProgress?.(queued, selected.length);
       if (perSecond > 0 && from + size < selected.length) await waitFor((step.length / perSecond) * 1000, signal);
     }
+    if (!signal.aborted) await hold.release();
     return queued;
   }
 

@@ -2,6 +2,7 @@ import { namedParameters } from '../../core/database/sql.js';
 import { DONE, isUnread, milliseconds } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
+import { heldTypesSql } from './retention-hold.js';
 
 // An event's "place" is the ASCII text `<chain> <sequence> <id>`, which sorts alike here and in JavaScript. The ordered events
 // of one aggregate share a chain, and any other event is a chain of its own. `periods` maps aggregate types to milliseconds.
@@ -12,36 +13,40 @@ export const PAGE_SIZE = 10_000;
 export const READ_PAGE = namedParameters({
   periods: 'jsonb',
   startedAt: 'timestamptz',
-  afterId: 'uuid',
+  beforeId: 'uuid',
   afterPlace: 'text',
 });
 
-/** An expression: the time before which the event `e` and its deliveries have expired. */
+/** An expression: the time before which the event `e` and its deliveries have expired. Null for another aggregate type. */
 function expiryOf({ periods, startedAt }: Record<'periods' | 'startedAt', string>): string {
   return `${startedAt} - ${milliseconds(`(${periods} ->> e.aggregatetype)::float8`)}`;
 }
 
 /**
- * Reads the next page of the log by primary key, and locks nothing. One row: `last_id`, which is null after the last page,
- * and the `places` of the listed types beyond `afterPlace`. A young event is listed only if it can hold back a later one.
- * It needs the plan of `LogScanClient`.
+ * Reads the next older page of the log by primary key, and locks nothing. It needs the plan of `LogScanClient`.
+ *
+ * One row: `last_id`, which is null after the last page, and the `places` beyond `afterPlace` of the events that have reached
+ * their age. That includes their predecessors, because `created_at` is set under the lock of the aggregate's counter.
  */
 export function readPageSql(names: OutboxNames): string {
   const p = READ_PAGE.placeholders;
   const aggregate = 'to_hex(hashtextextended(e.aggregateid, hashtextextended(e.aggregatetype, 0)))';
   return `with page as materialized (
-  select e.id, row_number() over (order by e.id) as number,
-    case when ${p.periods} ? e.aggregatetype and not ${IS_WEBHOOK_MESSAGE} then case
-      when e.sequence is not null then ${aggregate} || ' ' || lpad(e.sequence::text, 19, '0') || ' ' || e.id
-      when e.created_at < ${expiryOf(p)} then e.id || ' 0 ' || e.id end end as place
-  from ${names.event} e where e.id > ${p.afterId} order by e.id limit ${PAGE_SIZE}
+  select e.id, row_number() over (order by e.id desc) as number,
+    case when e.created_at < ${expiryOf(p)} and not ${IS_WEBHOOK_MESSAGE}
+      then coalesce(${aggregate} || ' ' || lpad(e.sequence::text, 19, '0'), e.id || ' 0') || ' ' || e.id end as place
+  from ${names.event} e where e.id < ${p.beforeId} order by e.id desc limit ${PAGE_SIZE}
 )
 select (select id from page where number = ${PAGE_SIZE}) as last_id,
   array(select place from page where place collate "C" > ${p.afterPlace}) as places`;
 }
 
-/** Makes `prunePlacesSql` use its indexes whatever the statistics say. */
-export const PLAN_SQL = `select set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)`;
+/**
+ * Sets `lock_timeout` to $1, and makes `prunePlacesSql` use its indexes whatever the statistics say. If the process stalls, the
+ * server releases its locks after ten seconds.
+ */
+export const SETTINGS_SQL = `select set_config('lock_timeout', $1, true), set_config('idle_in_transaction_session_timeout', '10s', true),
+  set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)`;
 
 export const PRUNE_PLACES = namedParameters({
   periods: 'jsonb',
@@ -53,7 +58,7 @@ export const PRUNE_PLACES = namedParameters({
 /**
  * Deletes the expired events among the sorted `places`, with their kept and archived deliveries. An event stays while a delivery
  * is pending, dead or finished too recently, while it may be unread in the WAL, or while another transaction has locked it.
- * The rest of its chain then stays too, and so does the chain `heldChain`.
+ * An ordered one also stays during a `RetentionHold`. The rest of its chain then stays too, and so does the chain `heldChain`.
  *
  * Uses the primary key, `…_event` and `…_archived`, and locks the expired events. Must not run beside a replay or a backfill.
  * One row: the numbers of `events` and `deliveries`, and the `held_chain` for the next batch.
@@ -67,7 +72,8 @@ export function prunePlacesSql(names: OutboxNames): string {
 ), checked as materialized (
   select a.*, a.chain <> ${p.heldChain} and coalesce((
     select true from ${names.event} e
-    where e.id = a.id and e.created_at < ${expiry} and not ${isUnread(names, 'e')}
+    where e.id = a.id and not ${isUnread(names, 'e')}
+      and (e.sequence is null or e.aggregatetype <> all (array(${heldTypesSql(names)})))
       and (select true from ${names.delivery} d
         where d.event_id = e.id and (d.status <> ${DONE} or d.done_at >= ${expiry}) limit 1) is null
       and (select true from ${names.archive} r where r.event_id = e.id and r.done_at >= ${expiry} limit 1) is null

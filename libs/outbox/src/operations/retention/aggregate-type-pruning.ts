@@ -1,23 +1,26 @@
+import type { DataSource } from 'typeorm';
+import { inLibraryTransaction } from '../../core/database/library-transaction.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { READ_CLOCK_SQL } from '../backfill/backfill.sql.js';
-import { lowestIdAt } from '../partitions/log-layout.js';
+import { LogScanClient } from '../backfill/log-scan-client.js';
+import { shareErasureLock } from '../erasure/postgres-event-erasure.js';
 import { queryRows } from '../query-rows.js';
-import { PLAN_SQL, PRUNE_PLACES, prunePlacesSql, READ_PAGE, readPageSql } from './aggregate-type-pruning.sql.js';
+import { PRUNE_PLACES, prunePlacesSql, READ_PAGE, readPageSql, SETTINGS_SQL } from './aggregate-type-pruning.sql.js';
 
-/** Bounds the memory. If the log has more events of the listed types, it is read again for each such number. */
+/** Bounds the memory. If more events of the listed types have reached their age, the log is read again for each such number. */
 export const PLACES_PER_SCAN = 100_000;
 
-interface Parts {
-  readonly names: OutboxNames;
-  /** Reads without the retention lock, so that another process cannot make a long scan start again. */
-  readonly reader: SqlClient;
-  /** Runs the work in a transaction that has the retention lock. Returns undefined if the run must stop instead. */
-  readonly underLock: <T>(work: (client: SqlClient) => Promise<T>) => Promise<T | undefined>;
-  readonly signal: AbortSignal | undefined;
+const HIGHEST_ID = 'ffffffff-ffff-ffff-ffff-ffffffffffff';
+
+export interface AggregateTypeRequest {
+  /** In ms, by aggregate type. */
+  readonly shorterPeriods: ReadonlyMap<string, number>;
+  readonly batchSize: number;
+  readonly lockTimeoutMs: number;
 }
 
-interface Removed {
+export interface RemovedEvents {
   readonly events: number;
   readonly deliveries: number;
 }
@@ -28,75 +31,87 @@ interface Expiry {
   readonly startedAt: string;
 }
 
+interface Page {
+  readonly lastId?: string;
+  readonly places: readonly string[];
+}
+
+interface PrunedBatch extends RemovedEvents {
+  readonly heldChain: string;
+}
+
 /**
  * Deletes the expired events of aggregate types that have their own retention period. The ordered events of an aggregate go
- * in the order of their sequence, so the log never has one without the later ones, even if a run is interrupted.
+ * in the order of their sequence, so it never leaves one without the later ones, even if a run is interrupted.
  *
- * No index has the aggregate type, so a run first reads the whole log in pages, and then deletes in batches. Ages count from the
- * start of the run, because an event that is committed later could have a predecessor in a page that was already read.
+ * No index has the aggregate type, so a run first reads the whole log in pages, and then deletes in batches. The scan must
+ * not see an event and miss its predecessor. Ages therefore count from the start of the run, which excludes the successors of
+ * whatever commits meanwhile. And it reads the newest ids first, for a transaction that commits both.
+ *
+ * Runs of several processes may overlap, because each skips the rows that another has locked. None gives way, so no event has
+ * to wait for a later run.
  */
 export class AggregateTypePruning {
-  constructor(
-    private readonly parts: Parts,
-    /** In ms, by aggregate type. */
-    private readonly periods: ReadonlyMap<string, number>,
-    private readonly batchSize: number,
-  ) {}
+  private readonly reader: SqlClient;
 
-  async removeExpired(): Promise<Removed> {
-    const { names, reader, underLock } = this.parts;
-    const [clock] = (await reader.query(READ_CLOCK_SQL, [])).rows;
-    const expiry = { periods: JSON.stringify(Object.fromEntries(this.periods)), startedAt: String(clock?.now) };
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly names: OutboxNames,
+  ) {
+    this.reader = new LogScanClient(dataSource);
+  }
+
+  /** @param signal stops after the current statement. */
+  async removeExpired(request: AggregateTypeRequest, signal?: AbortSignal): Promise<RemovedEvents> {
     const removed = { events: 0, deliveries: 0 };
+    if (request.shorterPeriods.size === 0) return removed;
+    const [clock] = (await this.reader.query(READ_CLOCK_SQL, [])).rows;
+    const expiry = {
+      periods: JSON.stringify(Object.fromEntries(request.shorterPeriods)),
+      startedAt: String(clock?.now),
+    };
     let heldChain = '';
-    for await (const places of this.batches(expiry)) {
-      const values = PRUNE_PLACES.values({ ...expiry, places, heldChain });
-      const batch = await underLock(async (client) => {
-        await client.query(PLAN_SQL, []);
-        return (await queryRows<PrunedBatch>(client, prunePlacesSql(names), values))[0];
-      });
-      if (batch === undefined) break;
-      removed.events += batch.events;
-      removed.deliveries += batch.deliveries;
-      heldChain = batch.heldChain;
+    for (let afterPlace: string | undefined = ''; afterPlace !== undefined; ) {
+      const places: string[] = await this.scan(expiry, afterPlace, signal);
+      for (let from = 0; from < places.length && !signal?.aborted; from += request.batchSize) {
+        const values = PRUNE_PLACES.values({
+          ...expiry,
+          places: places.slice(from, from + request.batchSize),
+          heldChain,
+        });
+        const batch = await this.deleteBatch(values, request.lockTimeoutMs);
+        removed.events += batch.events;
+        removed.deliveries += batch.deliveries;
+        heldChain = batch.heldChain;
+      }
+      afterPlace = places[PLACES_PER_SCAN - 1];
     }
     return removed;
   }
 
-  /** All places, in ascending order. */
-  private async *batches(expiry: Expiry): AsyncGenerator<string[]> {
-    let afterPlace: string | undefined = '';
-    while (afterPlace !== undefined) {
-      const places: string[] = await this.scan(expiry, afterPlace);
-      afterPlace = places[PLACES_PER_SCAN - 1];
-      while (places.length > 0) yield places.splice(0, this.batchSize);
-    }
-  }
-
-  /** The lowest places after the given one. None if the run is aborted, because the rest of the log may have earlier ones. */
-  private async scan(expiry: Expiry, afterPlace: string): Promise<string[]> {
-    const { names, reader, signal } = this.parts;
+  /** The lowest places after the given one, in ascending order. None if the run is aborted. */
+  private async scan(expiry: Expiry, afterPlace: string, signal: AbortSignal | undefined): Promise<string[]> {
     let places: string[] = [];
-    let afterId: string | undefined = lowestIdAt(0);
-    while (afterId !== undefined) {
+    for (let beforeId: string | undefined = HIGHEST_ID; beforeId !== undefined; ) {
       if (signal?.aborted) return [];
-      const values = READ_PAGE.values({ ...expiry, afterId, afterPlace });
-      const [page]: readonly Page[] = await queryRows<Page>(reader, readPageSql(names), values);
+      const values = READ_PAGE.values({ ...expiry, beforeId, afterPlace });
+      const [page]: readonly Page[] = await queryRows<Page>(this.reader, readPageSql(this.names), values);
       places.push(...(page?.places ?? []));
       if (places.length >= 2 * PLACES_PER_SCAN) places = lowestOf(places);
-      afterId = page?.lastId;
+      beforeId = page?.lastId;
     }
     return lowestOf(places);
   }
-}
 
-interface PrunedBatch extends Removed {
-  readonly heldChain: string;
-}
-
-interface Page {
-  readonly lastId?: string;
-  readonly places: readonly string[];
+  /** Like an erasure, it waits for the current batch of a replay or a backfill, whichever release runs that. */
+  private deleteBatch(values: readonly unknown[], lockTimeoutMs: number): Promise<PrunedBatch> {
+    return inLibraryTransaction(this.dataSource, async (client) => {
+      await shareErasureLock(client, this.names);
+      await client.query(SETTINGS_SQL, [`${lockTimeoutMs}ms`]);
+      const [batch] = await queryRows<PrunedBatch>(client, prunePlacesSql(this.names), values);
+      return batch as PrunedBatch; // the statement always returns this row
+    });
+  }
 }
 
 function lowestOf(places: string[]): string[] {

@@ -16,7 +16,7 @@ import {
 } from '../partitions/partition.service.js';
 import { queryRows } from '../query-rows.js';
 import { pruneWebhookAttempts } from '../webhook-attempts.js';
-import { AggregateTypePruning } from './aggregate-type-pruning.js';
+import type { AggregateTypePruning, AggregateTypeRequest } from './aggregate-type-pruning.js';
 import { MAY_PRUNE_SQL, pruneCancellationsSql, pruneDeliveriesSql, pruneEventsSql } from './retention.sql.js';
 
 const FIRST_CTID = '(0,0)';
@@ -31,10 +31,7 @@ export interface PruneRequest {
 }
 
 /** Its `olderThanMs` is `Infinity` if there is no general period. */
-interface RunRequest extends PruneRequest {
-  /** In ms, by aggregate type. */
-  readonly shorterPeriods: ReadonlyMap<string, number>;
-}
+type RunRequest = PruneRequest & AggregateTypeRequest;
 
 /** Counts the rows that retention deleted. */
 export interface PrunedRows {
@@ -84,8 +81,7 @@ export class RetentionService {
     private readonly names: OutboxNames,
     private readonly turns: Turns,
     private readonly partitions: PartitionService,
-    /** Scans the event log for `aggregateTypes`. */
-    private readonly reader: SqlClient = client,
+    private readonly aggregateTypes: AggregateTypePruning,
   ) {}
 
   /**
@@ -96,7 +92,7 @@ export class RetentionService {
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const run = new RetentionRun(this.client, this.names, this.turns, requestOf(options.olderThanMs, options), signal);
-    await run.removeAggregateTypes(this.reader);
+    await run.removeAggregateTypes(this.aggregateTypes);
     if (!run.hasGeneralPeriod) return run.pruned;
     await run.removeDeliveries();
     await run.removeEvents({ includeDays: true });
@@ -112,7 +108,7 @@ export class RetentionService {
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const run = new RetentionRun(this.client, this.names, this.turns, requestOf(policy.deliveredForMs, policy), signal);
-    await run.removeAggregateTypes(this.reader);
+    await run.removeAggregateTypes(this.aggregateTypes);
     // Completed deliveries go first, because they prevent the partition of their events from being dropped.
     if (run.hasGeneralPeriod) await run.removeDeliveries();
     const partitions = await this.partitions.maintain(policy, signal);
@@ -150,11 +146,8 @@ class RetentionRun {
     return this.request.olderThanMs !== Infinity;
   }
 
-  async removeAggregateTypes(reader: SqlClient): Promise<void> {
-    const { shorterPeriods, batchSize } = this.request;
-    if (shorterPeriods.size === 0) return;
-    const parts = { names: this.names, reader, underLock: this.underLock.bind(this), signal: this.signal };
-    const { events, deliveries } = await new AggregateTypePruning(parts, shorterPeriods, batchSize).removeExpired();
+  async removeAggregateTypes(pruning: AggregateTypePruning): Promise<void> {
+    const { events, deliveries } = await pruning.removeExpired(this.request, this.signal);
     this.pruned.events += events;
     this.pruned.deliveries += deliveries;
   }

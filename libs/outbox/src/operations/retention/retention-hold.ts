@@ -1,0 +1,55 @@
+import type { SqlClient } from '../../core/database/sql.js';
+import type { OutboxNames } from '../../core/database/table-names.js';
+import { monotonicMs } from '../../core/support/timing.js';
+
+const RENEWAL_MS = 60_000;
+
+/** A query: the aggregate types that are held. Reads the entries of operators by `…_op_manual`, and locks nothing. */
+export function heldTypesSql(names: OutboxNames): string {
+  return `select jsonb_array_elements_text(details #> '{hold,aggregateTypes}') from ${names.operation}
+    where action <> 'application-cancel' and action in ('replay', 'backfill') and (details #>> '{hold,until}')::timestamptz > now()`;
+}
+
+/** Holds the aggregate types $2 for an hour. Locks the audit entry $1. */
+function holdSql(names: OutboxNames): string {
+  return `update ${names.operation} set details = details || jsonb_build_object('hold',
+  jsonb_build_object('aggregateTypes', $2::text[], 'until', now() + interval '1 hour')) where id = $1`;
+}
+
+function releaseSql(names: OutboxNames): string {
+  return `update ${names.operation} set details = details - 'hold' where id = $1`;
+}
+
+/**
+ * Keeps the ordered events of a replay or a backfill from the retention period of their aggregate type. Otherwise an
+ * aggregate could be deleted between two batches, after only its first events were sent.
+ *
+ * The hold is stored in the audit entry, so it needs no connection and every process sees it. If the work is interrupted, the
+ * hold ends an hour after its last renewal, which leaves time to repeat the command.
+ */
+export class RetentionHold {
+  private readonly types = new Set<string>();
+  private renewedAtMs = 0;
+
+  constructor(
+    private readonly client: SqlClient,
+    private readonly names: OutboxNames,
+    /** The id of the audit entry. */
+    private readonly operation: number,
+  ) {}
+
+  /** Call it before each batch, with its ordered events. */
+  async extend(events: readonly { readonly aggregateType: string }[]): Promise<void> {
+    const heldBefore = this.types.size;
+    for (const { aggregateType } of events) this.types.add(aggregateType);
+    const isDue = heldBefore > 0 && monotonicMs() - this.renewedAtMs >= RENEWAL_MS;
+    if (this.types.size === heldBefore && !isDue) return;
+    this.renewedAtMs = monotonicMs();
+    await this.client.query(holdSql(this.names), [this.operation, [...this.types]]);
+  }
+
+  /** Call it when everything is queued. */
+  async release(): Promise<void> {
+    if (this.types.size > 0) await this.client.query(releaseSql(this.names), [this.operation]);
+  }
+}
