@@ -26,7 +26,8 @@ import { CustomerChanged, changed, columnsWith, customer } from '../erasure/peop
 
 type Removal = { subscriptionId: string; phone: string };
 
-const { PhoneRemoved, retention } = await loadExample<{
+const { PhoneAdded, PhoneRemoved, retention } = await loadExample<{
+  PhoneAdded: new () => Removal;
   PhoneRemoved: new () => Removal;
   retention: OutboxRetentionOptions;
 }>('operations/personal-data.md', 'Delete events after their delivery');
@@ -50,7 +51,7 @@ describe("the manual's retention for phone numbers", () => {
     class Listeners {
       constructor(private readonly outbox: OutboxService) {}
 
-      @OnOutboxEvent('messaging', PhoneRemoved)
+      @OnOutboxEvent('messaging', PhoneAdded, PhoneRemoved)
       async onRemoved(event: Removal) {
         await onRemoved?.(event, this.outbox);
       }
@@ -87,16 +88,17 @@ describe("the manual's retention for phone numbers", () => {
   const types = async () => (await database.query('select type from outbox_event')).map(({ type }) => type);
 
   it('leaves the number in no table once a service that was down has forgotten a deleted account', async () => {
-    const service = { isDown: true, numbers: new Set([PHONE]) };
-    const { app, outbox, remove, twoMoreRuns } = await start(retention, async ({ phone }) => {
-      if (service.isDown) throw new Error(`could not remove ${phone}`);
-      service.numbers.delete(phone);
+    const service = { isDown: true, calls: [] as string[] };
+    const { app, outbox, remove, twoMoreRuns } = await start(retention, async (event) => {
+      if (service.isDown) throw new Error(`could not send ${event.phone}`);
+      service.calls.push(event.constructor.name);
     });
     try {
       await database.query('create table customers (id text, phone text)');
       await outbox.transaction(async (manager) => {
         await manager.query("insert into customers values ('42', $1)", [PHONE]);
         await outbox.emit(changed('42', { note: PHONE }));
+        await outbox.emit(createEvent(PhoneAdded, { subscriptionId: 's1', phone: PHONE }));
       });
 
       await outbox.transaction(async (manager) => {
@@ -104,16 +106,16 @@ describe("the manual's retention for phone numbers", () => {
         await remove();
         await outbox.erase({ ...customer('42'), includeCaused: true });
       });
-      await eventually(async () => expect(await columnsWith(database, 'could not remove')).not.toEqual([]));
+      await eventually(async () => expect(await columnsWith(database, 'could not send')).not.toEqual([]));
       await twoMoreRuns();
       expect(await columnsWith(database, PHONE)).toEqual(['outbox_event.payload']);
 
       service.isDown = false;
       await makeRetriesDue(app);
       await eventually(async () => expect(await columnsWith(database, PHONE)).toEqual([]));
-      expect(service.numbers.size).toBe(0);
-      expect(await columnsWith(database, 'could not remove')).toEqual([]);
-      expect(await database.query("select from processed_events where consumer_name = 'messaging'")).toHaveLength(1);
+      expect(service.calls).toEqual(['PhoneAdded', 'PhoneRemoved']);
+      expect(await columnsWith(database, 'could not send')).toEqual([]);
+      expect(await database.query("select from processed_events where consumer_name = 'messaging'")).toHaveLength(2);
       expect(warnings.filter((line) => line.includes('retention'))).toEqual([]);
     } finally {
       await app.close();
@@ -187,7 +189,7 @@ describe("the manual's retention for phone numbers", () => {
       out: expect.stringContaining('1 event and'),
       err: '',
     });
-    expect((await run('doctor')).out).toContain('only the events of "retention.aggregateTypes" are removed');
+    expect((await run('doctor')).out).toMatch(/ok .*kept forever, except those of "retention.aggregateTypes"/);
     expect((await run('retention', 'run', '--older-than', '1d', '--yes')).out).toContain('2 events and');
 
     const config = join(cwd, 'outbox.config.cjs');
@@ -219,6 +221,7 @@ it.each([
     { phone: { deliveredForMs: DAY_MS + 1 } },
     /\(86400001\) is more than the general retention period \(86400000\).*because/,
   ],
+  [{ phone: { deliveredForMs: Infinity } }, /Raise the general period/],
   [{ phone: { deliveredForMs: -1 } }, /retention\.aggregateTypes\.phone\.deliveredForMs is -1/],
   [{ phone: { deliveredForMs: '0' } }, /is the string "0"/],
   [{ phone: { deliveredForMs: Number.NaN } }, /is NaN/],

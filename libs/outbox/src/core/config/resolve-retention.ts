@@ -83,11 +83,12 @@ export function resolveShorterPeriods(given: AggregateTypes, generalMs: number, 
       if (period?.deliveredForMs === undefined || period.deliveredForMs === null) {
         throw new ConfigurationError(`"${name}" has no "deliveredForMs". Write it like ${example}.`);
       }
-      const ms = wholeNumber(`${name}.deliveredForMs`, period.deliveredForMs, 0, 0, LONGEST_PERIOD_MS);
-      if (ms <= generalMs) return [type, ms];
-      throw new ConfigurationError(
-        `"${name}.deliveredForMs" (${ms}) is more than the general retention period (${generalMs}). An aggregate type can only have a shorter one, because the general period deletes the events of every type, and drops whole partitions.`,
-      );
+      if (period.deliveredForMs > generalMs) {
+        throw new ConfigurationError(
+          `"${name}.deliveredForMs" (${period.deliveredForMs}) is more than the general retention period (${generalMs}). An aggregate type can only have a shorter one, because the general period deletes the events of every type, and drops whole partitions. Raise the general period, and list the types that should go sooner.`,
+        );
+      }
+      return [type, wholeNumber(`${name}.deliveredForMs`, period.deliveredForMs, 0, 0, LONGEST_PERIOD_MS)];
     }),
   );
 }

@@ -82,10 +82,7 @@ export const retentionCheck: Check = {
       );
     }
     if (retainForMs === undefined && outbox.options?.retention !== undefined) {
-      return warning(
-        `only the events of "retention.aggregateTypes" are removed; ${oldest}`,
-        'To remove the others too, set "retention.deliveredForMs" to a finite period.',
-      );
+      return ok(`delivered events are kept forever, except those of "retention.aggregateTypes"; ${oldest}`);
     }
     if (retainForMs === undefined) {
       return warning(
