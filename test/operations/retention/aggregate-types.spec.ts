@@ -6,6 +6,7 @@ import {
   createEvent,
   DeadLetterService,
   type EmitOptions,
+  OperationLogService,
   OutboxEvent,
   PartitionService,
   ReplayService,
@@ -18,14 +19,16 @@ import type { EntitySubscriberInterface } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PLACES_PER_SCAN } from '../../../libs/outbox/src/operations/retention/aggregate-type-pruning.js';
 import { PAGE_SIZE } from '../../../libs/outbox/src/operations/retention/aggregate-type-pruning.sql.js';
+import { outboxHere } from '../../cli/outbox-cli.js';
 import { importRelease } from '../../release/import-release.js';
 import releases from '../../release/releases.json' with { type: 'json' };
 import { byHand } from '../../support/by-hand.js';
 import { eventually } from '../../support/eventually.js';
-import { gate } from '../../support/gate.js';
+import { type Gate, gate } from '../../support/gate.js';
 import { startLogicalServer } from '../../support/logical-server.js';
 import { startOutboxApp, step } from '../../support/outbox-app.js';
 import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../support/partitioned-log.js';
+import { withRestrictedRole } from '../../support/restricted-role.js';
 import { closeWalApp, startWalApp } from '../../support/wal-app.js';
 import { columnsWith } from '../erasure/people.js';
 
@@ -289,10 +292,56 @@ describe('the ordered events of an aggregate type with a retention period', () =
     it('stay for an hour after it was interrupted', async () => {
       const app = await queueWithRetention({ stops: true });
       expect(await app.enforce()).toMatchObject({ events: 0 });
+      expect(JSON.stringify(await app.module.get(OperationLogService).list())).not.toContain('hold');
       await app.database.query(`update outbox_delivery_operation set details = jsonb_set(details, '{hold,until}',
         to_jsonb((details #>> '{hold,until}')::timestamptz - interval '1 hour'))`);
       expect(await app.enforce()).toMatchObject({ events: 2 });
     });
+  });
+
+  it('stay for a replay whose audit entry an erasure has cleared', async () => {
+    const app = await start();
+    const eventIds = [...(await app.emit(Created, 'a', 'created')), ...(await app.emit(Removed, 'a', 'removed'))];
+    eventIds.push(...(await app.emit(Created, 'erased', 'erased')));
+    await app.dispatcher.drain();
+    const stop = new AbortController();
+    const options = { perSecond: 1, signal: stop.signal, onProgress: () => stop.abort() };
+    await app.module.get(ReplayService).replay({ eventIds }, byHand, options);
+    await app.dispatcher.drain();
+    await app.outbox.erase({ aggregateType: 'phone', aggregateId: 'erased' });
+    expect(await columnsWith(app.database, String(eventIds[2]))).toEqual([]);
+    expect(await app.enforce()).toMatchObject({ events: 0 });
+  });
+
+  it('stay behind a dead letter that partition maintenance moves meanwhile', async () => {
+    const app = await start();
+    await app.module.get(PartitionService).partition();
+    for (const name of await partitionsOf(app))
+      if (!name.includes('default')) await app.database.query(`drop table ${name}`);
+    app.outcomes.set('created', 'dead');
+    await app.emit(Created, 'a', 'created');
+    await app.emit(Removed, 'a', 'removed');
+    await app.dispatcher.drain();
+    const [scanned, deleting, moved, attaching] = [gate(), gate(), gate(), gate()];
+    const pause = (reached: Gate, resumed: Gate) => {
+      reached.open();
+      return resumed.opened;
+    };
+    app.dataSource.subscribers.push({
+      async afterQuery({ query }) {
+        if (query.includes('pg_advisory_xact_lock_shared')) await pause(scanned, deleting);
+        if (query.includes('as moved')) await pause(moved, attaching);
+      },
+    });
+    const run = app.enforce({ batchSize: 1, lockTimeoutMs: 60_000 });
+    await scanned.opened;
+    const maintenance = app.module.get(PartitionService).maintain({ aheadDays: 1 });
+    await moved.opened;
+    deleting.open();
+    await eventually(async () => expect(await app.database.query(LOCK_WAITS)).toHaveLength(1));
+    attaching.open();
+    await Promise.all([run, maintenance]);
+    expect(await app.notes()).toEqual(['created', 'removed']);
   });
 
   it('stay behind one that another transaction has locked', async () => {
@@ -482,6 +531,70 @@ describe('a retention period of an aggregate type', () => {
       expect(await app.enforce()).toMatchObject({ events: 1 });
       expect(rowsRead.reduce((sum, count) => sum + count)).toBeGreaterThan(45_000);
       expect(Math.max(...rowsRead)).toBeLessThan(10_100);
+    },
+  );
+});
+
+describe('a role with fewer privileges', () => {
+  async function startWithPair() {
+    const app = await start();
+    await app.emit(Created, 'a', 'created');
+    await app.emit(Removed, 'a', 'removed');
+    return app;
+  }
+  const enforceAt = async (app: Awaited<ReturnType<typeof start>>, url: string) => {
+    const restricted = await startOutboxApp({
+      database: { ...app.database, url },
+      events,
+      outbox: { migrate: 'off', startUpChecks: 'off' },
+    });
+    return restricted.module
+      .get(RetentionService)
+      .enforce({ ...AT_ONCE, deliveredForMs: 7 * DAY_MS })
+      .finally(restricted.close);
+  };
+
+  it('can replay, backfill and preview an erasure without the grants that only these additions need', async () => {
+    const app = await startWithPair();
+    await app.dispatcher.drain();
+    await app.database.query("insert into outbox_destination (destination) values ('late') on conflict do nothing");
+    const appendOnly = (role: string) =>
+      `revoke update on outbox_delivery_operation from ${role}; grant update (affected) on outbox_delivery_operation to ${role}`;
+    await withRestrictedRole(app.database, appendOnly, async (url) => {
+      const run = async (...args: string[]) =>
+        (await outboxHere([...args, '--url', url, '--reason', 'test', '--yes'])).out;
+      expect(await run('backfill', 'late', '--type', 'phone.created')).toBe('1 queued.\n');
+      expect(await run('replay', '--destination', 'memory', '--per-second', '1')).toBe('2 queued.\n');
+    });
+    await withRestrictedRole(
+      app.database,
+      (role) => `revoke all on outbox_delivery_relay from ${role}`,
+      async (url) => {
+        const { out } = await outboxHere([
+          'erase',
+          '--aggregate-type',
+          'phone',
+          '--aggregate-id',
+          'a',
+          '--dry-run',
+          '--url',
+          url,
+        ]);
+        expect(out).toContain('1 for late, 2 for memory');
+      },
+    );
+  });
+
+  it.each(['', 'create policy none on outbox_delivery using (false)'])(
+    'is refused if row-level security hides deliveries, and still applies the general period: %j',
+    async (policy) => {
+      const app = await startWithPair();
+      await logEvents(app, { daysAgo: 8, delivered: 1 });
+      const hide = () => `alter table outbox_delivery enable row level security; ${policy}`;
+      await withRestrictedRole(app.database, hide, (url) =>
+        expect(enforceAt(app, url)).rejects.toThrow('row-level security'),
+      );
+      expect([await app.notes(), await app.count('outbox_event')]).toEqual([['created', 'removed'], 2]);
     },
   );
 });

@@ -1,9 +1,9 @@
 import { APPLICATION_CANCEL } from '../../core/database/sql-fragments.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
-/** The newest $1 operator actions. Locks nothing. */
+/** The newest $1 operator actions, without their `RetentionHold`. Locks nothing. */
 export function listOperationsSql(names: OutboxNames): string {
-  return `select id, at, action, reason, details, affected, actor as by from ${names.operation}
+  return `select id, at, action, reason, details - 'hold' as details, affected, actor as by from ${names.operation}
 where action <> ${APPLICATION_CANCEL} order by id desc limit $1`;
 }
 

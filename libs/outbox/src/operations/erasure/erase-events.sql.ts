@@ -121,15 +121,19 @@ select d.id::text, d.destination, d.endpoint, (d.status <> ${DONE})::text as is_
 from ${names.delivery} d join found f on f.id = d.id`;
 }
 
-/**
- * The `destination` of each undelivered row of `findDeliveriesSql`, and of each delivery that the events $1 still await because
- * they are scheduled or unread in the WAL. Locks no row.
- */
+/** The `destination` of each undelivered row of `findDeliveriesSql`, and each one of the scheduled events $1. Locks no row. */
 export function findWaitingSql(names: OutboxNames): string {
   return `select destination::text from (${findDeliveriesSql(names)}) queued where is_undelivered = 'true'
-union all select unnest(destinations) from ${names.scheduled} where id = any ($1::uuid[])
-union all select unnest(e.destinations) from ${names.event} e
-  where e.id = any ($1::uuid[]) and ${isUnread(names, 'e')} and not exists (select from ${names.delivery} d where d.event_id = e.id)`;
+union all select unnest(destinations) from ${names.scheduled} where id = any ($1::uuid[])`;
+}
+
+/** A row if the role may read the table $1. */
+export const MAY_READ_SQL = `select where has_table_privilege($1::text, 'select')`;
+
+/** Each `destination` of the events $1 that the WAL relay has yet to queue. Locks no row. */
+export function findUnreadSql(names: OutboxNames): string {
+  return `select unnest(e.destinations) as destination from ${names.event} e
+where e.id = any ($1::uuid[]) and ${isUnread(names, 'e')} and not exists (select from ${names.delivery} d where d.event_id = e.id)`;
 }
 
 /**
@@ -226,13 +230,13 @@ export const ERASE_OPERATIONS = namedParameters({
 /**
  * Removes the reason and the details of audit entries that name the aggregate, its events, deliveries or endpoints, or
  * that hold a WAL message of it. Reads all entries of operators, finds the application's cancellations by `…_op_agg`, and
- * locks those entries. Returns no rows.
+ * locks those entries. A `RetentionHold` stays, because it also protects other aggregates. Returns no rows.
  */
 export function eraseOperationsSql(names: OutboxNames): string {
   const p = ERASE_OPERATIONS.placeholders;
   const aggregate = `'"aggregatetype":' || to_json(${p.aggregateType}) || ',"aggregateid":' || to_json(${p.aggregateId})`;
   const hasType = `coalesce(details ->> 'aggregateType', ${p.aggregateType}) = ${p.aggregateType}`;
-  return `update ${names.operation} set reason = '${ERASED}', details = '{}'
+  return `update ${names.operation} set reason = '${ERASED}', details = jsonb_strip_nulls(jsonb_build_object('hold', details -> 'hold'))
 where ${CANCELED_AGGREGATE_ID} = ${p.aggregateId} and ${hasType} or action <> ${APPLICATION_CANCEL} and (
   details ->> 'aggregateId' = ${p.aggregateId} and ${hasType}
   or lower(details ->> 'eventId') = any (${p.eventIds})

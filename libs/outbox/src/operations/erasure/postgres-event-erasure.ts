@@ -49,7 +49,7 @@ export class PostgresEventErasure implements EventErasure {
     if (!request.dryRun) await requireUsingPolicy(manager, 'delete', searched);
 
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
-    this.onDropped?.((await query(queries.findWaitingSql, [ids, [], key])).map((row) => String(row.destination)));
+    this.onDropped?.(await this.findWaiting(query, ids, key));
     const scheduledSql = request.dryRun ? queries.findScheduledSql : queries.eraseScheduledSql;
     const scheduled = isEmitted ? (await query(scheduledSql, [ids])).length : 0;
     if (request.dryRun) {
@@ -84,6 +84,14 @@ export class PostgresEventErasure implements EventErasure {
       queries.RECORD_ERASURE.values({ ...entry, affected: erased.events + erased.scheduled }),
     );
     return erased;
+  }
+
+  private async findWaiting(query: Query, ids: readonly string[], key: string | null): Promise<string[]> {
+    const waiting = await query(queries.findWaitingSql, [ids, [], key]);
+    // A role that only previews needs no grant on the relay's table.
+    const mayReadRelay = (await query(() => queries.MAY_READ_SQL, [this.names.relay])).length > 0;
+    const unread = mayReadRelay ? await query(queries.findUnreadSql, [ids]) : [];
+    return [...waiting, ...unread].map((row) => String(row.destination));
   }
 }
 

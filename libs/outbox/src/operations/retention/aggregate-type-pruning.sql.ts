@@ -10,6 +10,19 @@ import { heldTypesSql } from './retention-hold.js';
 /** The events that one statement reads. */
 export const PAGE_SIZE = 10_000;
 
+/**
+ * Makes the statements below use their indexes on one core, whatever the statistics say, and sets `lock_timeout` to $1. If the
+ * process stalls, the server releases its locks after ten seconds.
+ */
+export const SETTINGS_SQL = `select set_config('lock_timeout', $1, true), set_config('idle_in_transaction_session_timeout', '10s', true),
+  set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true), set_config('jit', 'off', true),
+  set_config('max_parallel_workers_per_gather', '0', true)`;
+
+/** A statement that itself waited for partition maintenance would miss the events that were moved to a new partition. */
+export function lockLogSql(names: OutboxNames): string {
+  return `lock table ${names.event} in access share mode`;
+}
+
 export const READ_PAGE = namedParameters({
   periods: 'jsonb',
   startedAt: 'timestamptz',
@@ -23,7 +36,7 @@ function expiryOf({ periods, startedAt }: Record<'periods' | 'startedAt', string
 }
 
 /**
- * Reads the next older page of the log by primary key, and locks nothing. It needs the plan of `LogScanClient`.
+ * Reads the next older page of the log by primary key, and locks no row.
  *
  * One row: `last_id`, which is null after the last page, and the `places` beyond `afterPlace` of the events that have reached
  * their age. That includes their predecessors, because `created_at` is set under the lock of the aggregate's counter.
@@ -40,13 +53,6 @@ export function readPageSql(names: OutboxNames): string {
 select (select id from page where number = ${PAGE_SIZE}) as last_id,
   array(select place from page where place collate "C" > ${p.afterPlace}) as places`;
 }
-
-/**
- * Sets `lock_timeout` to $1, and makes `prunePlacesSql` use its indexes whatever the statistics say. If the process stalls, the
- * server releases its locks after ten seconds.
- */
-export const SETTINGS_SQL = `select set_config('lock_timeout', $1, true), set_config('idle_in_transaction_session_timeout', '10s', true),
-  set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)`;
 
 export const PRUNE_PLACES = namedParameters({
   periods: 'jsonb',

@@ -3,14 +3,23 @@ import { inLibraryTransaction } from '../../core/database/library-transaction.js
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { READ_CLOCK_SQL } from '../backfill/backfill.sql.js';
-import { LogScanClient } from '../backfill/log-scan-client.js';
 import { shareErasureLock } from '../erasure/postgres-event-erasure.js';
 import { queryRows } from '../query-rows.js';
-import { PRUNE_PLACES, prunePlacesSql, READ_PAGE, readPageSql, SETTINGS_SQL } from './aggregate-type-pruning.sql.js';
+import { outboxTables, requireUsingPolicy, requireVisibleRows } from '../recovery/table-recovery.js';
+import {
+  lockLogSql,
+  PRUNE_PLACES,
+  prunePlacesSql,
+  READ_PAGE,
+  readPageSql,
+  SETTINGS_SQL,
+} from './aggregate-type-pruning.sql.js';
 
 /** Bounds the memory. If more events of the listed types have reached their age, the log is read again for each such number. */
 export const PLACES_PER_SCAN = 100_000;
 
+/** Long enough for a batch of a replay or a backfill. Waiting for those delays no emit or delivery. */
+const REPLAY_WAIT = '5s';
 const HIGHEST_ID = 'ffffffff-ffff-ffff-ffff-ffffffffffff';
 
 export interface AggregateTypeRequest {
@@ -48,31 +57,29 @@ interface PrunedBatch extends RemovedEvents {
  * not see an event and miss its predecessor. Ages therefore count from the start of the run, which excludes the successors of
  * whatever commits meanwhile. And it reads the newest ids first, for a transaction that commits both.
  *
- * Runs of several processes may overlap, because each skips the rows that another has locked. None gives way, so no event has
- * to wait for a later run.
+ * Runs of several processes may overlap, because each skips the rows that another has locked.
  */
 export class AggregateTypePruning {
-  private readonly reader: SqlClient;
-
   constructor(
     private readonly dataSource: DataSource,
     private readonly names: OutboxNames,
-  ) {
-    this.reader = new LogScanClient(dataSource);
-  }
+  ) {}
 
-  /** @param signal stops after the current statement. */
+  /**
+   * @param signal stops after the current statement.
+   * @throws ConfigurationError if row-level security may hide events or their deliveries; the database's error.
+   */
   async removeExpired(request: AggregateTypeRequest, signal?: AbortSignal): Promise<RemovedEvents> {
     const removed = { events: 0, deliveries: 0 };
     if (request.shorterPeriods.size === 0) return removed;
-    const [clock] = (await this.reader.query(READ_CLOCK_SQL, [])).rows;
+    const startedAt = await this.start();
     const expiry = {
       periods: JSON.stringify(Object.fromEntries(request.shorterPeriods)),
-      startedAt: String(clock?.now),
+      startedAt,
     };
     let heldChain = '';
     for (let afterPlace: string | undefined = ''; afterPlace !== undefined; ) {
-      const places: string[] = await this.scan(expiry, afterPlace, signal);
+      const places: string[] = await this.scan(expiry, afterPlace, request.lockTimeoutMs, signal);
       for (let from = 0; from < places.length && !signal?.aborted; from += request.batchSize) {
         const values = PRUNE_PLACES.values({
           ...expiry,
@@ -89,16 +96,34 @@ export class AggregateTypePruning {
     return removed;
   }
 
+  /** @returns the database's time. */
+  private start(): Promise<string> {
+    return inLibraryTransaction(this.dataSource, async (client) => {
+      const manager = { query: async (text: string, values: unknown[]) => (await client.query(text, values)).rows };
+      const { event, delivery, archive } = this.names;
+      await requireVisibleRows(manager, outboxTables(this.names));
+      await requireUsingPolicy(manager, 'select', [event, delivery, archive]);
+      return String((await client.query(READ_CLOCK_SQL, [])).rows[0]?.now);
+    });
+  }
+
   /** The lowest places after the given one, in ascending order. None if the run is aborted. */
-  private async scan(expiry: Expiry, afterPlace: string, signal: AbortSignal | undefined): Promise<string[]> {
+  private async scan(
+    expiry: Expiry,
+    afterPlace: string,
+    lockTimeoutMs: number,
+    signal: AbortSignal | undefined,
+  ): Promise<string[]> {
     let places: string[] = [];
     for (let beforeId: string | undefined = HIGHEST_ID; beforeId !== undefined; ) {
       if (signal?.aborted) return [];
       const values = READ_PAGE.values({ ...expiry, beforeId, afterPlace });
-      const [page]: readonly Page[] = await queryRows<Page>(this.reader, readPageSql(this.names), values);
-      places.push(...(page?.places ?? []));
+      const page: Page = await inLibraryTransaction(this.dataSource, (client) =>
+        this.queryLog<Page>(client, readPageSql(this.names), values, lockTimeoutMs),
+      );
+      places.push(...page.places);
       if (places.length >= 2 * PLACES_PER_SCAN) places = lowestOf(places);
-      beforeId = page?.lastId;
+      beforeId = page.lastId;
     }
     return lowestOf(places);
   }
@@ -106,11 +131,22 @@ export class AggregateTypePruning {
   /** Like an erasure, it waits for the current batch of a replay or a backfill, whichever release runs that. */
   private deleteBatch(values: readonly unknown[], lockTimeoutMs: number): Promise<PrunedBatch> {
     return inLibraryTransaction(this.dataSource, async (client) => {
+      await client.query(SETTINGS_SQL, [REPLAY_WAIT]);
       await shareErasureLock(client, this.names);
-      await client.query(SETTINGS_SQL, [`${lockTimeoutMs}ms`]);
-      const [batch] = await queryRows<PrunedBatch>(client, prunePlacesSql(this.names), values);
-      return batch as PrunedBatch; // the statement always returns this row
+      return this.queryLog<PrunedBatch>(client, prunePlacesSql(this.names), values, lockTimeoutMs);
     });
+  }
+
+  private async queryLog<Row>(
+    client: SqlClient,
+    sql: string,
+    values: readonly unknown[],
+    lockTimeoutMs: number,
+  ): Promise<Row> {
+    await client.query(SETTINGS_SQL, [`${lockTimeoutMs}ms`]);
+    await client.query(lockLogSql(this.names), []);
+    const [row] = await queryRows<Row>(client, sql, values);
+    return row as Row; // both statements always return one row
   }
 }
 

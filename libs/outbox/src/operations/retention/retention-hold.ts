@@ -1,4 +1,5 @@
 import type { SqlClient } from '../../core/database/sql.js';
+import { isInaccessible } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { monotonicMs } from '../../core/support/timing.js';
 
@@ -45,11 +46,18 @@ export class RetentionHold {
     const isDue = heldBefore > 0 && monotonicMs() - this.renewedAtMs >= RENEWAL_MS;
     if (this.types.size === heldBefore && !isDue) return;
     this.renewedAtMs = monotonicMs();
-    await this.client.query(holdSql(this.names), [this.operation, [...this.types]]);
+    await this.write(holdSql(this.names), [this.operation, [...this.types]]);
   }
 
   /** Call it when everything is queued. */
   async release(): Promise<void> {
-    if (this.types.size > 0) await this.client.query(releaseSql(this.names), [this.operation]);
+    if (this.types.size > 0) await this.write(releaseSql(this.names), [this.operation]);
+  }
+
+  /** A role that may update only the count of an audit entry can still replay and backfill, without a hold. */
+  private async write(sql: string, values: readonly unknown[]): Promise<void> {
+    await this.client.query(sql, values).catch((error: unknown) => {
+      if (!isInaccessible(error)) throw error;
+    });
   }
 }

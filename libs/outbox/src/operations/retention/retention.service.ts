@@ -92,11 +92,12 @@ export class RetentionService {
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const run = new RetentionRun(this.client, this.names, this.turns, requestOf(options.olderThanMs, options), signal);
-    await run.removeAggregateTypes(this.aggregateTypes);
-    if (!run.hasGeneralPeriod) return run.pruned;
-    await run.removeDeliveries();
-    await run.removeEvents({ includeDays: true });
-    await run.removeRecordsOfEvents();
+    await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
+      if (!run.hasGeneralPeriod) return;
+      await run.removeDeliveries();
+      await run.removeEvents({ includeDays: true });
+      await run.removeRecordsOfEvents();
+    });
     return run.pruned;
   }
 
@@ -108,14 +109,16 @@ export class RetentionService {
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const run = new RetentionRun(this.client, this.names, this.turns, requestOf(policy.deliveredForMs, policy), signal);
-    await run.removeAggregateTypes(this.aggregateTypes);
-    // Completed deliveries go first, because they prevent the partition of their events from being dropped.
-    if (run.hasGeneralPeriod) await run.removeDeliveries();
-    const partitions = await this.partitions.maintain(policy, signal);
-    if (run.hasGeneralPeriod) {
-      await run.removeEvents({ includeDays: false });
-      await run.removeRecordsOfEvents();
-    }
+    const partitions = await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
+      // Completed deliveries go first, because they prevent the partition of their events from being dropped.
+      if (run.hasGeneralPeriod) await run.removeDeliveries();
+      const maintained = await this.partitions.maintain(policy, signal);
+      if (run.hasGeneralPeriod) {
+        await run.removeEvents({ includeDays: false });
+        await run.removeRecordsOfEvents();
+      }
+      return maintained;
+    });
     return { ...run.pruned, yielded: run.pruned.yielded || partitions.yielded, partitions };
   }
 }
@@ -146,10 +149,14 @@ class RetentionRun {
     return this.request.olderThanMs !== Infinity;
   }
 
-  async removeAggregateTypes(pruning: AggregateTypePruning): Promise<void> {
-    const { events, deliveries } = await pruning.removeExpired(this.request, this.signal);
-    this.pruned.events += events;
-    this.pruned.deliveries += deliveries;
+  /** Deletes the events of the aggregate types, and then runs `rest`. A failure of one does not prevent the other. */
+  async removeAggregateTypesAnd<T>(pruning: AggregateTypePruning, rest: () => Promise<T>): Promise<T> {
+    const [removed] = await Promise.allSettled([pruning.removeExpired(this.request, this.signal)]);
+    const result = await rest();
+    if (removed.status === 'rejected') throw removed.reason;
+    this.pruned.events += removed.value.events;
+    this.pruned.deliveries += removed.value.deliveries;
+    return result;
   }
 
   async removeDeliveries(): Promise<void> {
