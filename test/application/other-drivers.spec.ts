@@ -2,6 +2,7 @@ import { type DynamicModule, Logger } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import {
   ConfigurationError,
+  EventNotStoredError,
   InboxModule,
   InboxService,
   OutboxModule,
@@ -65,12 +66,12 @@ describe.each([
   }
   const idle = (): DynamicModule => outbox({ migrate: 'off', dispatcher: { enabled: false } });
 
-  it.each(['verify', 'auto', 'off'] as const)('startup names the driver (migrate: %s)', async (migrate) => {
-    await expectRefusal(start(dataSource, outbox({ migrate })));
-  });
-
   it('the startup of an inbox names the driver', async () => {
     await expectRefusal(start(dataSource, InboxModule.forRoot({})));
+  });
+
+  it.each(['verify', 'auto', 'off'] as const)('startup names the driver (migrate: %s)', async (migrate) => {
+    await expectRefusal(start(dataSource, outbox({ migrate })));
   });
 
   it('an application that neither checks the tables nor dispatches starts, and its own statements work', async () => {
@@ -100,6 +101,11 @@ describe.each([
       await expectRefusal(dataSource.runMigrations());
     });
   } else {
+    it('a call that emits nothing works', async () => {
+      const service = (await start(dataSource, idle())).get(OutboxService);
+      expect(await service.transaction((manager) => manager.query('select 1 as one'))).toEqual([{ one: 1 }]);
+    });
+
     it('the migrations run', async () => {
       expect(await dataSource.runMigrations()).toHaveLength(outboxAndInboxMigrations().length);
     });
@@ -125,4 +131,66 @@ it.each([
   await sell(app);
   await drain(app);
   expect(app.get(Mail).seen).toEqual(['lamp']);
+});
+
+describe('a pool that delegates to one of node-postgres', () => {
+  class DelegatingPool {
+    constructor(options: pg.PoolConfig) {
+      const pool = new pg.Pool(options);
+      Object.assign(this, { connect: pool.connect.bind(pool), end: pool.end.bind(pool), on: pool.on.bind(pool) });
+    }
+  }
+
+  async function connect(): Promise<DataSource> {
+    const { url } = await harness.emptyDatabase();
+    const options = { url, driver: { ...pg, Pool: DelegatingPool }, migrations: outboxAndInboxMigrations() };
+    const dataSource = await new DataSource({ type: 'postgres', ...options }).initialize();
+    onTestFinished(() => dataSource.destroy());
+    return dataSource;
+  }
+
+  async function migrated(): Promise<DataSource> {
+    const dataSource = await connect();
+    await dataSource.runMigrations();
+    return dataSource;
+  }
+  const idle = (): DynamicModule => outbox({ migrate: 'off', dispatcher: { enabled: false } });
+
+  it('stores events', async () => {
+    const dataSource = await migrated();
+    await sell(await start(dataSource, idle()));
+    expect(await emittedEvents(dataSource)).toHaveLength(1);
+  });
+
+  it('deduplicates events', async () => {
+    const inbox = (await start(await migrated(), InboxModule.forRoot({ migrate: 'off' }))).get(InboxService);
+    const process = () => inbox.process({ consumer: 'c', event: { id: 'a', type: 't', payload: {} } }, async () => 1);
+    expect([await process(), await process()]).toMatchObject([{ outcome: 'processed' }, { outcome: 'duplicate' }]);
+  });
+
+  it.each([
+    ['a deadlock', "raise exception using errcode = '40P01'"],
+    ['a lost connection', 'perform pg_terminate_backend(pg_backend_pid()), pg_sleep(20)'],
+  ])('reports %s as retryable', async (_, failure) => {
+    const dataSource = await migrated();
+    await dataSource.query(`create function fail() returns trigger language plpgsql as $$ begin ${failure}; end $$;
+      create trigger fail before insert on outbox_event for each row execute function fail()`);
+    const service = (await start(dataSource, idle())).get(OutboxService);
+    const event = Object.assign(new ItemSold(), { sku: 'lamp' });
+    const emitted = dataSource.transaction((manager) => service.emit(manager, event));
+    await expect(emitted).rejects.toThrow(EventNotStoredError);
+    await expect(emitted).rejects.toMatchObject({ retryable: true });
+  });
+
+  it("keeps the server's error in a migration", async () => {
+    const dataSource = await connect();
+    vi.spyOn(dataSource.logger, 'logMigration').mockImplementation(() => undefined);
+    await dataSource.query('create view outbox_event as select 1 as one');
+    await expect(dataSource.runMigrations()).rejects.toMatchObject({ name: 'QueryFailedError' });
+  });
+
+  it('is told what the dispatcher needs', async () => {
+    const started = start(await migrated(), outbox({ migrate: 'off' }));
+    await expect(started).rejects.toThrow(/DelegatingPool.*subclass of pg\.Pool/);
+  });
 });

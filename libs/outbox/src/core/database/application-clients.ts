@@ -1,7 +1,7 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
 import { destroyedError, onDestroy } from '../support/on-destroy.js';
-import { withSchemaError } from '../support/unready-tables.js';
 import type { ReserveUse } from '../transaction/connection/borrowers.js';
+import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { clientBeside, clientOf, poolOf } from '../transaction/connection/pg-client.js';
 import { withConnection } from '../transaction/owned-transaction.js';
 import { rowsOf, type SqlClient, type SqlRow } from './sql.js';
@@ -18,7 +18,7 @@ export class DataSourceClient implements SqlClient {
   async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
     const raw: unknown = await withConnection(
       this.dataSource,
-      (runner) => withSchemaError(this.dataSource, this.dataSource.query(text, [...values], runner)),
+      (runner) => withExplanation(this.dataSource, this.dataSource.query(text, [...values], runner)),
       this.lockLimitMs,
       this.reserveUse,
     );

@@ -2,7 +2,7 @@ import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
 import { destroyedError, onDestroy } from '../support/on-destroy.js';
 import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
-import { hasOtherDriver, otherDriverError } from '../transaction/connection/other-drivers.js';
+import { otherDriverError } from '../transaction/connection/other-drivers.js';
 import { poolOf } from '../transaction/connection/pg-client.js';
 import { detectPooler, type PostgresConnection } from './detect-pooler.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
@@ -194,7 +194,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
         'the DataSource of the outbox is not initialized or not PostgreSQL. Give it an initialized PostgreSQL DataSource.',
       );
     }
-    if (hasOtherDriver(dataSource)) throw otherDriverError(dataSource);
+    if (master.options === undefined) throw otherDriverError(master);
     this.isNative = isNativeClient(master.Client);
     const source = master.options;
     const Pool = master.constructor as new (options: PgPoolOptions) => PgPool;

@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
-import { withSchemaError } from '../support/unready-tables.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
 import { withDefaultTypes } from '../transaction/connection/default-types.js';
+import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { runOwnTransaction } from '../transaction/owned-transaction.js';
 import { rowsOf, type SqlClient } from './sql.js';
 
@@ -23,5 +23,5 @@ export function inLibraryTransaction<T>(dataSource: DataSource, work: (client: S
       { reserveUse: 'in-transaction' },
     ),
   );
-  return withSchemaError(dataSource, transaction);
+  return withExplanation(dataSource, transaction);
 }

@@ -13,10 +13,10 @@ import {
 import type { Signal } from '../support/background.js';
 import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
 import { UnknownOptions } from '../support/options.js';
-import { withSchemaError } from '../support/unready-tables.js';
 import { carriesTrace, isTracing } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
+import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
@@ -134,7 +134,7 @@ export class OutboxService {
     managers: readonly EntityManager[] = [],
   ): Promise<ErasedEvents> {
     const erase = (manager: EntityManager): Promise<ErasedEvents> =>
-      withSchemaError(dataSourceOf(manager), this.erasure.erase(manager, request, origin), 'outbox');
+      withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin), 'outbox');
     return this.context.run(erase, {
       managers,
       joinsPlainTransaction: true,

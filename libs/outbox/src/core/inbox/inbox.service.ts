@@ -15,12 +15,13 @@ import {
   NoActiveTransactionError,
   NonRetryableError,
   OutboxError,
+  SchemaVersionError,
 } from '../support/errors.js';
 import { monotonicMs, waitFor } from '../support/timing.js';
-import { schemaErrorFor, withSchemaError } from '../support/unready-tables.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';
 import { interruptStatement } from '../transaction/connection/connection-watchdog.js';
+import { explainFailure, withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
@@ -122,7 +123,7 @@ export class InboxService {
       );
     }
     const erase = (manager: EntityManager): Promise<InboxErasureResult> =>
-      withSchemaError(dataSourceOf(manager), this.eraseFromInbox(manager, request), 'inbox');
+      withExplanation(dataSourceOf(manager), this.eraseFromInbox(manager, request), 'inbox');
     return this.context.run(erase, {
       managers,
       joinsPlainTransaction: true,
@@ -257,8 +258,9 @@ export class InboxService {
   /** Treats a canceled or denied inbox insert as unavailability. Unlike in a handler, the event cannot be the cause. */
   private recording<T>(manager: EntityManager, message: InboxMessage, record: Promise<T>): Promise<T> {
     return record.catch((error: unknown) => {
-      const schemaError = schemaErrorFor(dataSourceOf(manager), error, 'inbox');
-      if (schemaError !== undefined) throw this.unavailable(message, schemaError);
+      const explained = explainFailure(dataSourceOf(manager), error, 'inbox');
+      if (explained instanceof SchemaVersionError) throw this.unavailable(message, explained);
+      if (explained !== undefined) throw explained;
       throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;
     });
   }

@@ -5,6 +5,7 @@ import type { MigrateMode } from '../config/module-options.js';
 import { ConfigurationError } from '../support/errors.js';
 import { setDistance } from '../support/shutdown.js';
 import { reportUnreadyTables } from '../support/unready-tables.js';
+import { driverErrorFor } from '../transaction/connection/other-drivers.js';
 import type { SchemaComponent } from './component.js';
 import { findOutdatedVersion, migrate } from './migrate.js';
 import { type OutdatedTables, outdatedTablesError } from './outdated-tables.js';
@@ -59,7 +60,10 @@ export class SchemaStartup {
       const version = await this.check(tables);
       if (version !== undefined) outdated.push({ ...tables, version });
     }
-    if (outdated[0] !== undefined) throw outdatedTablesError(outdated[0], outdated);
+    if (outdated[0] !== undefined) {
+      const error = outdatedTablesError(outdated[0], outdated);
+      throw driverErrorFor(outdated[0].dataSource, error) ?? error;
+    }
     for (const tables of postponed) await tables.proceed();
   }
 
@@ -75,7 +79,9 @@ export class SchemaStartup {
   }
 
   private async check(tables: ExpectedTables): Promise<number | undefined> {
-    const version = await findOutdatedVersion(tables.dataSource, tables.component, tables.mode);
+    const version = await findOutdatedVersion(tables.dataSource, tables.component, tables.mode).catch(
+      (error: unknown) => Promise.reject(driverErrorFor(tables.dataSource, error) ?? error),
+    );
     if (version === undefined) this.unready.delete(tables.component);
     else this.unready.set(tables.component, { ...tables, version });
     this.report(tables.dataSource);

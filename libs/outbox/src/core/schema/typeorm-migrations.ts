@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { hasOtherDriver, otherDriverError } from '../transaction/connection/other-drivers.js';
+import { driverErrorFor } from '../transaction/connection/other-drivers.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import { hasDefaultNames, type SchemaComponent, type SchemaStep } from './component.js';
 import { applyStep, revertStep } from './migrate.js';
@@ -30,9 +30,7 @@ function migrationClass(component: SchemaComponent, step: SchemaStep): Migration
     readonly name = name;
     up(runner: QueryRunner): Promise<void> {
       return applyStep(runner, component, step).catch((error: unknown) => {
-        // Only a failure is explained, because PGlite can run the migrations.
-        const dataSource = dataSourceOf(runner.manager ?? {});
-        throw dataSource !== undefined && hasOtherDriver(dataSource) ? otherDriverError(dataSource, error) : error;
+        throw driverErrorFor(dataSourceOf(runner.manager ?? {}), error) ?? error;
       });
     }
     down(runner: QueryRunner): Promise<void> {

@@ -33,12 +33,3 @@ export function schemaErrorFor(
   const unready = reported.get(dataSource.options) ?? [];
   return unready.find((tables) => (name === undefined ? tables.isOutdated : tables.name === name))?.toError(error);
 }
-
-/** Replaces the error of the library's statements with that of `schemaErrorFor()`, if there is one. */
-export function withSchemaError<T>(
-  dataSource: DataSource | undefined,
-  statements: Promise<T>,
-  name?: UnreadyTables['name'],
-): Promise<T> {
-  return statements.catch((error: unknown) => Promise.reject(schemaErrorFor(dataSource, error, name) ?? error));
-}

@@ -8,9 +8,8 @@ import {
   TransactionEndedError,
   TransactionNotCommittedError,
 } from '../support/errors.js';
-import { schemaErrorFor } from '../support/unready-tables.js';
 import { hasLostConnection } from './connection/connection-state.js';
-import { hasOtherDriver, otherDriverError } from './connection/other-drivers.js';
+import { explainFailure } from './connection/explain-failure.js';
 import { dataSourceOf, hasState, IN_FAILED_TRANSACTION } from './connection/pg-client.js';
 import { asRefusal } from './scope/unhandled-rejections.js';
 
@@ -129,10 +128,8 @@ const UNDEFINED_TABLE = '42P01';
 /** The error for a failed statement that was to store events. */
 export function asNotStored(error: unknown, runner: QueryRunner, what = 'the events'): OutboxError {
   if (error instanceof OutboxError) return error;
-  const dataSource = dataSourceOf(runner.manager ?? {});
-  if (dataSource !== undefined && hasOtherDriver(dataSource)) return otherDriverError(dataSource, error);
-  const schemaError = schemaErrorFor(dataSource, error, 'outbox');
-  if (schemaError !== undefined) return schemaError;
+  const explained = explainFailure(dataSourceOf(runner.manager ?? {}), error, 'outbox');
+  if (explained !== undefined) return explained;
   if (hasState(error, IN_FAILED_TRANSACTION)) return swallowedError(error);
   // Check the error too, because the server's FATAL message arrives before the connection closes.
   if (hasLostConnection(runner) || hasState(error, ADMIN_SHUTDOWN) || Object(error).severity === 'FATAL') {

@@ -6,7 +6,7 @@ import { borrowerOf, type ReserveUse } from './borrowers.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { startWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
-import { hasOtherDriver, otherDriverError } from './other-drivers.js';
+import { driverErrorFor } from './other-drivers.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgPool, poolOf } from './pg-client.js';
 import { waitForPool } from './pool-progress.js';
 import { Reserve } from './reserve-pool.js';
@@ -25,11 +25,10 @@ interface CheckOutOptions {
  * Returns a connected runner, which the caller releases. A connection that was returned to the pool inside a transaction
  * is closed and replaced; otherwise the next COMMIT would include the abandoned work.
  *
- * @throws ConfigurationError for a driver that is not supported.
+ * @throws ConfigurationError if it fails because of a driver that is not supported.
  * @throws DatabaseUnreachableError when the pool or the server does not respond in time.
  */
 export async function checkOut(dataSource: DataSource, options: CheckOutOptions = {}): Promise<QueryRunner> {
-  if (hasOtherDriver(dataSource)) throw otherDriverError(dataSource);
   const pool = poolOf(dataSource);
   for (let retries = pool?.totalCount ?? 0; ; retries -= 1) {
     const runner = pool === undefined ? dataSource.createQueryRunner() : await connect(dataSource, pool, options);
@@ -41,7 +40,9 @@ export async function checkOut(dataSource: DataSource, options: CheckOutOptions 
     } catch (error) {
       await runner.release();
       const cause = libraryErrorBehind(error);
-      if (!hasLostConnection(runner) || cause instanceof DatabaseUnreachableError || retries === 0) throw cause;
+      if (!hasLostConnection(runner) || cause instanceof DatabaseUnreachableError || retries === 0) {
+        throw driverErrorFor(dataSource, cause) ?? cause;
+      }
     } finally {
       watchdog?.stop();
     }

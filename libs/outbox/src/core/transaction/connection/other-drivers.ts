@@ -6,19 +6,24 @@ import { poolOf } from './pg-client.js';
 const IN_MEMORY: Readonly<Record<string, string>> = { PGlitePool: 'typeorm-pglite', MemPg: 'pg-mem' };
 
 /**
- * True if the pool only imitates that of node-postgres. The library creates its own connections from the pool's options,
- * which every wrapper and fork of node-postgres has.
+ * The error that names the driver, if that explains why a statement of the library has failed. Nothing is refused in
+ * advance, because a pool without `options` may delegate to one of node-postgres. Its server's errors stay as they are.
  */
-export function hasOtherDriver(dataSource: DataSource): boolean {
-  const pool = poolOf(dataSource);
-  return pool !== undefined && pool.options === undefined;
+export function driverErrorFor(dataSource: DataSource | undefined, error: unknown): ConfigurationError | undefined {
+  const pool = dataSource && poolOf(dataSource);
+  if (pool === undefined || pool.options !== undefined || error instanceof ConfigurationError) return undefined;
+  const isTypeError = (Object(error).driverError ?? error)?.name === 'TypeError';
+  return isTypeError || pool.constructor?.name in IN_MEMORY ? otherDriverError(pool, error) : undefined;
 }
 
-export function otherDriverError(dataSource: DataSource, cause?: unknown): ConfigurationError {
-  const poolClass = String(poolOf(dataSource)?.constructor?.name);
-  const driver = IN_MEMORY[poolClass] ?? `a driver with the pool ${poolClass}`;
+/** @param pool lacks the `options` from which the library creates its own connections. */
+export function otherDriverError(pool: object, cause?: unknown): ConfigurationError {
+  const poolClass = String(pool.constructor?.name);
+  const driver = IN_MEMORY[poolClass];
   return new ConfigurationError(
-    `the DataSource uses ${driver}, which the outbox and the inbox do not support: they need several connections of the pg driver. Run these tests on a PostgreSQL server, or import OutboxTestingModule from nestjs-transactional-outbox/testing in place of OutboxModule and InboxModule, and leave out their migrations.`,
+    driver === undefined
+      ? `the pool of the DataSource, ${poolClass}, lacks members of pg.Pool that this operation needs, such as "options". Make it a subclass of pg.Pool, or use the pg driver.`
+      : `the DataSource uses ${driver}, which the outbox and the inbox do not support: they need several connections of the pg driver. Run these tests on a PostgreSQL server, or import OutboxTestingModule from nestjs-transactional-outbox/testing in place of OutboxModule and InboxModule, and leave out their migrations.`,
     cause,
   );
 }

@@ -42,9 +42,9 @@ const reserves = new WeakMap<PgPool, Reserve>();
 const reserveClients = new WeakSet<PgClient>();
 const racingPools = new WeakSet<PgPool>();
 
-/** True if a request would have to wait until a connection is released. */
+/** True if a request would have to wait until a connection is released. False for a pool that has no options. */
 export function isExhausted(pool: PgPool): boolean {
-  return pool.totalCount - pool.idleCount + pool.waitingCount >= Number(pool.options.max);
+  return pool.totalCount - pool.idleCount + pool.waitingCount >= Number(pool.options?.max);
 }
 
 /** True for a result of `Reserve.poolFor()`. */

@@ -9,7 +9,6 @@ import { noteStatement } from '../watch/watched-calls.js';
 import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
-import { hasOtherDriver } from './other-drivers.js';
 import { clientOf, dataSourceOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
 import type { Connection } from './pool-connector.js';
 import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
@@ -40,7 +39,7 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
       const pool = ambient.getStore() && poolOf(dataSource);
       // A copy of the driver may have a pool of its own, and checkOut() may have asked the reserve already.
       const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool && !isRacing(pool);
-      return isOfPool && !hasOtherDriver(dataSource) ? requestConnection(dataSource, pool, driver, request) : request();
+      return isOfPool ? requestConnection(dataSource, pool, driver, request) : request();
     }),
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
