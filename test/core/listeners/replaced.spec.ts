@@ -18,6 +18,7 @@ import {
   type ReceivedEvent,
   receivedEventOf,
 } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain, emittedEvents, OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -178,6 +179,51 @@ describe('a listener that is provided with useClass under another token', () => 
     const providers = [provider, { provide: Mailer, useValue: { onSold } }];
     const started = start((builder) => builder, {}, providers);
     await expect(started).rejects.toThrow('no route names');
+  });
+
+  describe.each([
+    ['lacks', {}],
+    ['has', { onSold: () => undefined }],
+  ])('and whose replacement %s the method', (_, mock) => {
+    it('leaves its name to a destination with another transport', async () => {
+      const destinations = { mail: { transport: new MemoryTransport() } };
+      const options = { destinations, routes: [{ events: [ItemSold], to: ['mail'] }] };
+      expect(await start(withValue(mock), options, [provider])).toMatchObject({ left: [], destinations: ['mail'] });
+    });
+
+    @Injectable()
+    class Sms {
+      @OnOutboxEvent('mail', ItemSold)
+      onSold(): void {
+        expect.unreachable();
+      }
+    }
+
+    @Injectable()
+    class Notes {
+      @OnOutboxEvent('mail', OrderNoted, { transaction: false })
+      onSold(): void {
+        expect.unreachable();
+      }
+    }
+
+    it.each([
+      ['the same event', Sms],
+      ['other options', Notes],
+    ])('starts if another replaced listener has its name and %s', async (_conflict, useClass) => {
+      const override: Override = (builder) => withValue(mock)(builder).overrideProvider('other').useValue(mock);
+      expect(await start(override, {}, [provider, { provide: 'other', useClass }])).toMatchObject({ left: [] });
+    });
+
+    it('gets no events from a request-scoped factory', async () => {
+      const override: Override = (builder) =>
+        builder.overrideProvider(Mailer).useFactory({ factory: () => mock, inject: [REQUEST] });
+      expect(await start(override, {}, [provider])).toMatchObject({
+        left: [],
+        destinations: [],
+        warnings: [expect.stringMatching(/Mail\.onSold.*no events/)],
+      });
+    });
   });
 
   it('is called by TestListeners', async () => {

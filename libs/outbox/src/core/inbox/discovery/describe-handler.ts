@@ -141,7 +141,7 @@ export function groupForms(listeners: readonly FormedListener[]): ReadonlyMap<st
   return groups;
 }
 
-function conflictOf(one: ListenerForm, other: ListenerForm): string | undefined {
+export function conflictOf(one: ListenerForm, other: ListenerForm): string | undefined {
   if (one.batch !== undefined || other.batch !== undefined) return 'a batch listener must be its only method';
   if (one.transaction !== other.transaction) return 'they differ in "transaction"';
   const [name] =

@@ -16,7 +16,7 @@ import {
 } from './describe-handler.js';
 import { discoverMethods, type HandlerMethod } from './handler-method.js';
 import type { ProviderWrapper } from './overridden-class.js';
-import { findReplacedListeners, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
+import { findReplacedListeners, isImplemented, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
 
 export interface RegisteredHandler {
   readonly method: HandlerMethod;
@@ -75,6 +75,7 @@ export class InboxHandlers {
     refuseUnsafeMethods(this.methods.filter((method) => !replaced.some((one) => isReplacementOf(one, method))));
     // A process that replaces a listener need not have its inbox.
     const callable = replaced
+      .filter((one) => !one.isOptional || isImplemented(one))
       .map(({ method }) => method)
       .filter((method) => tokens.includes(wantedInbox(consumerOf(method)?.dataSource, tokens)));
     for (const { method } of callable) addInboxInterceptor(method);
