@@ -40,6 +40,11 @@ const typeOrm = (options: object = {}) =>
   TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0, ...options });
 const outbox = (options: OutboxRootOptions = {}) =>
   OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false }, ...options });
+const webhooks = () =>
+  WebhooksModule.forRoot({
+    keys: [Buffer.alloc(32, 1).toString('base64')],
+    events: [webhook('sale.made', ItemSold, ({ sku }) => ({ tenant: sku, data: { sku } }))],
+  });
 const start = (...imports: DynamicModule[]) => harness.start({ imports, providers: [Mail] });
 
 async function mailsOf(app: Awaited<ReturnType<typeof start>>): Promise<string[]> {
@@ -127,11 +132,7 @@ describe('a provider that runs the migrations in onModuleInit', () => {
     });
 
     it('lets InboxModule and WebhooksModule start', async () => {
-      const webhooks = WebhooksModule.forRoot({
-        keys: [Buffer.alloc(32, 1).toString('base64')],
-        events: [webhook('sale.made', ItemSold, ({ sku }) => ({ tenant: sku, data: { sku } }))],
-      });
-      const imports = [typeOrm({ migrations, manualInitialization }), outbox(), InboxModule.forRoot({}), webhooks];
+      const imports = [typeOrm({ migrations, manualInitialization }), outbox(), InboxModule.forRoot({}), webhooks()];
       const app = await harness.start({ imports, providers: [Mail, Migrator] });
       expect(await mailsOf(app)).toEqual(['lamp']);
       expect(await app.get(WebhookEndpoints).of('lamp').list()).toEqual([]);
@@ -212,6 +213,27 @@ describe('a provider that uses the tables in onModuleInit', () => {
     }
   });
 
+  it('gets that error from an inbox whose check has not run yet', async () => {
+    const erase = inInit(InboxService, (inbox) => inbox.erase(erasure));
+    const early = { module: class Early {}, global: true, providers: [erase] };
+    const error = await failureOf([early, typeOrm(), InboxModule.forRoot({})]);
+    expect(error).toBeInstanceOf(SchemaVersionError);
+    expect(error.message).toMatch(/inbox tables .* are missing or outdated\..*inboxMigrations/);
+  });
+
+  it("is told to wait if its hook runs before the migration of migrate: 'auto'", async () => {
+    const early = { module: class Early {}, global: true, providers: [emit] };
+    const error = await failureOf([early, typeOrm(), outbox({ migrate: 'auto' })]);
+    expect(error).toBeInstanceOf(SchemaVersionError);
+    expect(error.message).toMatch(/outbox tables .* OutboxModule has not migrated them yet.*onApplicationBootstrap/);
+  });
+
+  it('gets the advice for a missing table of webhooks', async () => {
+    const list = inInit(WebhookEndpoints, (endpoints) => endpoints.of('acme').list());
+    const error = await failureOf([typeOrm(), outbox({ migrate: 'auto' }), webhooks()], list);
+    expect(error).toMatchObject({ name: 'ConfigurationError', message: expect.stringContaining('webhookMigrations') });
+  });
+
   it("keeps the error of the application's own statement", async () => {
     const read = inInit(OutboxService, (service) => service.transaction((manager) => manager.query('table absent')));
     expect(await failureOf([typeOrm(), outbox()], read)).toMatchObject({ name: 'QueryFailedError' });
@@ -261,6 +283,25 @@ describe('a DataSource that outlives a failed start', () => {
       expect(await mailsOf(await start(shared, outbox()))).toEqual(['lamp']);
     },
   );
+
+  it("does not blame the failed start for the errors of another schema's application", async () => {
+    const dataSource = await harness.dataSource(database);
+    const running = await start(sharing(dataSource), outbox({ migrate: 'auto' }));
+    const other = OutboxModule.forRoot({ listeners: true, schema: 'b', isGlobal: false });
+    await expect(start(sharing(dataSource), other)).rejects.toThrow('"b"');
+    await dataSource.query('drop table outbox_event, outbox_delivery cascade');
+    await expect(sell(running)).rejects.toThrow(EventNotStoredError);
+    await expect(running.get(DeadLetterService).list()).rejects.toMatchObject({ name: 'QueryFailedError' });
+  });
+
+  it("does not blame the failed start for a table that the application's trigger misses", async () => {
+    const dataSource = await harness.dataSource(database);
+    const running = await start(sharing(dataSource), outbox({ migrate: 'auto' }));
+    await expect(start(sharing(dataSource), outbox())).rejects.toThrow('registered twice');
+    await dataSource.query(`create function audit() returns trigger language plpgsql as $$ begin delete from absent; end $$;
+      create trigger audit before insert on outbox_event for each row execute function audit()`);
+    await expect(sell(running)).rejects.toThrow(EventNotStoredError);
+  });
 
   it('serves the next start if the dispatcher could not start', async () => {
     const shared = sharing(await harness.dataSource(database));

@@ -46,7 +46,7 @@ import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
 import { warnAboutIdleListeners } from './core/listeners/listener-explorer.js';
 import { InheritedOptions } from './core/listeners/listener-inbox-options.js';
 import type { OutdatedTables } from './core/schema/outdated-tables.js';
-import { OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
+import { type ExpectedTables, OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
 import { systemRandom } from './core/support/timing.js';
 import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
@@ -294,6 +294,7 @@ class InboxStarter implements OnModuleInit {
     private readonly startup: SchemaStartup,
   ) {
     this.rawBodies = new RawBodyWatch(internals.host);
+    startup.expect(tablesOf(internals, 'InboxModule'));
   }
 
   /**
@@ -329,17 +330,29 @@ class InboxStarter implements OnModuleInit {
   }
 }
 
+function tablesOf(
+  { options, inherited, dataSource, database }: Internals,
+  moduleName: OutdatedTables['moduleName'],
+): ExpectedTables {
+  return {
+    dataSource,
+    component: database.component,
+    get mode() {
+      return inherited.migrate ?? options.migrate;
+    },
+    moduleName,
+  };
+}
+
 /** Verifies or migrates the inbox's tables, and runs their startup checks. */
 export function prepareTables(
-  { options, inherited, dataSource, database }: Internals,
+  internals: Internals,
   startup: SchemaStartup,
   moduleName: OutdatedTables['moduleName'],
 ): Promise<void> {
+  const { options, dataSource, database } = internals;
   return startup.prepare({
-    dataSource,
-    component: database.component,
-    mode: inherited.migrate ?? options.migrate,
-    moduleName,
+    ...tablesOf(internals, moduleName),
     async proceed() {
       if (database.recovery !== undefined) await repairAtStart(database.recovery);
       await checkInboxAtStart(examinedAt(dataSource, undefined, examinedInbox(database, options)));

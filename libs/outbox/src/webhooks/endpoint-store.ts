@@ -98,7 +98,7 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
 
   /** Oldest first. */
   async ofTenants(tenants: readonly string[]): Promise<Subscriber[]> {
-    const rows: { readonly json: string }[] = await this.dataSource.query(
+    const rows: { readonly json: string }[] = await this.query(
       `select json_strip_nulls(json_build_object('id', id, 'tenant', tenant, 'types', types,
         'receivesFrom', to_jsonb(e) -> 'receives_from', 'now', clock_timestamp()))::text as json
       from ${this.table} e where tenant = any ($1::text[]) order by created_at, id`,
@@ -121,10 +121,11 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
 
   /** Other transactions that count the tenant's endpoints wait until this one ends. */
   async lockAndCount(tenant: string): Promise<number> {
-    await this.dataSource.query('select pg_advisory_xact_lock(hashtext($1), hashtext($2))', [this.table, tenant]);
-    const [{ count }] = await this.dataSource.query(`select count(*)::text from ${this.table} where tenant = $1`, [
-      tenant,
-    ]);
+    await this.query('select pg_advisory_xact_lock(hashtext($1), hashtext($2))', [this.table, tenant]);
+    const [{ count }] = await this.query<[{ count: string }]>(
+      `select count(*)::text from ${this.table} where tenant = $1`,
+      [tenant],
+    );
     return Number(count);
   }
 
@@ -135,11 +136,11 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     const columns = given.map(([column]) => column).join(', ');
     const places = given.map((_, index) => `$${index + 1}`).join(', ');
     const values = given.map(([, value]) => value);
-    await this.dataSource.query(`insert into ${this.table} (${columns}) values (${places})`, values);
+    await this.query(`insert into ${this.table} (${columns}) values (${places})`, values);
   }
 
   async delete(id: string): Promise<void> {
-    await this.dataSource.query(`delete from ${this.table} where id = $1`, [id]);
+    await this.query(`delete from ${this.table} where id = $1`, [id]);
   }
 
   /** The failures of the old URL do not count against a new one. */
@@ -230,12 +231,16 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   /** Without an ambient transaction, the caller may still hold a connection, as in `dataSource.transaction()`. */
   private async selectForCaller(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {
     if (this.dataSource.manager.queryRunner !== undefined) return this.select(condition, values);
-    const { rows } = await this.events.statements.query(this.selectSql(condition), values);
+    const { rows } = await this.tables.explained(this.events.statements.query(this.selectSql(condition), values));
     return rows.map(({ stored }) => parseRow({ stored: String(stored) }));
   }
 
   private async select(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {
-    return (await this.dataSource.query(this.selectSql(condition), values)).map(parseRow);
+    return (await this.query<StoredRow[]>(this.selectSql(condition), values)).map(parseRow);
+  }
+
+  private query<Result>(sql: string, values: unknown[]): Promise<Result> {
+    return this.tables.explained(this.dataSource.query(sql, values));
   }
 
   private selectSql(condition: string): string {
@@ -243,7 +248,7 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   }
 
   private async update(change: string, values: unknown[]): Promise<StoredEndpoint | undefined> {
-    const [rows] = await this.dataSource.query(`update ${this.table} e set ${change} returning ${STORED}`, values);
+    const [rows] = await this.query<[StoredRow[]]>(`update ${this.table} e set ${change} returning ${STORED}`, values);
     return rows.map(parseRow)[0];
   }
 }
@@ -253,7 +258,11 @@ export function receives({ types }: WebhookEndpoint, message: Record<'type' | 'a
   return types === undefined || types.includes(message.type.slice(MESSAGE_PREFIX.length)) || isTestMessage(message);
 }
 
-function parseRow({ stored }: { readonly stored: string }): StoredEndpoint {
+interface StoredRow {
+  readonly stored: string;
+}
+
+function parseRow({ stored }: StoredRow): StoredEndpoint {
   const { row, now } = JSON.parse(stored);
   const secrets: readonly SealedSecret[] = row.secrets;
   return {

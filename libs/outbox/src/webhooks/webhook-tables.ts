@@ -7,6 +7,7 @@ import type { WebhooksModuleOptions } from './webhook-options.js';
 const ADVICE =
   "Add ...webhookMigrations() to the migrations of the DataSource and run them, or set migrate: 'auto' in WebhooksModule.";
 const RECHECK_MS = 5000;
+const UNDEFINED_TABLE = '42P01';
 
 /** Whether the table $1 exists, and whether it and the table $2 are as the last migration leaves them. One row. */
 const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
@@ -62,10 +63,18 @@ export class WebhookTables {
   async prepare(): Promise<void> {
     await this.check();
     if (this.state !== 'current' && this.options.migrate === 'auto') await this.migrate();
-    if (this.state === 'missing') throw new ConfigurationError(`The table ${this.endpoints} does not exist. ${ADVICE}`);
+    if (this.state === 'missing') throw this.missingError();
     if (this.state === 'outdated') {
       this.logger.warn(`a migration is pending. Webhooks are sent, but their attempts are not logged. ${ADVICE}`);
     }
+  }
+
+  /** Gives a statement on the endpoints the error of `prepare()`, because an `onModuleInit` hook can run it earlier. */
+  explained<T>(statement: Promise<T>): Promise<T> {
+    if (this.state !== 'missing' || this.options.migrate === 'auto') return statement;
+    return statement.catch((error: unknown) =>
+      Promise.reject(Object(error).code === UNDEFINED_TABLE ? this.missingError(error) : error),
+    );
   }
 
   /** Notices a migration that runs after startup. */
@@ -85,6 +94,10 @@ export class WebhookTables {
   async mayCancelEvents(): Promise<boolean> {
     const denied: unknown[] = await this.dataSource.query(FIND_DENIED_COMMANDS_SQL, [this.eventTable]);
     return denied.length === 0;
+  }
+
+  private missingError(cause?: unknown): ConfigurationError {
+    return new ConfigurationError(`The table ${this.endpoints} does not exist. ${ADVICE}`, cause);
   }
 
   private async check(): Promise<void> {

@@ -105,7 +105,7 @@ export class OutboxService {
     return this.withEmitClient(manager, 'cancel()', async (client) => {
       await client.waitForEarlierEmits();
       return this.store.cancel(client, target).catch((error) => {
-        throw asNotStored(error, client.runner, 'the cancellation');
+        throw asNotStored(error, client.runner, this.store.table, 'the cancellation');
       });
     });
   }
@@ -134,7 +134,7 @@ export class OutboxService {
     managers: readonly EntityManager[] = [],
   ): Promise<ErasedEvents> {
     const erase = (manager: EntityManager): Promise<ErasedEvents> =>
-      withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin), 'outbox');
+      withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin));
     return this.context.run(erase, {
       managers,
       joinsPlainTransaction: true,
@@ -253,7 +253,7 @@ export class OutboxService {
 
   private async write(client: EmitClient, events: readonly StorableEvent[], options?: StoreOptions): Promise<string[]> {
     const { areQueued, firstIds } = await this.store.insert(client, events, options).catch((error) => {
-      throw asNotStored(error, client.runner);
+      throw asNotStored(error, client.runner, this.store.table);
     });
     this.detector?.noteEmitted(client.runner);
     if (firstIds !== undefined) return [...firstIds];

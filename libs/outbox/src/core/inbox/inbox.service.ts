@@ -123,7 +123,7 @@ export class InboxService {
       );
     }
     const erase = (manager: EntityManager): Promise<InboxErasureResult> =>
-      withExplanation(dataSourceOf(manager), this.eraseFromInbox(manager, request), 'inbox');
+      withExplanation(dataSourceOf(manager), this.eraseFromInbox(manager, request));
     return this.context.run(erase, {
       managers,
       joinsPlainTransaction: true,
@@ -258,7 +258,7 @@ export class InboxService {
   /** Treats a canceled or denied inbox insert as unavailability. Unlike in a handler, the event cannot be the cause. */
   private recording<T>(manager: EntityManager, message: InboxMessage, record: Promise<T>): Promise<T> {
     return record.catch((error: unknown) => {
-      const explained = explainFailure(dataSourceOf(manager), error, 'inbox');
+      const explained = explainFailure(dataSourceOf(manager), error, this.store.table);
       if (explained instanceof SchemaVersionError) throw this.unavailable(message, explained);
       if (explained !== undefined) throw explained;
       throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;

@@ -28,6 +28,17 @@ export function outdatedTablesError(
   );
 }
 
+/** The error for a statement that has failed before `migrate: 'auto'` ran. */
+export function unmigratedTablesError(
+  { component, moduleName }: Omit<OutdatedTables, 'version'>,
+  cause: unknown,
+): SchemaVersionError {
+  return new SchemaVersionError(
+    `the ${component.name} tables in schema ${component.schema} are missing or outdated, because ${moduleName} has not migrated them yet. Use them in onApplicationBootstrap or later.`,
+    cause,
+  );
+}
+
 function stateOf({ component, version }: OutdatedTables): string {
   if (version === undefined) return 'are missing or outdated';
   return version === 0 ? 'are missing' : `have version ${version}, this library needs ${latestVersion(component)}`;

@@ -8,10 +8,16 @@ import { reportUnreadyTables } from '../support/unready-tables.js';
 import { driverErrorFor } from '../transaction/connection/other-drivers.js';
 import type { SchemaComponent } from './component.js';
 import { findOutdatedVersion, migrate } from './migrate.js';
-import { type OutdatedTables, outdatedTablesError } from './outdated-tables.js';
+import { type OutdatedTables, outdatedTablesError, unmigratedTablesError } from './outdated-tables.js';
+import { tablesCreatedBy } from './step-plan.js';
 
 export interface ExpectedTables extends Omit<OutdatedTables, 'version'> {
+  /** `expect()` does not read it, because an inbox knows it only when all providers exist. */
   readonly mode: MigrateMode;
+}
+
+interface Unready extends Pick<OutdatedTables, 'version'> {
+  readonly tables: ExpectedTables;
 }
 
 interface NeededTables extends ExpectedTables {
@@ -27,13 +33,12 @@ interface NeededTables extends ExpectedTables {
 export class SchemaStartup {
   private readonly needed: NeededTables[] = [];
   private readonly postponed: NeededTables[] = [];
-  private readonly unready = new Map<SchemaComponent, OutdatedTables>();
+  private readonly unready = new Map<SchemaComponent, Unready>();
   private haveHooksEnded = false;
 
   /** Announces tables that `prepare()` will check, because a hook of the application can run before it. */
   expect(tables: ExpectedTables): void {
-    if (tables.mode !== 'verify') return;
-    this.unready.set(tables.component, { ...tables, version: undefined });
+    this.unready.set(tables.component, { tables, version: undefined });
     this.report(tables.dataSource);
   }
 
@@ -83,19 +88,27 @@ export class SchemaStartup {
       (error: unknown) => Promise.reject(driverErrorFor(tables.dataSource, error) ?? error),
     );
     if (version === undefined) this.unready.delete(tables.component);
-    else this.unready.set(tables.component, { ...tables, version });
+    else this.unready.set(tables.component, { tables, version });
     this.report(tables.dataSource);
     return version;
   }
 
   private report(dataSource: DataSource): void {
-    const all = [...this.unready.values()].filter((one) => one.dataSource === dataSource);
+    const all = [...this.unready.values()].filter(({ tables }) => tables.dataSource === dataSource);
     reportUnreadyTables(
       dataSource,
       all.map((one) => ({
-        name: one.component.name,
-        isOutdated: one.version !== undefined,
-        toError: (cause) => outdatedTablesError(one, all, cause),
+        names: tablesCreatedBy(one.tables.component.steps.flatMap(({ up }) => up)),
+        toError(cause) {
+          if (one.tables.mode === 'off') return undefined;
+          if (one.tables.mode === 'auto') return unmigratedTablesError(one.tables, cause);
+          const outdated = ({ tables, version }: Unready): OutdatedTables => ({ ...tables, version });
+          return outdatedTablesError(
+            outdated(one),
+            all.filter(({ tables }) => tables.mode === 'verify').map(outdated),
+            cause,
+          );
+        },
       })),
     );
   }

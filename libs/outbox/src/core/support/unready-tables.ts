@@ -3,10 +3,10 @@ import type { SchemaVersionError } from './errors.js';
 
 /** Tables that have not passed the startup check. An `onModuleInit` hook can use them before the check fails. */
 export interface UnreadyTables {
-  readonly name: 'outbox' | 'inbox';
-  /** False until the check has read their version. */
-  readonly isOutdated: boolean;
-  toError(cause: unknown): SchemaVersionError;
+  /** Qualified, because applications with different schemas can share a DataSource. */
+  readonly names: readonly string[];
+  /** Undefined if the application does not check them. */
+  toError(cause: unknown): SchemaVersionError | undefined;
 }
 
 /** An undefined table, column, function or schema. */
@@ -22,14 +22,17 @@ export function reportUnreadyTables({ options }: DataSource, tables: readonly Un
 /**
  * The error of the startup check, if that explains why a statement of the library has failed.
  *
- * @param name the tables that the statement uses. Without it, only tables that are known to be outdated count.
+ * @param sql the statement, or the qualified name of a table that it uses. The default is the statement in TypeORM's error.
  */
 export function schemaErrorFor(
   dataSource: DataSource | undefined,
   error: unknown,
-  name?: UnreadyTables['name'],
+  sql?: string,
 ): SchemaVersionError | undefined {
-  if (dataSource === undefined || !UNDEFINED_OBJECT.includes(Object(error).code)) return undefined;
+  const { code, where, query } = Object(error);
+  // An error has `where` if it comes from a function, such as a trigger of the application.
+  if (dataSource === undefined || !UNDEFINED_OBJECT.includes(code) || where !== undefined) return undefined;
+  const isUsed = (table: string): boolean => String(sql ?? query).includes(table);
   const unready = reported.get(dataSource.options) ?? [];
-  return unready.find((tables) => (name === undefined ? tables.isOutdated : tables.name === name))?.toError(error);
+  return unready.find(({ names }) => names.some(isUsed))?.toError(error);
 }

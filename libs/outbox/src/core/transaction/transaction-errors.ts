@@ -125,10 +125,15 @@ const RETRYABLE_SQLSTATES = new Set(['40001', '40P01', '55P03', '57014']);
 const ADMIN_SHUTDOWN = '57P01';
 const UNDEFINED_TABLE = '42P01';
 
-/** The error for a failed statement that was to store events. */
-export function asNotStored(error: unknown, runner: QueryRunner, what = 'the events'): OutboxError {
+/** The error for a failed statement that was to store events. @param sql see `schemaErrorFor()`. */
+export function asNotStored(
+  error: unknown,
+  runner: QueryRunner,
+  sql: string | undefined,
+  what = 'the events',
+): OutboxError {
   if (error instanceof OutboxError) return error;
-  const explained = explainFailure(dataSourceOf(runner.manager ?? {}), error, 'outbox');
+  const explained = explainFailure(dataSourceOf(runner.manager ?? {}), error, sql);
   if (explained !== undefined) return explained;
   if (hasState(error, IN_FAILED_TRANSACTION)) return swallowedError(error);
   // Check the error too, because the server's FATAL message arrives before the connection closes.

@@ -50,6 +50,8 @@ export interface StoredEvents {
  * order given.
  */
 export interface EventStore {
+  /** The qualified name of the event log, if it is in PostgreSQL. */
+  readonly table?: string;
   insert(client: TransactionClient, events: readonly StorableEvent[], options?: StoreOptions): Promise<StoredEvents>;
   /**
    * Waits for any other transaction that has canceled with the same cancel key, and sees the events that it scheduled.

@@ -24,6 +24,7 @@ interface Insert {
 }
 
 export class PostgresEventStore implements EventStore {
+  readonly table: string;
   private readonly plain: Statements;
   private readonly deduplicating: Statements;
   private readonly atCommit: ApplicationStatement;
@@ -39,6 +40,7 @@ export class PostgresEventStore implements EventStore {
     private readonly relay: Pick<EventRelay, 'store'>,
     options: { readonly preparesStatements: boolean },
   ) {
+    this.table = names.event;
     const statement = (text: string): ApplicationStatement => statementOf('outbox_emit', text, options);
     const statements = (emitted: EmittedInput): Statements => ({
       unordered: statement(sql.insertUnorderedEventsSql(names, emitted)),

@@ -39,6 +39,9 @@ export type RecordOutcome =
  * is given, so a record exists if and only if the consumer's own work was committed with it.
  */
 export interface InboxStore {
+  /** The qualified name of the table of records, if it is in PostgreSQL. */
+  readonly table?: string;
+
   /**
    * Records the event for the consumer. Waits up to `waitMs` for a transaction that is recording the same
    * event, and records it if that transaction rolls back. After `waitMs`, the call rejects with a transient error.

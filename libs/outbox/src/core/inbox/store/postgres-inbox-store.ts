@@ -32,6 +32,7 @@ interface ProcessedRow {
 type RecordRow = { readonly is_recorded: boolean } & (ProcessedRow | { readonly content_digest: null });
 
 export class PostgresInboxStore implements InboxStore {
+  readonly table: string;
   private readonly recordStatement: ApplicationStatement;
   private readonly recordAllStatement: ApplicationStatement;
 
@@ -40,6 +41,7 @@ export class PostgresInboxStore implements InboxStore {
     private readonly names: InboxNames,
     { preparesStatements }: { readonly preparesStatements: boolean },
   ) {
+    this.table = names.processed;
     this.recordStatement = statementOf('outbox_inbox', sql.recordProcessedEventSql(names), { preparesStatements });
     this.recordAllStatement = statementOf('outbox_inbox', sql.recordProcessedEventsSql(names), { preparesStatements });
   }

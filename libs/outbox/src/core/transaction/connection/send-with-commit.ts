@@ -99,7 +99,7 @@ async function commitAfter(last: LastStatement, commit: unknown[], query: PgClie
   }
   // Instrumentation has changed the text of COMMIT, so send the statement and that text separately.
   const stored = withWatchdog(session.runner, async () => (await query(config)) as PgResult);
-  onResult(await stored.catch((error: unknown) => Promise.reject(asNotStored(error, session.runner))));
+  onResult(await stored.catch((error: unknown) => Promise.reject(asNotStored(error, session.runner, config.text))));
   return query(...commit);
 }
 
@@ -120,7 +120,7 @@ function runAndCommit(
     const query = new Query(config, undefined, (error, results) => {
       if (!error) return resolve(results as unknown as [PgResult, PgResult]); // node-postgres returns one per command
       // Only an error from the server proves that COMMIT did not run.
-      reject(!isCommitting && 'severity' in error ? asNotStored(error, runner) : error);
+      reject(!isCommitting && 'severity' in error ? asNotStored(error, runner, config.text) : error);
     });
     send(withMethods(query, { _getRows: executeAndCommit, handleCommandComplete }));
   });
