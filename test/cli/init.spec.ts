@@ -225,15 +225,25 @@ export class AppModule {}
 `,
     'src/list.ts': 'export class First1700000000000 {}\nexport const migrations = [First1700000000000];\n',
     'src/classes.ts': 'export class First1700000000000 {}\n',
+    'src/optional.ts': `import type { DataSourceOptions } from 'typeorm';
+export const migrations = process.env.MIGRATIONS?.split(',');
+export const typed: DataSourceOptions['migrations'] = ['dist/*.js'];
+export default { first: class {} };
+`,
   });
+
+  const valuesOf = (name: string): string => `Object.values(Object.assign({}, ${name}))`;
 
   it.each([
     ['a list with a type', "const migrations: string[] = ['dist/*.js'];", 'migrations', 'migrations'],
-    ['a list with another use', "const migrations = ['a'];\nconsole.log(migrations);", 'migrations', 'migrations'],
-    ['an imported list', "import { migrations } from './list.js';", 'migrations', 'Object.values(migrations)'],
+    ['a list with another use', "const migrations = ['a'];\nconsole.log(...migrations);", 'migrations', 'migrations'],
+    ['an imported list', "import { migrations } from './list.js';", 'migrations', valuesOf('migrations')],
+    ['imported and optional', "import { migrations } from './optional.js';", 'migrations', valuesOf('migrations')],
+    ["of the option's type", "import { typed } from './optional.js';", 'migrations: typed', valuesOf('typed')],
+    ['an imported object', "import migrations from './optional.js';", 'migrations', valuesOf('migrations')],
     ['a namespace', "import * as migrations from './classes.js';", 'migrations', 'Object.values(migrations)'],
     ['an object', 'const migrations = { first: class {} };', 'migrations', 'Object.values(migrations)'],
-    ['another name', "import { migrations as all } from './list.js';", 'migrations: all', 'Object.values(all)'],
+    ['another name', "import { migrations as all } from './list.js';", 'migrations: all', valuesOf('all')],
   ])('adds the migrations to a variable that is %s', async (name, before, options, spread) => {
     const layout = layoutOf(name, withOptions(before, options), { type: 'module' });
     expect(await init(layout, '--yes')).toMatchObject({ code: 0, err: '' });
@@ -259,6 +269,34 @@ export class AppModule {}
     const { code, out } = await init(layoutOf(before, withOptions(before, 'migrations')), '--yes');
     expect(code).toBe(1);
     expect(out).toMatch(/add to the "migrations".*Once the setup is finished, the tables are created/s);
+  });
+
+  it.each([
+    "const migrations: string[] = [];\nsetImmediate(() => migrations.push('a'));",
+    "const migrations = ['a'];\nsetImmediate(() => { migrations[1] = 'b'; });",
+    "let migrations = ['a'];\nexport function reset() { migrations = []; }",
+    "const migrations = ['a'];\nregister(migrations);",
+    "const migrations = ['a'];\nregister({ migrations });",
+    "import { migrations } from './list.js';\nconst alias = migrations;",
+    'export const migrations: string[] = [];',
+  ])('does not copy a list that other code may change: %s', async (before) => {
+    const layout = layoutOf(before, withOptions(before, 'migrations'));
+    expect(await init(layout, '--yes')).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('add to the "migrations"'),
+    });
+    expect(layout.read()).not.toContain('outboxAndInboxMigrations');
+  });
+
+  it('leaves an imported list alone that already has the migrations', async () => {
+    const layout = layoutOf('already listed', {
+      ...withOptions("import { migrations } from './list.js';", 'migrations'),
+      'src/list.ts': `import { outboxAndInboxMigrations } from 'nestjs-transactional-outbox';
+export const migrations = [...outboxAndInboxMigrations()];
+`,
+    });
+    expect(await init(layout, '--yes')).toMatchObject({ code: 0 });
+    expect(layout.read()).not.toContain('outboxAndInboxMigrations');
   });
 
   it("prints whether startup or the application's migration command creates the tables", async () => {

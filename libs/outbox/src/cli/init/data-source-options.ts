@@ -8,7 +8,7 @@ export interface DataSourceLiteral {
   readonly hasMigrations: boolean;
   /** Undefined if `migrations` is missing or is not an array literal in this file. */
   readonly migrations: ts.ArrayLiteralExpression | undefined;
-  /** Set if `migrations` is a variable that cannot be undefined: the property, and the code that spreads its migrations. */
+  /** Set if `migrations` is a variable that can be copied: the property, and the code that spreads its migrations. */
   readonly variable: { readonly property: ts.Node; readonly spread: string } | undefined;
   /** The source text of `migrationsRun`, if the option is set. */
   readonly migrationsRun: string | undefined;
@@ -139,30 +139,51 @@ function variableOf(source: SourceText, options: ts.ObjectLiteralExpression): Da
   const found = property(options, 'migrations');
   const value = found && expressionOf(compiler, found);
   if (found === undefined || value === undefined || !compiler.isIdentifier(value)) return undefined;
-  const shapes = descendants(tree)
-    .filter((node) => compiler.isIdentifier(node) && node.text === value.text)
-    .filter((node) => Reflect.get(node.parent, 'name') === node)
-    .flatMap(({ parent }) => shapeOf(source, parent) ?? []);
-  if (shapes.length === 0 || shapes.includes('unknown')) return undefined;
-  // TypeORM also takes an object of migrations, and `Object.values()` reads both.
-  const list = shapes.every((shape) => shape === 'array') ? value.text : `Object.values(${value.text})`;
-  return { property: found, spread: `...${list}` };
+  const [shape = 'unknown', ...others] = new Set(
+    descendants(tree)
+      .filter((node) => compiler.isIdentifier(node) && node.text === value.text && node !== value)
+      .flatMap((node) => shapeAt(source, node) ?? []),
+  );
+  if (shape === 'unknown' || others.length > 0) return undefined;
+  return { property: found, spread: `...${LISTS[shape](value.text)}` };
+}
+
+/** The code that lists a variable's migrations. TypeORM also takes an object of them. */
+const LISTS = {
+  array: (name: string) => name,
+  object: (name: string) => `Object.values(${name})`,
+  // An import may also be undefined. Linters reject `?? []` if it cannot be.
+  imported: (name: string) => `Object.values(Object.assign({}, ${name}))`,
+};
+
+type Shape = keyof typeof LISTS | 'unknown';
+
+/**
+ * What one occurrence of a variable's name tells about it. Undefined if it is a property's name or only reads the elements. Any other
+ * use may change the list after the edit has copied it.
+ */
+function shapeAt(source: SourceText, name: ts.Node): Shape | undefined {
+  const { compiler } = source;
+  const { parent } = name;
+  if (compiler.isSpreadElement(parent)) return undefined;
+  const isUse = compiler.isShorthandPropertyAssignment(parent) || compiler.isExportSpecifier(parent);
+  return isUse || Reflect.get(parent, 'name') !== name ? 'unknown' : shapeOf(source, parent);
 }
 
 /** What a declaration tells about its variable. Undefined if the node declares none. */
-function shapeOf({ compiler }: SourceText, node: ts.Node): 'array' | 'array or object' | 'unknown' | undefined {
-  if (compiler.isImportSpecifier(node) || compiler.isNamespaceImport(node) || compiler.isImportClause(node)) {
-    return 'array or object';
-  }
+function shapeOf({ compiler }: SourceText, node: ts.Node): Shape | undefined {
+  if (compiler.isNamespaceImport(node)) return 'object';
+  if (compiler.isImportSpecifier(node) || compiler.isImportClause(node)) return 'imported';
   if (compiler.isBindingElement(node)) return 'unknown';
   if (!compiler.isVariableDeclaration(node) && !compiler.isParameter(node)) return undefined;
+  if (compiler.getCombinedModifierFlags(node) & compiler.ModifierFlags.Export) return 'unknown';
   const { type, initializer } = node;
   if (compiler.isParameter(node) && node.questionToken !== undefined) return 'unknown';
   if (type !== undefined && compiler.isArrayTypeNode(type)) return 'array';
   // Another type, such as that of the option, may allow undefined.
   if (type !== undefined || initializer === undefined) return 'unknown';
   if (compiler.isArrayLiteralExpression(initializer)) return 'array';
-  return compiler.isObjectLiteralExpression(initializer) ? 'array or object' : 'unknown';
+  return compiler.isObjectLiteralExpression(initializer) ? 'object' : 'unknown';
 }
 
 /** The initializer of a property, or its name in the short form. */
