@@ -123,9 +123,11 @@ describe.each<[string, Format, BuildOptions]>([
     expect(application.lines.join('\n')).not.toContain('this Kafka client can lose events');
   });
 
-  it('rejects a Kafka server that can lose events', async () => {
+  it('rejects a Kafka server that can lose events, or logs the problem if its class was renamed', async () => {
     const unsafe = start('--kafka-server');
     onTestFinished(() => unsafe.kill('SIGKILL'));
-    expect(await unsafe.waitForLine(/^(listening on|ConfigurationError)/)).toContain('autoCommit: false');
+    const outcome = await unsafe.waitForLine(/^(listening on|ConfigurationError)/);
+    expect(outcome).toMatch(options.keepNames ? /^ConfigurationError/ : /^listening on/);
+    await unsafe.waitForLine(/autoCommit: false/);
   });
 });

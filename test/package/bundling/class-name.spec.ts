@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isClassNamed, isOrExtends } from '../../../libs/outbox/src/core/support/class-name.js';
+import { isClassNamed } from '../../../libs/outbox/src/core/support/class-name.js';
 
 function classNamed(name: string, base: new () => object = Object): new () => object {
   return Object.defineProperty(class extends base {}, 'name', { value: name });
@@ -10,12 +10,12 @@ it.each(['Nack', '_Nack', 'Nack2', '_Nack2', 'Nack$1'])('a class that a bundler 
 });
 
 it.each(['MyNack', 'Nacks', 'N', ''])('a class with the name "%s" is another class', (name) => {
-  expect(isOrExtends(classNamed(name), 'Nack')).toBe(false);
+  expect(isClassNamed(classNamed(name), 'Nack')).toBe(false);
 });
 
 it.each(['Retry', 'Nack2', '_Nack'])('the subclass %s is not mistaken for its base class', (name) => {
   const subclass = classNamed(name, classNamed('Between', classNamed('Nack')));
-  expect([isClassNamed(subclass, 'Nack'), isOrExtends(subclass, 'Nack')]).toEqual([false, true]);
+  expect(isClassNamed(subclass, 'Nack')).toBe(false);
 });
 
 it('an object without a class has no name', () => {

@@ -99,6 +99,12 @@ export interface GuardedServer {
   reportHealth(name: string, read: () => ServerState): void;
 }
 
+/** Whether the server's class or a base class has this name. Nothing else identifies Nest's servers. */
+export function isOfClass(server: object, name: string): boolean {
+  const prototype: object | null = Object.getPrototypeOf(server);
+  return prototype !== null && (prototype.constructor.name === name || isOfClass(prototype, name));
+}
+
 /** The context of the library's servers. A custom server can implement it too. */
 interface SettlingContext {
   /** Aborted when the server closes. A server that provides it keeps a message reserved while its handler runs. */

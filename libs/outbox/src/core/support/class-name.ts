@@ -13,7 +13,11 @@ export function isClassNamed(type: unknown, name: string): boolean {
   return type.name === name || (declaredName(type.name) === name && !isOrExtends(Object.getPrototypeOf(type), name));
 }
 
-/** Whether a class or one of its base classes has this name. */
-export function isOrExtends(type: unknown, name: string): boolean {
+function isOrExtends(type: unknown, name: string): boolean {
   return typeof type === 'function' && (isClassNamed(type, name) || isOrExtends(Object.getPrototypeOf(type), name));
+}
+
+/** Whether a bundler may have renamed the object's class. Earlier releases did not check such an object, so it must not fail startup. */
+export function isOfRenamedClass({ constructor: { name } }: object): boolean {
+  return declaredName(name) !== name;
 }

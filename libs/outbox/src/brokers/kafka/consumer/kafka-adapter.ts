@@ -1,10 +1,10 @@
 import { Logger } from '@nestjs/common';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { isClassNamed, isOrExtends } from '../../../core/support/class-name.js';
+import { isClassNamed } from '../../../core/support/class-name.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
-import type { BrokerAdapter, GuardedServer } from '../../shared/broker-message.js';
+import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
 import { failedCommitOf, type KafkaContext, KafkaMessage } from './kafka-message.js';
 import {
   type KafkaConsumer,
@@ -36,7 +36,7 @@ export const kafkaAdapter: BrokerAdapter = {
 /** Checks members instead of using `instanceof`, so that it also recognizes a copy of Nest's class. */
 function isKafkaServer(server: object): server is KafkaServer {
   const members = ['groupId', 'brokers', 'bindEvents', 'handleMessage'];
-  return isOrExtends(server.constructor, 'ServerKafka') || members.every((member) => member in server);
+  return isOfClass(server, 'ServerKafka') || members.every((member) => member in server);
 }
 
 function wrapServer(server: KafkaServer, guarded: GuardedServer): void {

@@ -3,7 +3,7 @@ import { Logger } from '@nestjs/common';
 import { declaredType } from '../../../core/event/declared-type.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { isClassNamed, isOrExtends } from '../../../core/support/class-name.js';
+import { isClassNamed } from '../../../core/support/class-name.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
@@ -14,7 +14,7 @@ import {
   type RawMessage,
   toRawMessage,
 } from '../../../formats/message.js';
-import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../../shared/broker-message.js';
+import { type BrokerAdapter, type BrokerMessage, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
 import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js';
 import { AggregateQueues, RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from './cloud-event-deserializer.js';
@@ -49,9 +49,7 @@ export const rabbitmqAdapter: BrokerAdapter = {
 };
 
 function isRabbitmqServer(server: object): server is RabbitmqServer {
-  return (
-    (isOrExtends(server.constructor, 'ServerRMQ') || 'setupChannel' in server) && Reflect.get(server, 'noAck') === false
-  );
+  return (isOfClass(server, 'ServerRMQ') || 'setupChannel' in server) && Reflect.get(server, 'noAck') === false;
 }
 
 /** Nest drops every message that has no handler. This parks such a message instead if it has no event type. */

@@ -6,7 +6,7 @@ import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import { attachMessages } from '../../../core/inbox/inbound-message.js';
 import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
-import { isClassNamed } from '../../../core/support/class-name.js';
+import { isClassNamed, isOfRenamedClass } from '../../../core/support/class-name.js';
 import { ConfigurationError, DeliveryError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
@@ -121,21 +121,33 @@ interface AmqpConnection {
 }
 
 /**
- * Refuses `@RabbitSubscribe` handlers whose settings would lose messages, or deliver one without end.
+ * Refuses `@RabbitSubscribe` handlers whose settings would lose messages, or deliver one without end. If a bundler has
+ * renamed the class of their connection, the problem is logged instead.
  *
  * @throws ConfigurationError
  */
 export function refuseUnsafeSubscribers(modules: ModulesContainer, handlers: readonly HandlerMethod[]): void {
+  if (handlers.every(({ golevelup }) => golevelup === undefined)) return;
+  const connections = connectionsOf(modules);
+  for (const problem of problemsOf(handlers, connections.filter(isOfRenamedClass))) new Logger('Inbox').error(problem);
+  const problems = problemsOf(
+    handlers,
+    connections.filter((connection) => !isOfRenamedClass(connection)),
+  );
+  if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
+}
+
+function problemsOf(handlers: readonly HandlerMethod[], connections: readonly AmqpConnection[]): string[] {
   const problems = handlers.flatMap(({ where, golevelup }) =>
     golevelup === undefined
       ? []
-      : connectionsOf(modules)
+      : connections
           .flatMap((connection) => settingsOf(golevelup, connection))
           .map((settings) => problemOf(settings))
           .filter((problem) => problem !== undefined)
           .map((problem) => `${where} ${problem}`),
   );
-  if (problems.length > 0) throw new ConfigurationError([...new Set(problems)].join(' '));
+  return [...new Set(problems)];
 }
 
 function connectionsOf(modules: ModulesContainer): AmqpConnection[] {

@@ -7,6 +7,7 @@ import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers
 import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
 import { runDetached, runIsolated } from '../../../core/support/background.js';
+import { isOfRenamedClass } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { wrapMethod as wrapPrototypeMethod } from '../../../core/support/wrap-method.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
@@ -190,7 +191,7 @@ async function loadPrototype(): Promise<Microservice | undefined> {
 
 /**
  * Rejects servers that acknowledge a message before it is processed, because a crash would lose it. For a server that
- * is connected after startup, the problem is logged instead.
+ * is connected after startup, or whose class a bundler has renamed, the problem is logged instead.
  *
  * @throws ConfigurationError
  */
@@ -206,7 +207,7 @@ export async function refuseUnsafeServers(
   servers.subscribe((server) => {
     if (!hasHandlerOn(handlers, server)) return;
     for (const problem of adapters.flatMap((adapter) => adapter.findUnsafeSetting?.(server) ?? [])) {
-      if (isStarting) problems.push(problem);
+      if (isStarting && !isOfRenamedClass(server)) problems.push(problem);
       else new Logger('Inbox').error(problem);
     }
   });

@@ -1,6 +1,5 @@
 import type { ModulesContainer } from '@nestjs/core';
 import type { DataSource, EntityManager } from 'typeorm';
-import { isClassNamed } from '../../support/class-name.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { ambient, contextOutside } from '../ambient-context.js';
@@ -24,9 +23,8 @@ interface TransactionHost {
 export function connectNestjsCls(modules: ModulesContainer): void {
   for (const { providers } of modules.values()) {
     for (const { metatype } of providers.values()) {
-      const prototype: Partial<TransactionHost> | undefined = isClassNamed(metatype, 'TransactionHost')
-        ? metatype?.prototype
-        : undefined;
+      const prototype: Partial<TransactionHost> | undefined =
+        metatype?.name === 'TransactionHost' ? metatype.prototype : undefined;
       if (isHost(prototype) && needsHooks(prototype)) hookHost(prototype);
     }
   }

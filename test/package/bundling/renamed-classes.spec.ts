@@ -1,0 +1,43 @@
+import { Logger } from '@nestjs/common';
+import type { ModulesContainer } from '@nestjs/core';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { kafkaAdapter } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-adapter.js';
+import { rabbitmqAdapter } from '../../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-adapter.js';
+import { refuseUnsafeSubscribers } from '../../../libs/outbox/src/brokers/rabbitmq/golevelup/golevelup-adapter.js';
+import type { GuardedServer } from '../../../libs/outbox/src/brokers/shared/broker-message.js';
+import type { HandlerMethod } from '../../../libs/outbox/src/core/inbox/discovery/handler-method.js';
+import { connectNestjsCls } from '../../../libs/outbox/src/core/transaction/libraries/nestjs-cls.js';
+
+function modulesWith(provider: object): ModulesContainer {
+  // Only the providers are read.
+  return new Map([['module', { providers: new Map([['provider', provider]]) }]]) as unknown as ModulesContainer;
+}
+
+it("an unsafe setting of golevelup's renamed connection is logged, and does not fail startup", () => {
+  const error = vi.spyOn(Logger.prototype, 'error').mockReturnValue();
+  onTestFinished(() => error.mockRestore());
+  class _AmqpConnection {
+    readonly configuration = { defaultHandler: '', defaultSubscribeErrorBehavior: 'ACK' };
+  }
+  const handler = { where: 'Orders.on', golevelup: {} } as HandlerMethod; // Only these members are read.
+  refuseUnsafeSubscribers(modulesWith({ instance: new _AmqpConnection() }), [handler]);
+  expect(error.mock.calls).toEqual([[expect.stringContaining('Orders.on would lose events')]]);
+});
+
+it("a custom server whose name resembles Nest's does not need the methods of Nest's server", () => {
+  class ServerKafka2 {}
+  class ServerRMQ2 {
+    readonly noAck = false;
+  }
+  const guarded = {} as GuardedServer; // It is not read.
+  expect(() => kafkaAdapter.attach(new ServerKafka2(), guarded)).not.toThrow();
+  expect(() => rabbitmqAdapter.attach(new ServerRMQ2(), guarded)).not.toThrow();
+});
+
+it("a class whose name resembles nestjs-cls's host keeps its propagation modes", () => {
+  class TransactionHost2 {}
+  const methods = { withTransaction: vi.fn(), withoutTransaction: vi.fn() };
+  Object.assign(TransactionHost2.prototype, methods);
+  connectNestjsCls(modulesWith({ metatype: TransactionHost2 }));
+  expect(Reflect.get(TransactionHost2.prototype, 'withTransaction')).toBe(methods.withTransaction);
+});
