@@ -10,12 +10,6 @@ const PACKAGES = ['typeorm', 'uuid'];
 const DEFERRED = ['class-validator'];
 
 /**
- * Optional CommonJS packages that the sources load with import(). A bundler must include them if they are installed, and succeed if
- * they are not. Older versions of webpack do so only for a require() in a try block.
- */
-const OPTIONAL = ['cron', 'kafkajs', 'pg-logical-replication'];
-
-/**
  * Makes ES modules import those packages through a CommonJS file that exports only the names in use.
  *
  * @param files the content of each file by its path; changed in place.
@@ -35,29 +29,31 @@ export function addCommonJsBridges(files) {
     );
     files.set(bridgeOf(specifier), `let loaded;\n${exports.join('')}`);
   }
-  for (const specifier of OPTIONAL) {
-    redirectDynamicImports(files, specifier);
-    const body = `try { return require("${specifier}"); } catch (error) { throw error; }`;
-    files.set(
-      bridgeOf(specifier),
-      `// The try block tells bundlers that the package is optional.\nexports.load = () => { ${body} };\n`,
-    );
-  }
+  addCronBridge(files);
 }
 
-/** In the CommonJS copy, each import() is already a require() in a promise. */
-function redirectDynamicImports(files, specifier) {
-  const call = `import("${specifier}")`;
-  const load = `load_${specifier.replaceAll('-', '_')}`;
+/**
+ * Older versions of webpack fail for an import() of a missing package even in a try block, and so does every bundler for the require()
+ * in a promise that the CommonJS copy has. Both get a require() in a try block. Other loaders keep import(), so that mocks apply.
+ */
+function addCronBridge(files) {
+  // esbuild tolerates a missing package only if `await` directly precedes the import.
+  const call = 'await import("cron")';
   for (const [path, code] of files) {
-    const bridge = bridgeFrom(path, specifier);
+    const bridge = bridgeFrom(path, 'cron');
     if (path.endsWith('.cjs')) {
-      files.set(path, code.replaceAll(`require("${specifier}")`, `require("${bridge}").load()`));
+      files.set(path, code.replaceAll('require("cron")', `require("${bridge}").load()`));
     } else if (path.endsWith('.js') && code.includes(call)) {
-      const redirected = code.replaceAll(call, `Promise.resolve().then(${load})`);
-      files.set(path, `import { load as ${load} } from "${bridge}";\n${redirected}`);
+      // webpack evaluates this condition when it builds, and skips the other branch.
+      const choice = `(typeof __webpack_require__ === "function" ? requireCron() : ${call})`;
+      files.set(path, `import { load as requireCron } from "${bridge}";\n${code.replaceAll(call, choice)}`);
     }
   }
+  const body = 'try { return require("cron"); } catch (error) { throw error; }';
+  files.set(
+    bridgeOf('cron'),
+    `// The try block tells bundlers that the package is optional.\nexports.load = () => { ${body} };\n`,
+  );
 }
 
 /** @returns the names that the ES modules import from the package. */

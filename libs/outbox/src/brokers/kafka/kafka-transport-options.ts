@@ -72,12 +72,7 @@ export function kafkaJsProducers(config: KafkaJsConfig): () => Promise<KafkaProd
   warnAboutVersions('kafkajs');
   let created = 0;
   return async () => {
-    const { Kafka, logLevel, Partitioners } = await import('kafkajs').catch((cause: unknown) => {
-      throw new ConfigurationError(
-        'KafkaTransport could not load "kafkajs". Install it, or set "kafka" to a function that creates a producer.',
-        { cause },
-      );
-    });
+    const { Kafka, logLevel, Partitioners } = await importKafkaJs();
     const brokers = Array.isArray(config.brokers) ? rotateBrokers(config.brokers, created++) : config.brokers;
     // These retries apply only to connecting. KafkaJS's default delays outlast a publish, so an outage would look like
     // a timeout.
@@ -94,4 +89,16 @@ export function kafkaJsProducers(config: KafkaJsConfig): () => Promise<KafkaProd
       sendBatch: (batch) => followLeaders(() => producer.sendBatch(batch)),
     };
   };
+}
+
+/** Uses a try block, because webpack otherwise fails to bundle an application that has another client. */
+async function importKafkaJs(): Promise<typeof import('kafkajs')> {
+  try {
+    return await import('kafkajs');
+  } catch (cause) {
+    throw new ConfigurationError(
+      'KafkaTransport could not load "kafkajs". Install it, or set "kafka" to a function that creates a producer.',
+      { cause },
+    );
+  }
 }

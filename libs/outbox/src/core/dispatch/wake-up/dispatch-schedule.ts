@@ -148,7 +148,7 @@ async function importCron(): Promise<CronPackage | undefined> {
     return await import('cron');
   } catch (error) {
     const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
-    // The second code comes from require(), which the built package uses.
+    // The second code comes from require(), which the CommonJS build and bundlers use.
     if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return undefined;
     throw error;
   }
