@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { Module } from 'node:module';
 import { dirname, join } from 'node:path';
 
 /** The real path of a package in the `node_modules` of a directory or of its ancestors. */
@@ -14,7 +14,7 @@ export function installedVersion(name: string, file: string): string | undefined
   try {
     const folder = findPackage(name, dirname(file));
     // Yarn's Plug'n'Play has no node_modules. Resolving comes second, because a package need not export its manifest.
-    const manifest = folder ? join(folder, 'package.json') : createRequire(file).resolve(`${name}/package.json`);
+    const manifest = folder ? join(folder, 'package.json') : Module.createRequire(file).resolve(`${name}/package.json`);
     return String(JSON.parse(readFileSync(manifest, 'utf8')).version);
   } catch {
     return undefined; // not installed

@@ -1,6 +1,6 @@
 import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
-import { createRequire } from 'node:module';
+import { Module } from 'node:module';
 import { join } from 'node:path';
 import { Logger } from '@nestjs/common';
 import type { DataSource, EntityManager } from 'typeorm';
@@ -158,7 +158,8 @@ interface Enums {
 function loadPackage(): Package | undefined {
   for (const base of [import.meta.url, join(process.cwd(), 'package.json')]) {
     try {
-      const load = createRequire(base);
+      // webpack would replace the call of an imported createRequire() with undefined.
+      const load = Module.createRequire(base);
       if (!load('typeorm-transactional/package.json').version.startsWith('0.5.')) continue;
       const { getTransactionalContext, getDataSourceByName } = load('typeorm-transactional/dist/common/index.js');
       const enums: Enums = load('typeorm-transactional/dist/enums/propagation.js');
