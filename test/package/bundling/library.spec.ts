@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
-import { cp, readdir, readFile, rm } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import type { BuildOptions } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -9,7 +10,11 @@ import { entries } from '../entries.js';
 import { bundle, createEmptyFolder, createProject, type Format } from './project.js';
 
 /** The clients of these entries cannot be bundled without further settings, with or without the library. */
-const NEED_THEIR_FILES = ['./health', './kafka/platformatic'];
+const NEED_THEIR_FILES: Record<Format, readonly string[]> = {
+  esm: ['./kafka/platformatic'],
+  // Terminus 12 reads import.meta.url.
+  cjs: ['./health', './kafka/platformatic'],
+};
 const TEXT_OF_THE_PAGE = 'assets/style.css';
 
 let project: string;
@@ -40,7 +45,7 @@ describe.each<Format>(['esm', 'cjs'])('in a bundle of the format %s', { timeout:
 
   it('the entries load without node_modules', async () => {
     const specifiers = entries.flatMap(({ subpath, specifier }) =>
-      NEED_THEIR_FILES.includes(subpath) ? [] : specifier,
+      NEED_THEIR_FILES[format].includes(subpath) ? [] : specifier,
     );
     const folder = await temporaryFolder();
     const file = await bundle(folder, format, loading(specifiers, project));
@@ -67,14 +72,53 @@ describe.each<Format>(['esm', 'cjs'])('in a bundle of the format %s', { timeout:
     const specifiers = ['', '/dashboard', '/http', '/kafka', '/webhooks'].map((subpath) => library.name + subpath);
     const external = Object.keys({ ...library.dependencies, ...library.peerDependencies });
     const file = await bundle(folder, format, { ...loading(specifiers, folder), external });
-    expect(await readFile(file, 'utf8')).toContain('require("kafkajs")');
+    expect(await readFile(file, 'utf8')).toContain('import("kafkajs")');
   });
 });
 
-// No bundler includes a name in a variable, and older versions of webpack fail for a literal name that is not installed.
-it('only the CLI uses import(), except for a package that Nest imports too', async () => {
+it("the manual's command writes a bundle that runs without node_modules", { timeout: 120_000 }, async () => {
+  const root = fileURLToPath(new URL('../../../', import.meta.url));
+  const manual = await readFile(join(root, 'docs/guides/application-settings.md'), 'utf8');
+  const args = /^npx esbuild (.*)/m.exec(manual.replaceAll('\\\n', ''))?.[1]?.split(/ +/) ?? [];
+  expect(args).toContain('--outfile=bundle.cjs');
+  const program = `const { NestFactory } = require('@nestjs/core');
+require('${library.name}');
+NestFactory.create(class Root {}, { logger: false }).then(() => console.log('created'));`;
+  await mkdir(join(project, 'dist'));
+  await writeFile(join(project, 'dist/main.js'), program);
+  // The repository's tsconfig.json must not apply.
+  await writeFile(join(project, 'tsconfig.json'), '{}');
+  await promisify(execFile)(join(root, 'node_modules/.bin/esbuild'), args, { cwd: project });
+
+  const folder = await temporaryFolder();
+  await cp(join(project, 'bundle.cjs'), join(folder, 'bundle.cjs'));
+  const { stdout } = await promisify(execFile)(process.execPath, ['bundle.cjs'], { cwd: folder, env: {} });
+  expect(stdout).toBe('created\n');
+  const builds = (await readFile(join(folder, 'bundle.cjs'), 'utf8')).match(
+    /(?<=node_modules\/class-transformer\/)\w+/g,
+  );
+  expect(new Set(builds)).toEqual(new Set(['cjs']));
+});
+
+/** The matches in the package's ES modules, except for those of the CLI. */
+async function findInModules(pattern: RegExp): Promise<string[]> {
   const dist = join(project, 'node_modules', library.name, 'dist');
-  const paths = (await readdir(dist, { recursive: true })).filter((path) => /^(?!cli\/).*\.js$/.test(path));
+  const paths = (await readdir(dist, { recursive: true })).filter((path) =>
+    /^(?!cli\/|dashboard\/page\/).*\.js$/.test(path),
+  );
   const files = await Promise.all(paths.map((path) => readFile(join(dist, path), 'utf8')));
-  expect(files.flatMap((code) => code.match(/\bimport\(.*?\)/g) ?? [])).toEqual(['import("@nestjs/microservices")']);
+  return files.flatMap((code) => code.match(pattern) ?? []).sort();
+}
+
+// Mocks of ES modules do not apply to require(). webpack tolerates a missing package only in a try block.
+it('the ES modules load each optional package with import() and a literal name, in a try block', async () => {
+  const calls = ['@nestjs/microservices', 'cron', 'kafkajs', 'pg-logical-replication'].map(
+    (name) => `import("${name}")`,
+  );
+  expect(await findInModules(/\bimport\(.*?\)/g)).toEqual(calls);
+  expect(await findInModules(/(?<=try \{\n.*)\bimport\(.*?\)/g)).toEqual(calls);
+});
+
+it('the ES modules do not import createRequire(), whose calls webpack replaces with undefined', async () => {
+  expect(await findInModules(/^import .*\bcreateRequire\b.*/gm)).toEqual([]);
 });
