@@ -585,16 +585,17 @@ describe('a role with fewer privileges', () => {
     );
   });
 
-  it.each(['', 'create policy none on outbox_delivery using (false)'])(
-    'is refused if row-level security hides deliveries, and still applies the general period: %j',
-    async (policy) => {
-      const app = await startWithPair();
-      await logEvents(app, { daysAgo: 8, delivered: 1 });
-      const hide = () => `alter table outbox_delivery enable row level security; ${policy}`;
-      await withRestrictedRole(app.database, hide, (url) =>
-        expect(enforceAt(app, url)).rejects.toThrow('row-level security'),
-      );
-      expect([await app.notes(), await app.count('outbox_event')]).toEqual([['created', 'removed'], 2]);
-    },
-  );
+  it.each([
+    '',
+    'create policy none on outbox_delivery using (false)',
+    'create policy inserts on outbox_delivery with check (true)',
+  ])('is refused if row-level security hides deliveries, and still applies the general period: %j', async (policy) => {
+    const app = await startWithPair();
+    await logEvents(app, { daysAgo: 8, delivered: 1 });
+    const hide = () => `alter table outbox_delivery enable row level security; ${policy}`;
+    await withRestrictedRole(app.database, hide, (url) =>
+      expect(enforceAt(app, url)).rejects.toThrow('row-level security'),
+    );
+    expect([await app.notes(), await app.count('outbox_event')]).toEqual([['created', 'removed'], 2]);
+  });
 });
