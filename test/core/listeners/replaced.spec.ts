@@ -174,6 +174,13 @@ describe('a listener that is provided with useClass under another token', () => 
     expect(onSold).not.toHaveBeenCalled();
   });
 
+  it('passes its events to the replacement of the class itself, if both tokens are overridden', async () => {
+    const onSold = vi.fn();
+    const override: Override = (builder) => withValue({})(builder).overrideProvider(Mail).useValue({ onSold });
+    await start(override, {}, [Mail, provider]);
+    expect(onSold).toHaveBeenCalledOnce();
+  });
+
   it('is no listener if a later entry of the module provides the token', async () => {
     const onSold = vi.fn();
     const providers = [provider, { provide: Mailer, useValue: { onSold } }];

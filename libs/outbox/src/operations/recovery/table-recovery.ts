@@ -1,6 +1,6 @@
-import type { DataSource } from 'typeorm';
+import type { DataSource, EntityManager } from 'typeorm';
 import { DataSourceClient } from '../../core/database/application-clients.js';
-import type { SqlClient, SqlRow } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
@@ -270,15 +270,12 @@ export function inboxTables(names: InboxNames): TableSet {
   return { tables: [essential(names.processed), ...[names.failed, names.sequence, names.audit].map(other)] };
 }
 
-interface Queryable {
-  query(text: string, values: unknown[]): Promise<readonly SqlRow[]>;
-}
-
 /** @throws ConfigurationError if row-level security may hide rows, which an erasure would silently miss. */
-export async function requireVisibleRows(manager: Queryable, { tables }: TableSet): Promise<void> {
-  const hidden = await manager.query(`select name from (${queries.READ_TABLE_STATES_SQL}) states where hidden > 0`, [
-    tables.map(({ name }) => name),
-  ]);
+export async function requireVisibleRows(manager: EntityManager, { tables }: TableSet): Promise<void> {
+  const hidden: { name: string }[] = await manager.query(
+    `select name from (${queries.READ_TABLE_STATES_SQL}) states where hidden > 0`,
+    [tables.map(({ name }) => name)],
+  );
   if (hidden.length === 0) return;
   throw new ConfigurationError(
     `row-level security may hide rows of ${hidden.map(({ name }) => name).join(', ')} from this role, so the erasure was refused. Erase as the owner of the tables, or add a policy that allows every row.`,
@@ -287,11 +284,11 @@ export async function requireVisibleRows(manager: Queryable, { tables }: TableSe
 
 /** @throws ConfigurationError if row-level security would make this command of an erasure silently find no row. */
 export async function requireUsingPolicy(
-  manager: Queryable,
+  manager: EntityManager,
   command: RowCommand,
   tables: readonly string[],
 ): Promise<void> {
-  const lacking = await manager.query(
+  const lacking: { name: string }[] = await manager.query(
     `select name from (${queries.READ_TABLE_STATES_SQL}) states where $2 = any (without_using)`,
     [tables, command],
   );

@@ -28,6 +28,8 @@ export function findReplacedListeners(discovery: DiscoveryService): ReplacedList
   const providers = discovery.getProviders();
   const provided = new Set<unknown>([...discovery.getControllers(), ...providers].map(({ metatype }) => metatype));
   const byClass = new Map(providers.flatMap((one) => classesBehind(one).map((type) => [type, one] as const)));
+  // The provider whose token is the class precedes one that had it as `useClass`.
+  for (const one of providers) byClass.set(one.token, one);
   const all = [...byClass]
     .filter(([type]) => !provided.has(type))
     .flatMap(([type, provider]) =>
