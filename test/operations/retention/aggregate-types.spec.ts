@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -16,7 +17,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import pg from 'pg';
 import type { EntitySubscriberInterface } from 'typeorm';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PLACES_PER_SCAN } from '../../../libs/outbox/src/operations/retention/aggregate-type-pruning.js';
 import { PAGE_SIZE } from '../../../libs/outbox/src/operations/retention/aggregate-type-pruning.sql.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
@@ -560,12 +561,15 @@ describe('a role with fewer privileges', () => {
     await app.database.query("insert into outbox_destination (destination) values ('late') on conflict do nothing");
     const appendOnly = (role: string) =>
       `revoke update on outbox_delivery_operation from ${role}; grant update (affected) on outbox_delivery_operation to ${role}`;
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    onTestFinished(() => warn.mockRestore());
     await withRestrictedRole(app.database, appendOnly, async (url) => {
       const run = async (...args: string[]) =>
         (await outboxHere([...args, '--url', url, '--reason', 'test', '--yes'])).out;
       expect(await run('backfill', 'late', '--type', 'phone.created')).toBe('1 queued.\n');
       expect(await run('replay', '--destination', 'memory', '--per-second', '1')).toBe('2 queued.\n');
     });
+    expect(warn.mock.calls.filter(([line]) => line.includes('retention.aggregateTypes'))).toHaveLength(2);
     await withRestrictedRole(
       app.database,
       (role) => `revoke all on outbox_delivery_relay from ${role}`,
@@ -594,8 +598,18 @@ describe('a role with fewer privileges', () => {
     await logEvents(app, { daysAgo: 8, delivered: 1 });
     const hide = () => `alter table outbox_delivery enable row level security; ${policy}`;
     await withRestrictedRole(app.database, hide, (url) =>
-      expect(enforceAt(app, url)).rejects.toThrow('row-level security'),
+      expect(enforceAt(app, url)).rejects.toThrow(/row-level security .*outbox_delivery.* "retention.aggregateTypes"/),
     );
     expect([await app.notes(), await app.count('outbox_event')]).toEqual([['created', 'removed'], 2]);
+  });
+
+  it('deletes although row-level security hides a table that it does not read', async () => {
+    const app = await startWithPair();
+    await app.dispatcher.drain();
+    const hide = () =>
+      'alter table outbox_event_dedupe enable row level security; create policy none on outbox_event_dedupe using (false)';
+    await withRestrictedRole(app.database, hide, async (url) =>
+      expect(await enforceAt(app, url)).toMatchObject({ events: 2 }),
+    );
   });
 });

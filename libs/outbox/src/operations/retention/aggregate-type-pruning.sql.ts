@@ -2,6 +2,7 @@ import { namedParameters } from '../../core/database/sql.js';
 import { DONE, isUnread, milliseconds } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
+import { READ_TABLE_STATES_SQL } from '../recovery/recovery.sql.js';
 import { heldTypesSql } from './retention-hold.js';
 
 // An event's "place" is the ASCII text `<chain> <sequence> <id>`, which sorts alike here and in JavaScript. The ordered events
@@ -17,6 +18,9 @@ export const PAGE_SIZE = 10_000;
 export const SETTINGS_SQL = `select set_config('lock_timeout', $1, true), set_config('idle_in_transaction_session_timeout', '10s', true),
   set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true), set_config('jit', 'off', true),
   set_config('max_parallel_workers_per_gather', '0', true)`;
+
+/** The `name` of each of the tables $1 whose rows the role may not all see. A hidden delivery would look like a finished one. */
+export const FIND_HIDING_SQL = `select name from (${READ_TABLE_STATES_SQL}) states where hidden > 0 or 'select' = any (without_using)`;
 
 /** A statement that itself waited for partition maintenance would miss the events that were moved to a new partition. */
 export function lockLogSql(names: OutboxNames): string {

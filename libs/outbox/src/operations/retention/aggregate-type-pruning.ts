@@ -2,11 +2,12 @@ import type { DataSource } from 'typeorm';
 import { inLibraryTransaction } from '../../core/database/library-transaction.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { READ_CLOCK_SQL } from '../backfill/backfill.sql.js';
 import { shareErasureLock } from '../erasure/postgres-event-erasure.js';
 import { queryRows } from '../query-rows.js';
-import { outboxTables, requireUsingPolicy, requireVisibleRows } from '../recovery/table-recovery.js';
 import {
+  FIND_HIDING_SQL,
   lockLogSql,
   PRUNE_PLACES,
   prunePlacesSql,
@@ -99,10 +100,13 @@ export class AggregateTypePruning {
   /** @returns the database's time. */
   private start(): Promise<string> {
     return inLibraryTransaction(this.dataSource, async (client) => {
-      const manager = { query: async (text: string, values: unknown[]) => (await client.query(text, values)).rows };
-      const { event, delivery, archive } = this.names;
-      await requireVisibleRows(manager, outboxTables(this.names));
-      await requireUsingPolicy(manager, 'select', [event, delivery, archive]);
+      const { event, delivery, archive, operation, relay } = this.names;
+      const { rows } = await client.query(FIND_HIDING_SQL, [[event, delivery, archive, operation, relay]]);
+      if (rows.length > 0) {
+        throw new ConfigurationError(
+          `row-level security may hide rows of ${rows.map(({ name }) => name).join(', ')} from this role, so no event of "retention.aggregateTypes" was deleted. Run retention as the owner of the tables, or add a policy with "using (true)".`,
+        );
+      }
       return String((await client.query(READ_CLOCK_SQL, [])).rows[0]?.now);
     });
   }

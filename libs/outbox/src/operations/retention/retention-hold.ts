@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import type { SqlClient } from '../../core/database/sql.js';
 import { isInaccessible } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
@@ -31,6 +32,7 @@ function releaseSql(names: OutboxNames): string {
 export class RetentionHold {
   private readonly types = new Set<string>();
   private renewedAtMs = 0;
+  private isDenied = false;
 
   constructor(
     private readonly client: SqlClient,
@@ -56,8 +58,13 @@ export class RetentionHold {
 
   /** A role that may update only the count of an audit entry can still replay and backfill, without a hold. */
   private async write(sql: string, values: readonly unknown[]): Promise<void> {
+    if (this.isDenied) return;
     await this.client.query(sql, values).catch((error: unknown) => {
       if (!isInaccessible(error)) throw error;
+      this.isDenied = true;
+      new Logger('OutboxRetention').warn(
+        `this role may not update ${this.names.operation}. If you use "retention.aggregateTypes", grant that, or retention may delete an aggregate before all of its events are queued.`,
+      );
     });
   }
 }
