@@ -181,6 +181,21 @@ describe('a listener that is provided with useClass under another token', () => 
     expect(onSold).toHaveBeenCalledOnce();
   });
 
+  it("keeps the token's own listener if the class is also overridden under its own token", async () => {
+    @Injectable()
+    class Letters {
+      @OnOutboxEvent('letters', ItemSold)
+      onSold(): void {
+        expect.unreachable();
+      }
+    }
+    const [mail, letters] = [vi.fn(), vi.fn()];
+    const override: Override = (builder) =>
+      builder.overrideProvider(Mail).useValue({ onSold: mail }).overrideProvider(Letters).useValue({ onSold: letters });
+    await start(override, {}, [Letters, { provide: Mail, useClass: Letters }]);
+    expect([mail.mock.calls.length, letters.mock.calls.length]).toEqual([1, 1]);
+  });
+
   it('is no listener if a later entry of the module provides the token', async () => {
     const onSold = vi.fn();
     const providers = [provider, { provide: Mailer, useValue: { onSold } }];

@@ -39,7 +39,12 @@ export function findReplacedListeners(discovery: DiscoveryService): ReplacedList
   const replaced = all.filter(
     ({ method, provider, isOptional }) =>
       isOptional ||
-      !listenersOf(overriddenClassOf(provider)).some((own) => own.name === method.name || sharesEvents(method, own)),
+      !all.some(
+        (own) =>
+          own.isOptional &&
+          own.provider === provider &&
+          (own.method.name === method.name || sharesEvents(method, own.method)),
+      ),
   );
   const declared = replaced.length === 0 ? [] : [...provided].flatMap(listenersOf);
   const remaining = replaced
