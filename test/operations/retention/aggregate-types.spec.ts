@@ -603,6 +603,31 @@ describe('a role with fewer privileges', () => {
     expect([await app.notes(), await app.count('outbox_event')]).toEqual([['created', 'removed'], 2]);
   });
 
+  it('warns if row-level security keeps a replay from storing its hold', async () => {
+    const app = await startWithPair();
+    await app.dispatcher.drain();
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    onTestFinished(() => warn.mockRestore());
+    const appendOnly = () => `alter table outbox_delivery_operation enable row level security;
+      create policy reads on outbox_delivery_operation for select using (true);
+      create policy inserts on outbox_delivery_operation for insert with check (true)`;
+    await withRestrictedRole(app.database, appendOnly, async (url) => {
+      await outboxHere([
+        'replay',
+        '--destination',
+        'memory',
+        '--per-second',
+        '1',
+        '--url',
+        url,
+        '--reason',
+        'test',
+        '--yes',
+      ]);
+    });
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('retention.aggregateTypes'));
+  });
+
   it('deletes although row-level security hides a table that it does not read', async () => {
     const app = await startWithPair();
     await app.dispatcher.drain();

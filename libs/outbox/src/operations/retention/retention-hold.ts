@@ -12,14 +12,14 @@ export function heldTypesSql(names: OutboxNames): string {
     where action <> 'application-cancel' and action in ('replay', 'backfill') and (details #>> '{hold,until}')::timestamptz > now()`;
 }
 
-/** Holds the aggregate types $2 for an hour. Locks the audit entry $1. */
+/** Holds the aggregate types $2 for an hour. Locks the audit entry $1. No row: row-level security forbids the update. */
 function holdSql(names: OutboxNames): string {
   return `update ${names.operation} set details = details || jsonb_build_object('hold',
-  jsonb_build_object('aggregateTypes', $2::text[], 'until', now() + interval '1 hour')) where id = $1`;
+  jsonb_build_object('aggregateTypes', $2::text[], 'until', now() + interval '1 hour')) where id = $1 returning id`;
 }
 
 function releaseSql(names: OutboxNames): string {
-  return `update ${names.operation} set details = details - 'hold' where id = $1`;
+  return `update ${names.operation} set details = details - 'hold' where id = $1 returning id`;
 }
 
 /**
@@ -59,12 +59,14 @@ export class RetentionHold {
   /** A role that may update only the count of an audit entry can still replay and backfill, without a hold. */
   private async write(sql: string, values: readonly unknown[]): Promise<void> {
     if (this.isDenied) return;
-    await this.client.query(sql, values).catch((error: unknown) => {
-      if (!isInaccessible(error)) throw error;
-      this.isDenied = true;
-      new Logger('OutboxRetention').warn(
-        `this role may not update ${this.names.operation}. If you use "retention.aggregateTypes", grant that, or retention may delete an aggregate before all of its events are queued.`,
-      );
+    const { rows } = await this.client.query(sql, values).catch((error: unknown) => {
+      if (isInaccessible(error)) return { rows: [] };
+      throw error;
     });
+    if (rows.length > 0) return;
+    this.isDenied = true;
+    new Logger('OutboxRetention').warn(
+      `this role may not update ${this.names.operation}. If you use "retention.aggregateTypes", allow that, or retention may delete an aggregate before all of its events are queued.`,
+    );
   }
 }
