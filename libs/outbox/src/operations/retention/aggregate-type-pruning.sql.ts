@@ -3,7 +3,7 @@ import { DONE, isUnread, milliseconds } from '../../core/database/sql-fragments.
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
 import { READ_TABLE_STATES_SQL } from '../recovery/recovery.sql.js';
-import { heldTypesSql } from './retention-hold.js';
+import { heldTypesSql } from './retention-hold.sql.js';
 
 // An event's "place" is the ASCII text `<chain> <sequence> <id>`, which sorts alike here and in JavaScript. The ordered events
 // of one aggregate share a chain, and any other event is a chain of its own. `periods` maps aggregate types to milliseconds.
@@ -21,11 +21,6 @@ export const SETTINGS_SQL = `select set_config('lock_timeout', $1, true), set_co
 
 /** The `name` of each of the tables $1 whose rows the role may not all see. A hidden delivery would look like a finished one. */
 export const FIND_HIDING_SQL = `select name from (${READ_TABLE_STATES_SQL}) states where hidden > 0 or 'select' = any (without_using)`;
-
-/** A statement that itself waited for partition maintenance would miss the events that were moved to a new partition. */
-export function lockLogSql(names: OutboxNames): string {
-  return `lock table ${names.event} in access share mode`;
-}
 
 export const READ_PAGE = namedParameters({
   periods: 'jsonb',

@@ -8,7 +8,6 @@ import { shareErasureLock } from '../erasure/postgres-event-erasure.js';
 import { queryRows } from '../query-rows.js';
 import {
   FIND_HIDING_SQL,
-  lockLogSql,
   PRUNE_PLACES,
   prunePlacesSql,
   READ_PAGE,
@@ -148,7 +147,8 @@ export class AggregateTypePruning {
     lockTimeoutMs: number,
   ): Promise<Row> {
     await client.query(SETTINGS_SQL, [`${lockTimeoutMs}ms`]);
-    await client.query(lockLogSql(this.names), []);
+    // A statement that itself waited for partition maintenance would miss the events that were moved to a new partition.
+    await client.query(`lock table ${this.names.event} in access share mode`, []);
     const [row] = await queryRows<Row>(client, sql, values);
     return row as Row; // both statements always return one row
   }

@@ -3,24 +3,9 @@ import type { SqlClient } from '../../core/database/sql.js';
 import { isInaccessible } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { monotonicMs } from '../../core/support/timing.js';
+import { holdSql, releaseSql } from './retention-hold.sql.js';
 
 const RENEWAL_MS = 60_000;
-
-/** A query: the aggregate types that are held. Reads the entries of operators by `…_op_manual`, and locks nothing. */
-export function heldTypesSql(names: OutboxNames): string {
-  return `select jsonb_array_elements_text(details #> '{hold,aggregateTypes}') from ${names.operation}
-    where action <> 'application-cancel' and action in ('replay', 'backfill') and (details #>> '{hold,until}')::timestamptz > now()`;
-}
-
-/** Holds the aggregate types $2 for an hour. Locks the audit entry $1. No row: row-level security forbids the update. */
-function holdSql(names: OutboxNames): string {
-  return `update ${names.operation} set details = details || jsonb_build_object('hold',
-  jsonb_build_object('aggregateTypes', $2::text[], 'until', now() + interval '1 hour')) where id = $1 returning id`;
-}
-
-function releaseSql(names: OutboxNames): string {
-  return `update ${names.operation} set details = details - 'hold' where id = $1 returning id`;
-}
 
 /**
  * Keeps the ordered events of a replay or a backfill from the retention period of their aggregate type. Otherwise an
