@@ -300,6 +300,44 @@ describe('the ordered events of an aggregate type with a retention period', () =
     });
   });
 
+  it('stay for a replay that outlasts its first hold', async () => {
+    const app = await start();
+    for (const note of ['first', 'second', 'third']) await app.emit(Created, 'a', note);
+    await app.dispatcher.drain();
+    const now = performance.now.bind(performance);
+    const clock = vi.spyOn(performance, 'now');
+    onTestFinished(() => clock.mockRestore());
+    let batches = 0;
+    app.dataSource.subscribers.push({
+      async afterTransactionCommit() {
+        if (++batches !== 1) return;
+        await app.database.query(
+          `update outbox_delivery_operation set details = jsonb_set(details, '{hold,until}', to_jsonb(now()))`,
+        );
+        clock.mockImplementation(() => now() + 61_000);
+      },
+    });
+    const stop = new AbortController();
+    const onProgress = (queued: number) => queued === 2 && stop.abort();
+    await app.module
+      .get(ReplayService)
+      .replay({ aggregateType: 'phone' }, byHand, { perSecond: 1, signal: stop.signal, onProgress });
+    await app.dispatcher.drain();
+    expect(await app.enforce()).toMatchObject({ events: 0 });
+  });
+
+  it('stay behind a dead letter only until the general period ends', async () => {
+    const app = await start();
+    app.outcomes.set('created', 'dead');
+    await app.emit(Created, 'a', 'created');
+    await app.emit(Removed, 'a', 'removed');
+    await app.dispatcher.drain();
+    await app.database.query("update outbox_event set created_at = created_at - interval '8 days'");
+    expect(await app.enforce({ deliveredForMs: 9 * DAY_MS })).toMatchObject({ events: 0 });
+    await app.enforce({ deliveredForMs: 7 * DAY_MS });
+    expect(await app.notes()).toEqual(['created']);
+  });
+
   it('stay for a replay whose audit entry an erasure has cleared', async () => {
     const app = await start();
     const eventIds = [...(await app.emit(Created, 'a', 'created')), ...(await app.emit(Removed, 'a', 'removed'))];
