@@ -1,5 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { DeadLetterService, type MaintainedPartitions, PartitionService } from 'nestjs-transactional-outbox';
+import {
+  DeadLetterService,
+  type MaintainedPartitions,
+  PartitionService,
+  RetentionService,
+} from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { byHand } from '../../support/by-hand.js';
@@ -46,6 +51,12 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
         [ms],
       );
       expect(long).toHaveLength(clients.length);
+    });
+  const oneWaitsFor = (...tables: string[]): Promise<void> =>
+    eventually(async () => {
+      const waiting = `select from pg_locks where not granted and relation = any ($1::regclass[])
+        and database = (select oid from pg_database where datname = current_database())`;
+      expect(await app.database.query(waiting, [tables])).toHaveLength(1);
     });
 
   it('has partitions for today and seven days ahead, and a default one', async () => {
@@ -120,14 +131,57 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
       `insert into outbox_delivery (event_id, destination, payload_bytes) select id, 'memory', 10 from outbox_event`,
     );
     const maintained = maintain({ lockTimeoutMs: 30_000 });
-    await eventually(async () => {
-      const waiting = `select from pg_locks where not granted and relation = 'outbox_event'::regclass
-        and database = (select oid from pg_database where datname = current_database())`;
-      expect(await app.database.query(waiting)).toHaveLength(1);
-    });
+    await oneWaitsFor('outbox_event');
     await replay.query('commit');
     expect(await maintained).toMatchObject({ dropped: [], kept: [{ reason: '1 undelivered' }] });
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+  });
+
+  describe('while another process drops a partition', () => {
+    beforeEach(async () => {
+      for (const daysAgo of [30, 29]) await makeDay(app, daysAgo);
+      await app.database.query(`drop table ${partitionOf(-7)}`);
+    });
+
+    it('lists only the remaining partitions', async () => {
+      const other = await open(`drop table ${partitionOf(30)}`);
+      const listed = partitions.list();
+      await oneWaitsFor('outbox_event', ...(await partitionsOf(app)));
+      await other.query('commit');
+      expect((await listed).map(({ name }) => name).toSorted()).toEqual(await partitionsOf(app));
+    });
+
+    it('creates the missing day', async () => {
+      const other = await open(`drop table ${partitionOf(30)}`);
+      const maintained = maintain({ lockTimeoutMs: 30_000 });
+      await oneWaitsFor('outbox_event', ...(await partitionsOf(app)));
+      await other.query('commit');
+      expect(await maintained).toMatchObject({ made: [partitionOf(-7)], dropped: [partitionOf(29)] });
+    });
+
+    it('continues row by row if it was about to delete from that partition', async () => {
+      await logEvents(app, { daysAgo: 29, delivered: 3 });
+      const other = await open(`lock table ${partitionOf(30)} in exclusive mode`);
+      const pruned = app.module.get(RetentionService).prune({ olderThanMs: WEEK_MS, lockTimeoutMs: 30_000 });
+      await oneWaitsFor(partitionOf(30));
+      await other.query(`drop table ${partitionOf(30)}; commit`);
+      expect(await pruned).toMatchObject({ events: 3 });
+    });
+
+    it('continues if it was about to count the contents of that partition', async () => {
+      const other = await open('lock table outbox_delivery');
+      const maintained = maintain({ lockTimeoutMs: 30_000 });
+      await oneWaitsFor('outbox_delivery');
+      await other.query(`drop table ${partitionOf(30)}; commit`);
+      expect(await maintained).toMatchObject({ made: [partitionOf(-7)], dropped: [partitionOf(29)], kept: [] });
+    });
+  });
+
+  it('fails and keeps an old partition if the table of deliveries is missing', async () => {
+    await makeDay(app, 30);
+    await app.database.query('alter table outbox_delivery rename to misplaced');
+    await expect(maintain()).rejects.toThrow('outbox_delivery" does not exist');
+    expect(await partitionsOf(app)).toContain(partitionOf(30));
   });
 
   it('is maintained once by three replicas, during emits and a long read of the oldest partition', async () => {
@@ -142,14 +196,16 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
 
     const emits = emitConstantly(app);
     const replicas = [app, ...apps].map(({ module }) => module.get(PartitionService));
-    const all: MaintainedPartitions[] = [];
+    const runs: Promise<MaintainedPartitions>[] = [];
     // Who came when another one was at it did nothing, and a lock that is not to be had at once is left for the next time.
     await eventually(async () => {
-      all.push(...(await Promise.all(replicas.map((replica) => replica.maintain({ deliveredForMs: WEEK_MS })))));
+      runs.push(...replicas.map((replica) => replica.maintain({ deliveredForMs: WEEK_MS })));
+      await Promise.allSettled(runs);
       const left = await partitionsOf(app);
       expect(left.filter((name) => [partitionOf(29), partitionOf(28)].includes(name))).toEqual([]);
       expect(left).toContain(partitionOf(-7));
     });
+    const all = await Promise.all(runs);
     expect(all.flatMap(({ made }) => made)).toEqual([partitionOf(-7)]);
     expect(all.flatMap(({ dropped }) => dropped).toSorted()).toEqual([partitionOf(29), partitionOf(28)]);
     expect(all.flatMap(({ postponed }) => postponed)).toContainEqual({

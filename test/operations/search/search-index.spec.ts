@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { EventLogService, PartitionService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { eventually } from '../../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 import { logEvents, makeDay, partitionOf } from '../../support/partitioned-log.js';
 import { explain } from '../../support/query-plan.js';
@@ -77,6 +78,73 @@ describe('the search index', { timeout: 120_000 }, () => {
       expect(await indexesOf('outbox_event')).toBe(3);
     },
   );
+
+  describe('while another process drops a partition', () => {
+    let other: pg.Client;
+    beforeEach(async () => {
+      await partition();
+      await makeDay(app, 30);
+      other = new pg.Client(app.database.url);
+      await other.connect();
+    });
+    afterEach(() => other.end());
+
+    /** Returns the pid of the session whose statement waits for a lock on the table. */
+    const waiterFor = (table: string, statement: string): Promise<unknown> =>
+      eventually(async () => {
+        const waiting = await app.database.query(
+          `select pid from pg_locks l join pg_stat_activity a using (pid)
+           where a.datname = current_database() and not l.granted and l.relation = $1::regclass and a.query like $2`,
+          [table, statement],
+        );
+        expect(waiting).toHaveLength(1);
+        return waiting[0]?.pid;
+      });
+
+    it.each([
+      ['read the indexes of', 'access exclusive', 'select%'],
+      ['index', 'share', 'create index%'],
+    ])('is completed if it was about to %s that partition', async (_, mode, statement) => {
+      await other.query(`begin; lock table ${partitionOf(30)} in ${mode} mode`);
+      const build = log.createIndex();
+      await waiterFor(partitionOf(30), statement);
+      await other.query(`drop table ${partitionOf(30)}; commit`);
+      expect(await build).toBe(true);
+      expect(await indexesOf('outbox_event')).toBe(3);
+    });
+
+    it('is completed if that partition has just been indexed', async () => {
+      const query = app.dataSource.query.bind(app.dataSource);
+      vi.spyOn(app.dataSource, 'query').mockImplementation(async (text, values, runner) => {
+        const result = await query(text, values, runner);
+        if (text.includes(`on public.${partitionOf(30)}`)) await other.query(`drop table ${partitionOf(30)}`);
+        return result;
+      });
+      expect(await log.createIndex()).toBe(true);
+      expect(await indexesOf(partitionOf(30))).toBe(0);
+      expect(await indexesOf('outbox_event')).toBe(3);
+    });
+
+    it('still stops if an operator cancels it', async () => {
+      await other.query(`begin; lock table ${partitionOf(-3)} in share mode`);
+      const build = log.createIndex().catch(String);
+      const pid = await waiterFor(partitionOf(-3), 'create index%');
+      await app.database.query(`drop table ${partitionOf(30)}`);
+      await app.database.query('select pg_cancel_backend($1)', [pid]);
+      expect(await build).toContain('cancel');
+    });
+  });
+
+  it('fails if it cannot recognize the index that it has built', async () => {
+    const url = new URL(app.database.url);
+    url.searchParams.set('options', '-c quote_all_identifiers=on');
+    const quoting = await startOutboxApp({ database: { ...app.database, url: url.href } });
+    try {
+      await expect(quoting.module.get(EventLogService).createIndex()).rejects.toThrow('quote_all_identifiers');
+    } finally {
+      await quoting.close();
+    }
+  });
 
   it('accepts a correlation id that is too long for an index entry', async () => {
     await log.createIndex();

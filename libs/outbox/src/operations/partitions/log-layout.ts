@@ -1,8 +1,9 @@
 import type { SqlClient, SqlRow } from '../../core/database/sql.js';
+import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
-import { LONG_HOLDER_SQL, READ_LOG_LAYOUT_SQL } from './partitions.sql.js';
+import { FIND_MISSING_SQL, LONG_HOLDER_SQL, READ_LOG_LAYOUT_SQL } from './partitions.sql.js';
 
 /** A partition of the event log. */
 export interface LogPartition {
@@ -86,6 +87,30 @@ export async function findLongLockHolder(
   const { rows } = await client.query(LONG_HOLDER_SQL, [tables, longerThanMs]);
   const holder = rows[0]?.holder;
   return typeof holder === 'string' ? holder : undefined;
+}
+
+/** An undefined table, an undefined index, and the internal error for a table whose id was resolved before it was dropped. */
+const STATES_AFTER_A_DROP: ReadonlySet<string | undefined> = new Set(['42P01', '42704', 'XX000']);
+
+/**
+ * Runs work that uses partitions without the maintenance lock, so that another process may drop one at any time.
+ *
+ * @param partitions qualified names.
+ * @returns undefined if the work failed because one of them was dropped.
+ */
+export async function unlessDropped<T>(
+  client: SqlClient,
+  partitions: readonly string[],
+  work: () => Promise<T>,
+): Promise<T | undefined> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!STATES_AFTER_A_DROP.has(sqlStateOf(error))) throw error;
+    const { rows: missing } = await client.query(FIND_MISSING_SQL, [partitions]);
+    if (missing.length === 0) throw error;
+    return undefined;
+  }
 }
 
 export function startOfDay(ms: number): number {

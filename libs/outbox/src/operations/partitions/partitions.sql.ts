@@ -4,20 +4,30 @@ import { isArchivedDelivery } from '../backfill/backfill-records.js';
 
 /**
  * Reads the partitions of the event log $1 (qualified) with their bounds on `id`. A log without partitions yields one
- * row without a name. Locks nothing; zero rows mean that there is no such table.
+ * row without a name. Zero rows mean that there is no such table.
+ *
+ * It waits for exclusive locks. A partition that is dropped meanwhile is still in the statement's snapshot, but has no
+ * size and perhaps no bound; its row has no name either. `offset 0` makes PostgreSQL read those two only once.
  */
 export const READ_LOG_LAYOUT_SQL = `select case when p.relkind = 'p' then pg_get_partkeydef(p.oid) end as partition_key,
   (extract(epoch from clock_timestamp()) * 1000)::float8 as now_ms,
-  c.relname as name, b.text = 'DEFAULT' as is_default,
+  case when b.text is not null and b.bytes is not null then c.relname end as name, b.text = 'DEFAULT' as is_default,
   substring(b.text from 'FROM \\(''([0-9a-f-]{36})''\\)') as from_id,
   substring(b.text from 'TO \\(''([0-9a-f-]{36})''\\)') as to_id,
-  greatest(c.reltuples, 0)::float8 as estimated_rows, pg_total_relation_size(c.oid)::float8 as bytes
+  greatest(c.reltuples, 0)::float8 as estimated_rows, b.bytes::float8
 from pg_class p
 left join pg_inherits i on i.inhparent = p.oid and p.relkind = 'p'
 left join pg_class c on c.oid = i.inhrelid
-left join lateral (select pg_get_expr(c.relpartbound, c.oid)) as b(text) on true
+left join lateral (select pg_get_expr(c.relpartbound, c.oid), pg_total_relation_size(c.oid) offset 0) as b(text, bytes) on true
 where p.oid = to_regclass($1)
 order by to_id nulls last, c.relname`;
+
+/** The qualified `name` of each partition of the table $1, whichever tool created it. Locks nothing. */
+export const READ_PARTITION_NAMES_SQL = `select format('%s.%I', c.relnamespace::regnamespace, c.relname) as name
+from pg_inherits i join pg_class c on c.oid = i.inhrelid where i.inhparent = to_regclass($1)`;
+
+/** A row for each of the tables $1 (qualified) that does not exist. Locks nothing. */
+export const FIND_MISSING_SQL = 'select from unnest($1::text[]) as name where to_regclass(name) is null';
 
 /** How many events with ids from $1 up to $2 the default partition has, counted up to $3. Uses its primary key. */
 export function countInDefaultSql(names: OutboxNames, defaultPartition = names.event): string {

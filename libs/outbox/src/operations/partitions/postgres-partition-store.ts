@@ -21,6 +21,7 @@ import {
   type LogPartition,
   lowestIdAt,
   readLogLayout,
+  unlessDropped,
 } from './log-layout.js';
 import * as sql from './partitions.sql.js';
 
@@ -141,8 +142,11 @@ export class PostgresPartitionStore {
     values: readonly unknown[],
   ): Promise<PartitionContents | undefined> {
     if (!(await this.has(this.client, partition))) return undefined;
-    const { rows } = await this.client.query(sql.countPartitionContentsSql(this.names, table), values);
-    const [row] = rows;
+    const counted = await unlessDropped(this.client, [table], () =>
+      this.client.query(sql.countPartitionContentsSql(this.names, table), values),
+    );
+    if (counted === undefined) return undefined;
+    const [row] = counted.rows;
     return {
       undelivered: Number(row?.undelivered),
       deadLetters: Number(row?.dead_letters),

@@ -4,6 +4,8 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import type { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { waitFor } from '../../core/support/timing.js';
+import { unlessDropped } from '../partitions/log-layout.js';
+import { READ_PARTITION_NAMES_SQL } from '../partitions/partitions.sql.js';
 import { headerKey } from './expressions.js';
 import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-events.sql.js';
 
@@ -63,28 +65,39 @@ export class SearchIndex {
   /** Reads the catalog before each step, because partitions come and go during a long build. */
   private async createPart(part: IndexPart, builder: SqlClient): Promise<void> {
     for (let attempts = 0; attempts < LOCK_ATTEMPTS; ) {
-      const [table] = (await this.client.query(LACKING_INDEX_SQL, [this.names.event, part.pattern])).rows;
-      if (table === undefined) return;
-      if (table.is_building) {
-        throw new ConfigurationError(
-          `Another session is building an index on ${table.name}. Try again when it has finished.`,
-        );
-      }
-      if (table.is_parent) {
-        attempts += 1;
-        if (!(await this.attach(part))) await waitFor(LOCK_PAUSE_MS, new AbortController().signal);
-      } else if (table.invalid) await builder.query(`drop index concurrently ${table.invalid}`, []);
-      else await this.build(String(table.name), part, builder);
+      const { rows } = await this.client.query(READ_PARTITION_NAMES_SQL, [this.names.event]);
+      const partitions = rows.map(({ name }) => String(name));
+      const step = await unlessDropped(this.client, partitions, () => this.takeStep(part, builder));
+      if (step === 'none left') return;
+      if (step === 'attach') attempts += 1;
     }
     throw new ConfigurationError(
       `Could not lock ${this.names.event} after ${LOCK_ATTEMPTS} attempts, because of a long transaction or a vacuum. Try again; finished partitions keep their index.`,
     );
   }
 
+  /** @returns the kind of step that was due. */
+  private async takeStep(part: IndexPart, builder: SqlClient): Promise<'build' | 'attach' | 'none left'> {
+    const [table] = (await this.client.query(LACKING_INDEX_SQL, [this.names.event, part.pattern])).rows;
+    if (table === undefined) return 'none left';
+    if (table.is_building) {
+      throw new ConfigurationError(
+        `Another session is building an index on ${table.name}. Try again when it has finished.`,
+      );
+    }
+    if (table.is_parent) {
+      if (!(await this.attach(part))) await waitFor(LOCK_PAUSE_MS, new AbortController().signal);
+      return 'attach';
+    }
+    if (table.invalid) await builder.query(`drop index concurrently ${table.invalid}`, []);
+    else await this.build(String(table.name), part, builder);
+    return 'build';
+  }
+
   private async build(table: string, { definition, pattern }: IndexPart, builder: SqlClient): Promise<void> {
     await builder.query(`create index concurrently on ${table} ${definition}`, []);
-    const { rows } = await this.client.query(HAS_INDEXES_SQL, [table, [pattern]]);
-    if (rows[0]?.is_present === true) return;
+    const { rows: lacking } = await this.client.query(LACKING_INDEX_SQL, [table, pattern]);
+    if (lacking.length === 0) return;
     // Continuing would build the same index forever.
     throw new ConfigurationError(
       `The new index on ${table} was not recognized. Check that quote_all_identifiers is off.`,
