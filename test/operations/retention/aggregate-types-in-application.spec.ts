@@ -46,6 +46,7 @@ describe("the manual's retention for phone numbers", () => {
   async function start(
     options: OutboxRetentionOptions,
     onRemoved?: (event: Removal, outbox: OutboxService) => Promise<void>,
+    onOther?: (outbox: OutboxService) => Promise<void>,
   ) {
     @Injectable()
     class Listeners {
@@ -58,7 +59,7 @@ describe("the manual's retention for phone numbers", () => {
 
       @OnOutboxEvent('audit', CustomerChanged, OrderStep)
       async onOther() {
-        return undefined;
+        await onOther?.(this.outbox);
       }
     }
     const ignore = () => undefined;
@@ -117,6 +118,25 @@ describe("the manual's retention for phone numbers", () => {
       expect(await columnsWith(database, 'could not send')).toEqual([]);
       expect(await database.query("select from processed_events where consumer_name = 'messaging'")).toHaveLength(2);
       expect(warnings.filter((line) => line.includes('retention'))).toEqual([]);
+    } finally {
+      await app.close();
+    }
+  });
+
+  it("delivers the request to forget if a listener of the customer's event emits it and erases the customer", async () => {
+    const calls: string[] = [];
+    const { app, outbox } = await start(
+      retention,
+      async (event) => void calls.push(event.phone),
+      async (emitter) => {
+        await emitter.emit(createEvent(PhoneRemoved, { subscriptionId: 's1', phone: PHONE }));
+        await emitter.erase({ ...customer('42'), includeCaused: true });
+      },
+    );
+    try {
+      await outbox.transaction(() => outbox.emit(changed('42', { note: PHONE })));
+      await eventually(async () => expect(await columnsWith(database, PHONE)).toEqual([]));
+      expect(calls).toEqual([PHONE]);
     } finally {
       await app.close();
     }

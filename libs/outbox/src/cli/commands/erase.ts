@@ -41,13 +41,14 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const messages = hasInbox ? (await session.inbox()).erasure : undefined;
 
   const dataSource = await session.dataSource();
+  const application = { hasBackgroundRoutes: true, retention: session.outboxOptions?.retention };
   const run = (checked: CheckedErasure): Promise<Erased> =>
     dataSource.transaction(async (manager) => {
       const dropped = new Map<string, number>();
       const count = (destinations: readonly string[]): void => {
         for (const destination of destinations) dropped.set(destination, (dropped.get(destination) ?? 0) + 1);
       };
-      const events = hasOutbox ? new PostgresEventErasure(session.outboxNames, undefined, count) : undefined;
+      const events = hasOutbox ? new PostgresEventErasure(session.outboxNames, application, count) : undefined;
       const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
       const outbox = await events?.erase(manager, checked, 'emitted');
       const inbox = messages && (await inboxErasure(messages, () => queues)(manager, checked));
@@ -60,22 +61,28 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const components = [...(hasOutbox ? ['outbox'] : []), ...(hasInbox ? ['inbox'] : [])];
   const summary = `Erase ${aggregateType} ${aggregateId} from the ${components.join(' and the ')}: its undelivered events will never be delivered.`;
   const preview = options.yes && !options.dryRun ? undefined : await run({ ...request, dryRun: true });
-  const details = preview && formatErasure(preview, 'would erase');
+  const details = preview && formatErasure(request, preview, 'would erase');
   const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview } };
   return runConfirmed(plan, options, terminal, async () => {
     const erased = await run(request);
-    return { data: erased, text: formatErasure(erased, 'erased') };
+    return { data: erased, text: formatErasure(request, erased, 'erased') };
   });
 }
 
-function formatErasure({ outbox, inbox, waiting }: Erased, verb: string): string {
+function formatErasure({ includeCaused }: CheckedErasure, { outbox, inbox, waiting }: Erased, verb: string): string {
   const lines: string[] = [];
   if (outbox !== undefined) {
     const { events, scheduled, caused, causedLeft, untraced, inFlight } = outbox;
     lines.push(`Outbox: ${verb} ${pluralize(events, 'event')} and ${pluralize(scheduled, 'scheduled event')}.`);
     if (caused) lines.push(`This includes ${pluralize(caused, 'caused event')} of other aggregates.`);
-    if (causedLeft)
-      lines.push(`Without --include-caused, this leaves ${pluralize(causedLeft, 'caused event')} of other aggregates.`);
+    if (causedLeft) {
+      const left = pluralize(causedLeft, 'caused event');
+      lines.push(
+        includeCaused
+          ? `This leaves ${left} of "retention.aggregateTypes" to be delivered.`
+          : `Without --include-caused, this leaves ${left} of other aggregates.`,
+      );
+    }
     if (untraced) {
       lines.push(
         `Copies may remain in ${pluralize(untraced, 'caused event')} of unknown origin: from a batch, another service or an earlier release.`,

@@ -12,7 +12,7 @@ export interface ErasureRequest extends Partial<ManualChange> {
   readonly aggregateId: string | number | bigint;
   /**
    * Also erases the events of other aggregates that handlers emitted for this aggregate's events, and those that these caused
-   * in turn; default false. An inbox ignores it.
+   * in turn; default false. Undelivered events of `retention.aggregateTypes` stay. An inbox ignores it.
    */
   readonly includeCaused?: boolean;
   /** Returns the counts and changes nothing; default false. */
@@ -48,7 +48,10 @@ export interface ErasedEvents {
   readonly inFlight: number;
   /** With `includeCaused`: those of `events` and `scheduled` that belong to other aggregates. Absent if there are none. */
   readonly caused?: number;
-  /** Without `includeCaused`: events of other aggregates that were caused directly, and stay. Absent if there are none. */
+  /**
+   * Caused events of other aggregates that stay: without `includeCaused`, those that were caused directly; with it, the
+   * undelivered ones of `retention.aggregateTypes`. Absent if there are none.
+   */
   readonly causedLeft?: number;
   /**
    * With `includeCaused`: caused events that stay because their origin is unknown, and so may hold copies. These come from

@@ -6,6 +6,7 @@ import { UNTRACED } from '../../core/event/origin.js';
 import { MARKS_HEADER, ORIGIN_MARK } from '../../core/event/sensitive.js';
 import { ERASED } from '../../core/manual-changes/erasure.js';
 import { AUDIT_TYPES } from '../audit/record-operation.js';
+import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
 import { allDestinations } from '../backfill/backfill-records.js';
 
 // Results are text, because the caller's connection may have custom type parsers.
@@ -46,6 +47,18 @@ where e.id <> all ($1::uuid[]) and case
   when strpos(marks, '"${ORIGIN_MARK}"') > 0 then strpos(marks, '"${UNTRACED}"') > 0
   when cause ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' then not exists (select from ${event} c where c.id = cause::uuid)
   else cause is not null end`;
+}
+
+/**
+ * The `id` of each of the events $1 that has one of the aggregate types $2 and is scheduled, pending, dead or unread in the WAL.
+ * One snapshot serves all of these, so an event that moves meanwhile is still found. Uses primary keys, and locks no row.
+ */
+export function findUndeliveredSql(names: OutboxNames, { readsRelay } = { readsRelay: true }): string {
+  const isListed = `e.id = any ($1::uuid[]) and e.aggregatetype = any ($2::text[]) and not ${IS_WEBHOOK_MESSAGE}`;
+  return `select e.id::text from ${names.scheduled} e where ${isListed}
+union all select e.id::text from ${names.event} e where ${isListed}
+  and (exists (select from ${names.delivery} d where d.event_id = e.id and d.status <> ${DONE})
+    ${readsRelay ? `or ${isUnread(names, 'e')}` : ''})`;
 }
 
 function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string): string {

@@ -1,4 +1,5 @@
 import type { DataSource, EntityManager } from 'typeorm';
+import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
 import { inLibraryTransaction } from '../../core/database/library-transaction.js';
 import { rowsOf, type SqlClient, type SqlRow } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
@@ -12,6 +13,11 @@ import { eraseWebhookAttempts } from '../webhook-attempts.js';
 import * as queries from './erase-events.sql.js';
 
 type Query = (sql: (names: OutboxNames) => string, values: readonly unknown[]) => Promise<SqlRow[]>;
+
+interface Application {
+  readonly hasBackgroundRoutes: boolean;
+  readonly retention: OutboxRetentionOptions | undefined;
+}
 
 interface ErasedLog {
   readonly count: number;
@@ -29,7 +35,7 @@ interface ErasedLog {
 export class PostgresEventErasure implements EventErasure {
   constructor(
     private readonly names: OutboxNames,
-    private readonly application = { hasBackgroundRoutes: true },
+    private readonly application: Application,
     /** Receives the destination of each delivery that an erasure drops, including those that are not queued yet. */
     private readonly onDropped?: (destinations: readonly string[]) => void,
   ) {}
@@ -42,7 +48,7 @@ export class PostgresEventErasure implements EventErasure {
     const searched = isEmitted ? [this.names.event, this.names.scheduled] : [this.names.event];
     // A role that only emits can still erase from its inbox, unless that stores events here.
     if (isEmitted || this.application.hasBackgroundRoutes) await requireUsingPolicy(manager, 'select', searched);
-    const { ids, counts } = await (isEmitted ? findEmitted : findReceived)(query, request);
+    const { ids, counts } = await (isEmitted ? this.findEmitted(query, request) : findReceived(query, request));
     // Skip the audit entry: the inbox records its own erasure, and most inboxes store no events in the outbox.
     if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
     await requireUsingPolicy(manager, 'select', [this.names.delivery]);
@@ -88,23 +94,53 @@ export class PostgresEventErasure implements EventErasure {
 
   private async findWaiting(query: Query, ids: readonly string[], key: string | null): Promise<string[]> {
     const waiting = await query(queries.findWaitingSql, [ids, [], key]);
-    // A role that only previews needs no grant on the relay's table.
-    const mayReadRelay = (await query(() => queries.MAY_READ_SQL, [this.names.relay])).length > 0;
-    const unread = mayReadRelay ? await query(queries.findUnreadSql, [ids]) : [];
+    const unread = (await this.mayReadRelay(query)) ? await query(queries.findUnreadSql, [ids]) : [];
     return [...waiting, ...unread].map((row) => String(row.destination));
+  }
+
+  private async findEmitted(query: Query, request: CheckedErasure): Promise<Selection> {
+    const own = columnOf(await query(queries.findEmittedSql, [request.aggregateType, request.aggregateId]), 'id');
+    const causedBy = async (ids: readonly string[]): Promise<string[]> =>
+      columnOf(await query(queries.findCausedSql, [ids]), 'id');
+    // No index serves origins, so only an erasure that asks for caused events pays for reading them.
+    if (!request.includeCaused) return withCaused(request, own, causedBy);
+    const traced = columnOf(await query(queries.findByOriginSql, [originDigest(request)]), 'id');
+    const { ids: found } = await withCaused(request, own, causedBy, traced);
+    const untraced = Number((await query(queries.countUntracedSql, [found]))[0]?.count);
+    const left = await this.findLeftToRetention(query, without(found, own));
+    const ids = without(found, left);
+    const caused = ids.length - own.length;
+    const causedLeft = left.length;
+    return {
+      ids,
+      counts: {
+        ...(caused > 0 && { caused }),
+        ...(causedLeft > 0 && { causedLeft }),
+        ...(untraced > 0 && { untraced }),
+      },
+    };
+  }
+
+  /**
+   * The undelivered events of `retention.aggregateTypes`, such as a request that another service forget the person. Erasing
+   * their cause does not cancel them. Retention deletes them after their delivery.
+   */
+  private async findLeftToRetention(query: Query, caused: readonly string[]): Promise<string[]> {
+    const types = Object.keys(this.application.retention?.aggregateTypes ?? {});
+    if (types.length === 0) return [];
+    const readsRelay = await this.mayReadRelay(query);
+    return columnOf(await query((names) => queries.findUndeliveredSql(names, { readsRelay }), [caused, types]), 'id');
+  }
+
+  /** A role that only previews needs no grant on the relay's table. */
+  private async mayReadRelay(query: Query): Promise<boolean> {
+    return (await query(() => queries.MAY_READ_SQL, [this.names.relay])).length > 0;
   }
 }
 
-async function findEmitted(query: Query, request: CheckedErasure): Promise<Selection> {
-  const own = columnOf(await query(queries.findEmittedSql, [request.aggregateType, request.aggregateId]), 'id');
-  const causedBy = async (ids: readonly string[]): Promise<string[]> =>
-    columnOf(await query(queries.findCausedSql, [ids]), 'id');
-  // No index serves origins, so only an erasure that asks for caused events pays for reading them.
-  if (!request.includeCaused) return withCaused(request, own, causedBy);
-  const traced = columnOf(await query(queries.findByOriginSql, [originDigest(request)]), 'id');
-  const { ids, counts } = await withCaused(request, own, causedBy, traced);
-  const untraced = Number((await query(queries.countUntracedSql, [ids]))[0]?.count);
-  return { ids, counts: { ...counts, ...(untraced > 0 && { untraced }) } };
+function without(ids: readonly string[], others: readonly string[]): string[] {
+  const excluded = new Set(others);
+  return ids.filter((id) => !excluded.has(id));
 }
 
 async function findReceived(query: Query, { aggregateType, aggregateId }: CheckedErasure): Promise<Selection> {
