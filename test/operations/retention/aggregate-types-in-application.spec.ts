@@ -1,11 +1,14 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Injectable } from '@nestjs/common';
+import { Controller, Injectable, Post } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   createEvent,
+  enableInboxRoutes,
+  Inbox,
+  InboxModule,
   OnOutboxEvent,
   OutboxModule,
   type OutboxRetentionOptions,
@@ -152,6 +155,44 @@ describe("the manual's retention for phone numbers", () => {
       const request = { aggregateType: 'phone-subscription', aggregateId: 's1' };
       expect(await outbox.erase({ ...request, dryRun: true })).not.toHaveProperty('causedLeft');
       expect(await outbox.erase({ ...request, includeCaused: true })).toMatchObject({ events: 1, caused: 1 });
+    } finally {
+      await app.close();
+    }
+  });
+
+  it('keeps the request that a background route has stored for such an aggregate', async () => {
+    const received: string[] = [];
+    @Controller()
+    class Hooks {
+      @Post('phones')
+      @Inbox('phones', { events: [PhoneRemoved], background: true })
+      receive() {
+        received.push('request');
+      }
+    }
+    const module = await Test.createTestingModule({
+      imports: [
+        TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
+        OutboxModule.forRoot({ listeners: true, migrate: 'auto' }),
+        InboxModule.forRoot({ migrate: 'auto', allowUnsigned: true }),
+      ],
+      controllers: [Hooks],
+    }).compile();
+    const app = module.createNestApplication({ logger: false });
+    enableInboxRoutes(app);
+    await app.listen(0, '127.0.0.1');
+    try {
+      const attributes = { specversion: '1.0', id: '1', source: '/shop', type: 'phone.removed', subject: 's1' };
+      const data = { subscriptionId: 's1', phone: PHONE };
+      await fetch(`${await app.getUrl()}/phones`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/cloudevents+json' },
+        body: JSON.stringify({ ...attributes, aggregatetype: 'phone-subscription', data }),
+      });
+      await eventually(async () => expect(await database.query('select from outbox_delivery')).toEqual([]));
+      expect(received).toEqual(['request']);
+      expect(await app.get(RetentionService).enforce(retention)).toMatchObject({ events: 0 });
+      expect(await columnsWith(database, PHONE)).toEqual(['outbox_event.payload']);
     } finally {
       await app.close();
     }
