@@ -184,6 +184,12 @@ describe('a log in daily partitions', { timeout: 60_000 }, () => {
     expect(await partitionsOf(app)).toContain(partitionOf(30));
   });
 
+  it('does not take a partition that was moved to another schema for a dropped one', async () => {
+    await makeDay(app, 30);
+    await app.database.query(`create schema cold; alter table ${partitionOf(30)} set schema cold`);
+    await expect(maintain()).rejects.toThrow(`${partitionOf(30)}" does not exist`);
+  });
+
   it('is maintained once by three replicas, during emits and a long read of the oldest partition', async () => {
     for (const daysAgo of [30, 29, 28]) {
       await makeDay(app, daysAgo);

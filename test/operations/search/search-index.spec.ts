@@ -135,6 +135,12 @@ describe('the search index', { timeout: 120_000 }, () => {
     });
   });
 
+  it('is built on a log that has an inheritance child', async () => {
+    await app.database.query('create table outbox_event_2025 () inherits (outbox_event)');
+    expect(await log.createIndex()).toBe(true);
+    expect(await indexesOf('outbox_event')).toBe(3);
+  });
+
   it('fails if it cannot recognize the index that it has built', async () => {
     const url = new URL(app.database.url);
     url.searchParams.set('options', '-c quote_all_identifiers=on');

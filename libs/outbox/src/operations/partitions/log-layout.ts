@@ -3,7 +3,7 @@ import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
-import { FIND_MISSING_SQL, LONG_HOLDER_SQL, READ_LOG_LAYOUT_SQL } from './partitions.sql.js';
+import { LONG_HOLDER_SQL, READ_LOG_LAYOUT_SQL, READ_PARTITION_NAMES_SQL } from './partitions.sql.js';
 
 /** A partition of the event log. */
 export interface LogPartition {
@@ -95,22 +95,28 @@ const STATES_AFTER_A_DROP: ReadonlySet<string | undefined> = new Set(['42P01', '
 /**
  * Runs work that uses partitions without the maintenance lock, so that another process may drop one at any time.
  *
- * @param partitions qualified names.
+ * @param work receives the names of the current partitions.
  * @returns undefined if the work failed because one of them was dropped.
  */
 export async function unlessDropped<T>(
   client: SqlClient,
-  partitions: readonly string[],
-  work: () => Promise<T>,
+  names: OutboxNames,
+  work: (partitions: readonly string[]) => Promise<T>,
 ): Promise<T | undefined> {
+  const before = await readPartitionNames(client, names);
   try {
-    return await work();
+    return await work(before);
   } catch (error) {
     if (!STATES_AFTER_A_DROP.has(sqlStateOf(error))) throw error;
-    const { rows: missing } = await client.query(FIND_MISSING_SQL, [partitions]);
-    if (missing.length === 0) throw error;
+    const after = await readPartitionNames(client, names);
+    if (before.every((name) => after.includes(name))) throw error;
     return undefined;
   }
+}
+
+async function readPartitionNames(client: SqlClient, names: OutboxNames): Promise<string[]> {
+  const { rows } = await client.query(READ_PARTITION_NAMES_SQL, [names.event]);
+  return rows.map(({ name }) => String(name));
 }
 
 export function startOfDay(ms: number): number {

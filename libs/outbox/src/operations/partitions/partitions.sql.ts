@@ -22,12 +22,9 @@ left join lateral (select pg_get_expr(c.relpartbound, c.oid), pg_total_relation_
 where p.oid = to_regclass($1)
 order by to_id nulls last, c.relname`;
 
-/** The qualified `name` of each partition of the table $1, whichever tool created it. Locks nothing. */
-export const READ_PARTITION_NAMES_SQL = `select format('%s.%I', c.relnamespace::regnamespace, c.relname) as name
+/** The unquoted `name` of each partition of the table $1, whichever tool created it. Locks nothing. */
+export const READ_PARTITION_NAMES_SQL = `select c.relname::text as name
 from pg_inherits i join pg_class c on c.oid = i.inhrelid where i.inhparent = to_regclass($1)`;
-
-/** A row for each of the tables $1 (qualified) that does not exist. Locks nothing. */
-export const FIND_MISSING_SQL = 'select from unnest($1::text[]) as name where to_regclass(name) is null';
 
 /** How many events with ids from $1 up to $2 the default partition has, counted up to $3. Uses its primary key. */
 export function countInDefaultSql(names: OutboxNames, defaultPartition = names.event): string {

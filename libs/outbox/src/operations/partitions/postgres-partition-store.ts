@@ -141,9 +141,10 @@ export class PostgresPartitionStore {
     partition: LogPartition,
     values: readonly unknown[],
   ): Promise<PartitionContents | undefined> {
-    if (!(await this.has(this.client, partition))) return undefined;
-    const counted = await unlessDropped(this.client, [table], () =>
-      this.client.query(sql.countPartitionContentsSql(this.names, table), values),
+    const counted = await unlessDropped(this.client, this.names, async (partitions) =>
+      partitions.includes(partition.name)
+        ? this.client.query(sql.countPartitionContentsSql(this.names, table), values)
+        : undefined,
     );
     if (counted === undefined) return undefined;
     const [row] = counted.rows;

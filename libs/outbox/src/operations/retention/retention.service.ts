@@ -1,10 +1,11 @@
 import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
 import { keepsOtherEvents, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
 import { SqlClient } from '../../core/database/sql.js';
+import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { Turns } from '../../core/database/turns.js';
 import { wholeNumber } from '../../core/support/options.js';
-import { readLogLayout, unlessDropped } from '../partitions/log-layout.js';
+import { readLogLayout } from '../partitions/log-layout.js';
 import {
   ageMs,
   type LockOptions,
@@ -19,6 +20,7 @@ import type { AggregateTypePruning, AggregateTypeRequest } from './aggregate-typ
 import { MAY_PRUNE_SQL, pruneCancellationsSql, pruneDeliveriesSql, pruneEventsSql } from './retention.sql.js';
 
 const FIRST_CTID = '(0,0)';
+const UNDEFINED_TABLE = '42P01';
 
 export interface PruneRequest {
   /** By the database's clock. */
@@ -204,12 +206,15 @@ class RetentionRun {
     const sql = pruneEventsSql(this.names, table);
     let removed = 0;
     let after: string | undefined = FIRST_CTID;
-    while (after !== undefined) {
-      const batch: PrunedBatch | undefined = await unlessDropped(this.client, [table], () =>
-        this.underLock((client) => this.deleteBatch(client, sql, after)),
-      );
-      removed += batch?.pruned ?? 0;
-      after = batch?.place;
+    try {
+      while (after !== undefined) {
+        const batch: PrunedBatch | undefined = await this.underLock((client) => this.deleteBatch(client, sql, after));
+        removed += batch?.pruned ?? 0;
+        after = batch?.place;
+      }
+    } catch (error) {
+      // Another process may have dropped the partition.
+      if (table === this.names.event || sqlStateOf(error) !== UNDEFINED_TABLE) throw error;
     }
     this.pruned.events += removed;
     return removed;

@@ -5,7 +5,6 @@ import type { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { waitFor } from '../../core/support/timing.js';
 import { unlessDropped } from '../partitions/log-layout.js';
-import { READ_PARTITION_NAMES_SQL } from '../partitions/partitions.sql.js';
 import { headerKey } from './expressions.js';
 import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-events.sql.js';
 
@@ -65,9 +64,7 @@ export class SearchIndex {
   /** Reads the catalog before each step, because partitions come and go during a long build. */
   private async createPart(part: IndexPart, builder: SqlClient): Promise<void> {
     for (let attempts = 0; attempts < LOCK_ATTEMPTS; ) {
-      const { rows } = await this.client.query(READ_PARTITION_NAMES_SQL, [this.names.event]);
-      const partitions = rows.map(({ name }) => String(name));
-      const step = await unlessDropped(this.client, partitions, () => this.takeStep(part, builder));
+      const step = await unlessDropped(this.client, this.names, () => this.takeStep(part, builder));
       if (step === 'none left') return;
       if (step === 'attach') attempts += 1;
     }
@@ -97,7 +94,7 @@ export class SearchIndex {
   private async build(table: string, { definition, pattern }: IndexPart, builder: SqlClient): Promise<void> {
     await builder.query(`create index concurrently on ${table} ${definition}`, []);
     const { rows: lacking } = await this.client.query(LACKING_INDEX_SQL, [table, pattern]);
-    if (lacking.length === 0) return;
+    if (!lacking.some(({ name }) => name === table)) return;
     // Continuing would build the same index forever.
     throw new ConfigurationError(
       `The new index on ${table} was not recognized. Check that quote_all_identifiers is off.`,
