@@ -1,11 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DeadLetterService } from 'nestjs-transactional-outbox';
+import { DeadLetterService, RetentionService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { byHand } from '../../support/by-hand.js';
+import { eventually } from '../../support/eventually.js';
 import { startLogicalServer } from '../../support/logical-server.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../../support/outbox-app.js';
 import { withRestrictedRole } from '../../support/restricted-role.js';
@@ -43,12 +44,14 @@ const storedTypes = async ({ database }: OutboxApp) =>
 describe('includeCaused, beside an aggregate type with its own retention period', () => {
   it('leaves a pending event, which is then delivered', async () => {
     const app = await start();
-    await emit(app, step('o', 1), await emit(app, changed('a')));
+    await emit(app, noted(ORDER_ID), await emit(app, changed('a')));
     const counts = { events: 1, scheduled: 0, undelivered: 1, inFlight: 0, causedLeft: 1 };
     expect(await app.outbox.erase({ ...REQUEST, dryRun: true })).toEqual(counts);
     expect(await app.outbox.erase(REQUEST)).toEqual(counts);
     await app.dispatcher.drain();
-    expect(app.memory.accepted.map(({ envelope }) => envelope.payload)).toEqual([{ orderId: 'o', step: 1 }]);
+    expect(app.memory.accepted.map(({ envelope }) => envelope.payload)).toEqual([
+      { orderId: ORDER_ID, amountCents: 100 },
+    ]);
   });
 
   it('leaves a dead letter, which can then be redriven', async () => {
@@ -58,7 +61,7 @@ describe('includeCaused, beside an aggregate type with its own retention period'
         respond: () => (isDown ? { kind: 'dead', error: 'down' } : { kind: 'delivered' }),
       }),
     });
-    await emit(app, step('o', 1), await emit(app, changed('a')));
+    await emit(app, noted(ORDER_ID), await emit(app, changed('a')));
     await app.dispatcher.drain();
     expect(await app.outbox.erase(REQUEST)).toMatchObject({ events: 1, causedLeft: 1 });
     isDown = false;
@@ -79,15 +82,15 @@ describe('includeCaused, beside an aggregate type with its own retention period'
     const database = await server.createDatabase();
     await (await startWalApp({ database })).module.close();
     const app = await start({ database, outbox: { dispatcher: { enabled: false } } });
-    await emit(app, step('o', 1), await emit(app, changed('a')));
+    await emit(app, noted(ORDER_ID), await emit(app, changed('a')));
     expect(await database.query('select from outbox_delivery')).toEqual([]);
     expect(await app.outbox.erase(REQUEST)).toMatchObject({ events: 1, causedLeft: 1 });
-    expect(await storedTypes(app)).toEqual(['order.step']);
+    expect(await storedTypes(app)).toEqual(['order.noted']);
   });
 
-  it.each(['delete', 'keep'] as const)('erases a delivered event (completion %s)', async (completion) => {
+  it.each(['delete', 'keep'] as const)('erases a delivered, unordered event (completion %s)', async (completion) => {
     const app = await start({ outbox: { completion } });
-    await emit(app, step('o', 1), await emit(app, changed('a')));
+    await emit(app, noted(ORDER_ID), await emit(app, changed('a')));
     await app.dispatcher.drain();
     expect(await app.outbox.erase(REQUEST)).toEqual({
       events: 2,
@@ -98,11 +101,25 @@ describe('includeCaused, beside an aggregate type with its own retention period'
     });
   });
 
+  it('leaves delivered, ordered events to retention, so that it never keeps one without the later ones', async () => {
+    const app = await start();
+    await emit(app, step('o', 1));
+    await emit(app, step('o', 2), await emit(app, changed('a')));
+    await eventually(async () => {
+      await app.dispatcher.drain();
+      expect(app.memory.accepted).toHaveLength(3);
+    });
+    expect(await app.outbox.erase(REQUEST)).toMatchObject({ events: 1, causedLeft: 1 });
+    expect(await storedTypes(app)).toEqual(['order.step', 'order.step']);
+    await app.module.get(RetentionService).enforce(retentionOf('order'));
+    expect(await storedTypes(app)).toEqual([]);
+  });
+
   it('erases waiting events of other aggregate types, even if an event that stays has caused them', async () => {
     const app = await start();
-    await emit(app, changed('b'), await emit(app, step('o', 1), await emit(app, changed('a'))));
+    await emit(app, changed('b'), await emit(app, noted(ORDER_ID), await emit(app, changed('a'))));
     expect(await app.outbox.erase(REQUEST)).toMatchObject({ events: 2, caused: 1, causedLeft: 1 });
-    expect(await storedTypes(app)).toEqual(['order.step']);
+    expect(await storedTypes(app)).toEqual(['order.noted']);
   });
 
   it('erases the waiting events of the aggregate that it names', async () => {
@@ -118,7 +135,7 @@ describe('includeCaused, beside an aggregate type with its own retention period'
 
   it('can be previewed by a role that may not read the table of the relay', async () => {
     const owner = await start();
-    await emit(owner, step('o', 1), await emit(owner, changed('a')));
+    await emit(owner, noted(ORDER_ID), await emit(owner, changed('a')));
     await withRestrictedRole(
       owner.database,
       (role) => `revoke all on outbox_delivery_relay from ${role}`,
@@ -128,11 +145,23 @@ describe('includeCaused, beside an aggregate type with its own retention period'
 
   it('is applied by the command if it has the configuration, which otherwise counts what it drops', async () => {
     const app = await start();
-    await emit(app, step('o', 1), await emit(app, changed('a')));
+    await emit(app, noted(ORDER_ID), await emit(app, changed('a')));
     const configured = await preview(app.database.url);
-    expect(configured).toContain('This leaves 1 caused event of "retention.aggregateTypes" to be delivered.');
+    expect(configured).toContain(`This leaves 1 caused event to "retention.aggregateTypes", of order ${ORDER_ID}.`);
+    expect(JSON.parse(await preview(app.database.url, '--json')).left).toEqual([
+      { aggregateType: 'order', aggregateId: ORDER_ID },
+    ]);
     expect(configured).toContain('This drops waiting deliveries: 1 for memory.');
     expect((await outboxHere([...PREVIEW, '--url', app.database.url])).out).toContain('deliveries: 2 for memory.');
+  });
+
+  it('makes the command name each aggregate once, and at most five', async () => {
+    const app = await start();
+    const caused = await emit(app, changed('a'));
+    for (const id of 'aabcdefghijkl') await emit(app, step(id, 1), caused);
+    expect(await preview(app.database.url)).toMatch(
+      /leaves 13 caused events .*, of order a, order b, .* order e and 7 more\./,
+    );
   });
 
   describe('a waiting message to a customer', () => {
@@ -157,7 +186,7 @@ describe('includeCaused, beside an aggregate type with its own retention period'
 const PREVIEW = 'erase --aggregate-type customer --aggregate-id a --include-caused --dry-run'.split(' ');
 
 /** The preview of the command, with the retention of `start()` in its configuration file. */
-async function preview(url: string): Promise<string> {
+async function preview(url: string, ...flags: string[]): Promise<string> {
   const cwd = mkdtempSync(join(tmpdir(), 'outbox-erase-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   writeFileSync(
@@ -167,6 +196,5 @@ async function preview(url: string): Promise<string> {
       outbox: { listeners: true, retention: { aggregateTypes: { order: { deliveredForMs: 0 } } } },
     }`,
   );
-  const { out, err } = await outboxHere(PREVIEW, { cwd });
-  return out + err;
+  return (await outboxHere([...PREVIEW, ...flags], { cwd })).out;
 }

@@ -4,8 +4,9 @@ import {
   type ErasedEvents,
   type InboxErasureResult,
 } from '../../core/manual-changes/erasure.js';
+import { namesInWords } from '../../operations/doctor/in-words.js';
 import { inboxErasure } from '../../operations/erasure/message-erasure.js';
-import { PostgresEventErasure } from '../../operations/erasure/postgres-event-erasure.js';
+import { type Aggregate, PostgresEventErasure } from '../../operations/erasure/postgres-event-erasure.js';
 import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
@@ -24,6 +25,8 @@ interface Erased {
   readonly inbox: InboxErasureResult | undefined;
   /** The scheduled and pending deliveries and the dead letters that are dropped. Absent if there are none. */
   readonly waiting?: readonly { readonly destination: string; readonly count: number }[];
+  /** The aggregates whose caused events are left to `retention.aggregateTypes`. Absent if there are none. */
+  readonly left?: readonly Aggregate[];
 }
 
 export function addErase(cli: CommandContext): void {
@@ -45,44 +48,48 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const run = (checked: CheckedErasure): Promise<Erased> =>
     dataSource.transaction(async (manager) => {
       const dropped = new Map<string, number>();
-      const count = (destinations: readonly string[]): void => {
-        for (const destination of destinations) dropped.set(destination, (dropped.get(destination) ?? 0) + 1);
+      const left = new Map<string, Aggregate>();
+      const observer = {
+        onDropped(destinations: readonly string[]): void {
+          for (const destination of destinations) dropped.set(destination, (dropped.get(destination) ?? 0) + 1);
+        },
+        onLeft(aggregates: readonly Aggregate[]): void {
+          for (const aggregate of aggregates) left.set(JSON.stringify(aggregate), aggregate);
+        },
       };
-      const events = hasOutbox ? new PostgresEventErasure(session.outboxNames, application, count) : undefined;
+      const events = hasOutbox ? new PostgresEventErasure(session.outboxNames, application, observer) : undefined;
       const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
       const outbox = await events?.erase(manager, checked, 'emitted');
       const inbox = messages && (await inboxErasure(messages, () => queues)(manager, checked));
       const waiting = [...dropped]
         .map(([destination, count]) => ({ destination, count }))
         .sort((a, b) => a.destination.localeCompare(b.destination));
-      return { outbox, inbox, ...(waiting.length > 0 && { waiting }) };
+      return {
+        outbox,
+        inbox,
+        ...(waiting.length > 0 && { waiting }),
+        ...(left.size > 0 && { left: [...left.values()] }),
+      };
     });
 
   const components = [...(hasOutbox ? ['outbox'] : []), ...(hasInbox ? ['inbox'] : [])];
   const summary = `Erase ${aggregateType} ${aggregateId} from the ${components.join(' and the ')}: its undelivered events will never be delivered.`;
   const preview = options.yes && !options.dryRun ? undefined : await run({ ...request, dryRun: true });
-  const details = preview && formatErasure(request, preview, 'would erase');
+  const details = preview && formatErasure(preview, 'would erase');
   const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview } };
   return runConfirmed(plan, options, terminal, async () => {
     const erased = await run(request);
-    return { data: erased, text: formatErasure(request, erased, 'erased') };
+    return { data: erased, text: formatErasure(erased, 'erased') };
   });
 }
 
-function formatErasure({ includeCaused }: CheckedErasure, { outbox, inbox, waiting }: Erased, verb: string): string {
+function formatErasure({ outbox, inbox, waiting, left }: Erased, verb: string): string {
   const lines: string[] = [];
   if (outbox !== undefined) {
     const { events, scheduled, caused, causedLeft, untraced, inFlight } = outbox;
     lines.push(`Outbox: ${verb} ${pluralize(events, 'event')} and ${pluralize(scheduled, 'scheduled event')}.`);
     if (caused) lines.push(`This includes ${pluralize(caused, 'caused event')} of other aggregates.`);
-    if (causedLeft) {
-      const left = pluralize(causedLeft, 'caused event');
-      lines.push(
-        includeCaused
-          ? `This leaves ${left} of "retention.aggregateTypes" to be delivered.`
-          : `Without --include-caused, this leaves ${left} of other aggregates.`,
-      );
-    }
+    if (causedLeft) lines.push(formatLeft(pluralize(causedLeft, 'caused event'), left));
     if (untraced) {
       lines.push(
         `Copies may remain in ${pluralize(untraced, 'caused event')} of unknown origin: from a batch, another service or an earlier release.`,
@@ -106,4 +113,10 @@ function formatErasure({ includeCaused }: CheckedErasure, { outbox, inbox, waiti
     lines.push(`This drops waiting deliveries: ${counts.join(', ')}.`);
   }
   return lines.join('\n');
+}
+
+function formatLeft(events: string, aggregates: Erased['left']): string {
+  if (aggregates === undefined) return `Without --include-caused, this leaves ${events} of other aggregates.`;
+  const names = namesInWords(aggregates.map(({ aggregateType, aggregateId }) => `${aggregateType} ${aggregateId}`));
+  return `This leaves ${events} to "retention.aggregateTypes", of ${names}. Undelivered ones are still sent, and dead letters stay until you redrive or discard them. To cancel them, erase those aggregates.`;
 }

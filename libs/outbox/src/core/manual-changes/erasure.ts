@@ -12,7 +12,7 @@ export interface ErasureRequest extends Partial<ManualChange> {
   readonly aggregateId: string | number | bigint;
   /**
    * Also erases the events of other aggregates that handlers emitted for this aggregate's events, and those that these caused
-   * in turn; default false. Undelivered events of `retention.aggregateTypes` stay. An inbox ignores it.
+   * in turn; default false. Undelivered or ordered events of `retention.aggregateTypes` stay. An inbox ignores it.
    */
   readonly includeCaused?: boolean;
   /** Returns the counts and changes nothing; default false. */
@@ -49,8 +49,8 @@ export interface ErasedEvents {
   /** With `includeCaused`: those of `events` and `scheduled` that belong to other aggregates. Absent if there are none. */
   readonly caused?: number;
   /**
-   * Caused events of other aggregates that stay: without `includeCaused`, those that were caused directly; with it, the
-   * undelivered ones of `retention.aggregateTypes`. Absent if there are none.
+   * Caused events of other aggregates that stay: without `includeCaused`, those that were caused directly; with it, those
+   * that are left to `retention.aggregateTypes`. Absent if there are none.
    */
   readonly causedLeft?: number;
   /**

@@ -50,15 +50,17 @@ where e.id <> all ($1::uuid[]) and case
 }
 
 /**
- * The `id` of each of the events $1 that has one of the aggregate types $2 and is scheduled, pending, dead or unread in the WAL.
- * One snapshot serves all of these, so an event that moves meanwhile is still found. Uses primary keys, and locks no row.
+ * The events $1 that have one of the aggregate types $2, and are scheduled, ordered, pending, dead or unread in the WAL. One
+ * snapshot serves all of these, so an event that moves meanwhile is still found. Uses primary keys, and locks no row.
  */
-export function findUndeliveredSql(names: OutboxNames, { readsRelay } = { readsRelay: true }): string {
+export function findLeftToRetentionSql(names: OutboxNames, { readsRelay } = { readsRelay: true }): string {
+  const columns = 'e.id::text, e.aggregatetype::text, e.aggregateid::text';
   const isListed = `e.id = any ($1::uuid[]) and e.aggregatetype = any ($2::text[]) and not ${IS_WEBHOOK_MESSAGE}`;
-  return `select e.id::text from ${names.scheduled} e where ${isListed}
-union all select e.id::text from ${names.event} e where ${isListed}
-  and (exists (select from ${names.delivery} d where d.event_id = e.id and d.status <> ${DONE})
-    ${readsRelay ? `or ${isUnread(names, 'e')}` : ''})`;
+  return `select ${columns} from ${names.scheduled} e where ${isListed}
+union all select ${columns} from ${names.event} e where ${isListed}
+  and (e.sequence is not null or exists (select from ${names.delivery} d where d.event_id = e.id and d.status <> ${DONE})
+    ${readsRelay ? `or ${isUnread(names, 'e')}` : ''})
+order by aggregatetype, aggregateid`;
 }
 
 function scheduledOrLogged({ scheduled, event }: OutboxNames, condition: string): string {

@@ -19,6 +19,16 @@ interface Application {
   readonly retention: OutboxRetentionOptions | undefined;
 }
 
+export type Aggregate = Pick<CheckedErasure, 'aggregateType' | 'aggregateId'>;
+
+/** Receives details that the result of an erasure does not have. */
+interface ErasureObserver {
+  /** The destination of each delivery that is dropped, including those that are not queued yet. */
+  onDropped(destinations: readonly string[]): void;
+  /** The aggregate of each caused event that is left to retention. */
+  onLeft(aggregates: readonly Aggregate[]): void;
+}
+
 interface ErasedLog {
   readonly count: number;
   readonly fences: readonly string[];
@@ -36,8 +46,7 @@ export class PostgresEventErasure implements EventErasure {
   constructor(
     private readonly names: OutboxNames,
     private readonly application: Application,
-    /** Receives the destination of each delivery that an erasure drops, including those that are not queued yet. */
-    private readonly onDropped?: (destinations: readonly string[]) => void,
+    private readonly observer?: ErasureObserver,
   ) {}
 
   async erase(manager: EntityManager, request: CheckedErasure, origin: EventOrigin): Promise<ErasedEvents> {
@@ -55,7 +64,7 @@ export class PostgresEventErasure implements EventErasure {
     if (!request.dryRun) await requireUsingPolicy(manager, 'delete', searched);
 
     const key = isEmitted ? orderingKey(aggregateType, aggregateId) : null;
-    this.onDropped?.(await this.findWaiting(query, ids, key));
+    this.observer?.onDropped(await this.findWaiting(query, ids, key));
     const scheduledSql = request.dryRun ? queries.findScheduledSql : queries.eraseScheduledSql;
     const scheduled = isEmitted ? (await query(scheduledSql, [ids])).length : 0;
     if (request.dryRun) {
@@ -122,14 +131,18 @@ export class PostgresEventErasure implements EventErasure {
   }
 
   /**
-   * The undelivered events of `retention.aggregateTypes`, such as a request that another service forget the person. Erasing
-   * their cause does not cancel them. Retention deletes them after their delivery.
+   * The caused events of `retention.aggregateTypes` that stay. An undelivered one may ask another service to forget the person.
+   * An ordered one must not go before the earlier events of its aggregate, which a replay or a backfill would then send alone.
    */
   private async findLeftToRetention(query: Query, caused: readonly string[]): Promise<string[]> {
     const types = Object.keys(this.application.retention?.aggregateTypes ?? {});
     if (types.length === 0) return [];
     const readsRelay = await this.mayReadRelay(query);
-    return columnOf(await query((names) => queries.findUndeliveredSql(names, { readsRelay }), [caused, types]), 'id');
+    const left = await query((names) => queries.findLeftToRetentionSql(names, { readsRelay }), [caused, types]);
+    this.observer?.onLeft(
+      left.map((row) => ({ aggregateType: String(row.aggregatetype), aggregateId: String(row.aggregateid) })),
+    );
+    return columnOf(left, 'id');
   }
 
   /** A role that only previews needs no grant on the relay's table. */
