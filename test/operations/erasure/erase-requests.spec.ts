@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DeadLetterService, RetentionService } from 'nestjs-transactional-outbox';
+import { DeadLetterService, ReplayService, RetentionService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
@@ -12,9 +12,10 @@ import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } fr
 import { withRestrictedRole } from '../../support/restricted-role.js';
 import { startWalApp } from '../../support/wal-app.js';
 import { useEndpoint } from '../../webhooks/webhook-app.js';
-import { CustomerChanged, changed, customer } from './people.js';
+import { CustomerChanged, changed, columnsWith, customer } from './people.js';
 
 const ORDER_ID = '00000000-0000-4000-8000-000000000000';
+const PHONE = '+1 555 0100';
 const REQUEST = { ...customer('a'), includeCaused: true };
 const retentionOf = (type: string) => ({ deliveredForMs: Infinity, aggregateTypes: { [type]: { deliveredForMs: 0 } } });
 
@@ -67,6 +68,37 @@ describe('includeCaused, beside an aggregate type with its own retention period'
     isDown = false;
     await app.module.get(DeadLetterService).redrive({ destination: 'memory' }, byHand);
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+  });
+
+  it.each(['waiting', 'delivered'])('erases the audit reason about a %s event that it leaves', async (state) => {
+    let isDown = true;
+    const app = await start({
+      memory: new MemoryTransport({
+        respond: () => (isDown ? { kind: 'dead', error: 'down' } : { kind: 'delivered' }),
+      }),
+    });
+    const caused = await emit(app, changed('a'));
+    await emit(app, step('o', 1), caused);
+    await app.dispatcher.drain();
+    const [dead] = await app.database.query('select id::text from outbox_delivery where event_id <> $1', [
+      caused.headers['causation-id'],
+    ]);
+    isDown = false;
+    await app.module.get(DeadLetterService).redrive({ ids: [String(dead?.id)] }, { by: 'ann', reason: `for ${PHONE}` });
+    if (state === 'delivered') expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+    expect(await columnsWith(app.database, PHONE)).toEqual(['outbox_delivery_operation.reason']);
+    expect(await app.outbox.erase(REQUEST)).toMatchObject({ causedLeft: 1 });
+    expect(await columnsWith(app.database, PHONE)).toEqual([]);
+  });
+
+  it('erases the audit reason that names the id of an event that it leaves', async () => {
+    const app = await start();
+    const { headers } = await emit(app, step('o', 1), await emit(app, changed('a')));
+    await app.dispatcher.drain();
+    const eventIds = [headers['causation-id']];
+    await app.module.get(ReplayService).replay({ eventIds }, { by: 'ann', reason: `for ${PHONE}` });
+    expect(await app.outbox.erase(REQUEST)).toMatchObject({ causedLeft: 1 });
+    expect(await columnsWith(app.database, PHONE)).toEqual([]);
   });
 
   it('leaves a scheduled event', async () => {
@@ -147,7 +179,7 @@ describe('includeCaused, beside an aggregate type with its own retention period'
     const app = await start();
     await emit(app, noted(ORDER_ID), await emit(app, changed('a')));
     const configured = await preview(app.database.url);
-    expect(configured).toContain(`This leaves 1 caused event to "retention.aggregateTypes", of order ${ORDER_ID}.`);
+    expect(configured).toContain(`This leaves 1 caused event of order ${ORDER_ID}.`);
     expect(JSON.parse(await preview(app.database.url, '--json')).left).toEqual([
       { aggregateType: 'order', aggregateId: ORDER_ID },
     ]);
@@ -160,8 +192,14 @@ describe('includeCaused, beside an aggregate type with its own retention period'
     const caused = await emit(app, changed('a'));
     for (const id of 'aabcdefghijkl') await emit(app, step(id, 1), caused);
     expect(await preview(app.database.url)).toMatch(
-      /leaves 13 caused events .*, of order a, order b, .* order e and 7 more\./,
+      /leaves 13 caused events of order a, order b, .* order e and 7 more\./,
     );
+  });
+
+  it('makes the command print no control character of an aggregate id', async () => {
+    const app = await start();
+    await emit(app, step('a\u001b[31m\nb', 1), await emit(app, changed('a')));
+    expect(await preview(app.database.url)).toContain('of order a [31m b.');
   });
 
   describe('a waiting message to a customer', () => {

@@ -11,7 +11,7 @@ import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { findComponents } from '../session.js';
-import { pluralize } from '../terminal.js';
+import { pluralize, printable } from '../terminal.js';
 
 interface EraseOptions extends RecordedChangeOptions {
   readonly aggregateType: string;
@@ -118,5 +118,5 @@ function formatErasure({ outbox, inbox, waiting, left }: Erased, verb: string): 
 function formatLeft(events: string, aggregates: Erased['left']): string {
   if (aggregates === undefined) return `Without --include-caused, this leaves ${events} of other aggregates.`;
   const names = namesInWords(aggregates.map(({ aggregateType, aggregateId }) => `${aggregateType} ${aggregateId}`));
-  return `This leaves ${events} to "retention.aggregateTypes", of ${names}. Undelivered ones are still sent, and dead letters stay until you redrive or discard them. To cancel them, erase those aggregates.`;
+  return `This leaves ${events} of ${printable(names)}. They are still delivered, and "retention.aggregateTypes" deletes them after that; a dead letter waits for you. To cancel them, erase those aggregates, which --json lists.`;
 }

@@ -234,6 +234,12 @@ update ${delivery} d set last_error = coalesce(c.texts ->> d.last_error, d.last_
 from cleaned c where d.id = c.id`;
 }
 
+/** The `id` of each queued or archived delivery of the events $1. Uses `…_event` and `…_archived`, and locks no row. */
+export function findDeliveryIdsSql({ delivery, archive }: OutboxNames): string {
+  return `select id::text from ${delivery} where event_id = any ($1::uuid[])
+union all select id::text from ${archive} where event_id = any ($1::uuid[])`;
+}
+
 export const ERASE_OPERATIONS = namedParameters({
   aggregateType: 'text',
   aggregateId: 'text',

@@ -57,7 +57,11 @@ export class PostgresEventErasure implements EventErasure {
     const searched = isEmitted ? [this.names.event, this.names.scheduled] : [this.names.event];
     // A role that only emits can still erase from its inbox, unless that stores events here.
     if (isEmitted || this.application.hasBackgroundRoutes) await requireUsingPolicy(manager, 'select', searched);
-    const { ids, counts } = await (isEmitted ? this.findEmitted(query, request) : findReceived(query, request));
+    const {
+      ids,
+      left = [],
+      counts,
+    } = await (isEmitted ? this.findEmitted(query, request) : findReceived(query, request));
     // Skip the audit entry: the inbox records its own erasure, and most inboxes store no events in the outbox.
     if (!isEmitted && ids.length === 0) return { events: 0, scheduled: 0, ...countsOf([]), ...counts };
     await requireUsingPolicy(manager, 'select', [this.names.delivery]);
@@ -82,14 +86,17 @@ export class PostgresEventErasure implements EventErasure {
     await eraseWebhookAttempts(client, ids);
 
     const endpoints = columnOf(deliveries, 'endpoint');
-    const deliveryIds = columnOf([...deliveries, ...archived], 'id');
+    // Once retention has deleted an event that is left to it, no erasure could find the audit entries about it.
+    const ofLeft = left.length > 0 ? await query(queries.findDeliveryIdsSql, [left]) : [];
+    const deliveryIds = columnOf([...deliveries, ...archived, ...ofLeft], 'id');
+    const eventIds = [...ids, ...left];
     await query(queries.eraseReceiverErrorsSql, [
       [...log.destinations, ...columnOf(deliveries, 'destination')],
       endpoints,
     ]);
     await query(
       queries.eraseOperationsSql,
-      queries.ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds: ids, deliveryIds, endpoints }),
+      queries.ERASE_OPERATIONS.values({ aggregateType, aggregateId, eventIds, deliveryIds, endpoints }),
     );
 
     const erased = { events: log.count, scheduled, ...countsOf(deliveries), ...counts };
@@ -122,6 +129,7 @@ export class PostgresEventErasure implements EventErasure {
     const causedLeft = left.length;
     return {
       ids,
+      left,
       counts: {
         ...(caused > 0 && { caused }),
         ...(causedLeft > 0 && { causedLeft }),
@@ -181,6 +189,8 @@ function columnOf(rows: readonly SqlRow[], column: string): string[] {
 
 interface Selection {
   readonly ids: string[];
+  /** The caused events that are left to retention. */
+  readonly left?: string[];
   readonly counts: Pick<ErasedEvents, 'caused' | 'causedLeft' | 'untraced' | 'unattributed'>;
 }
 
