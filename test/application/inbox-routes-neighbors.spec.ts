@@ -241,6 +241,16 @@ describe('enableInboxRoutes() on Express', () => {
     expect((await app.deliver(orderPlaced(), { ...receiver, headers })).status).toBe(500);
   });
 
+  it.each(['jsonParser', 'jsonParser2'])(
+    'reads the body ahead of an earlier parser with the name %s',
+    async (value) => {
+      // A bundler adds the digit.
+      const parser = Object.defineProperty(express.json({ type: '*/*' }), 'name', { value });
+      const app = await start({ controllers: [inbox({}, 'hooks')] }, (nest) => enableInboxRoutes(nest.use(parser)));
+      expect((await app.deliver(large(), { path: '/hooks' })).status).toBe(201);
+    },
+  );
+
   it('leaves an earlier GET route alone if the inbox route accepts all methods', async () => {
     const app = await start({ controllers: [ordinary({}, 'hooks', Get), inbox({}, 'hooks', All)] });
     expect((await fetch(`${app.url}/hooks`, { headers: { 'x-respond': 'yes' } })).status).toBe(200);

@@ -105,7 +105,8 @@ describe.each<[string, Format, BuildOptions]>([
   it('reads an event from the WAL, publishes it over HTTP and processes it in an inbox route', async () => {
     await isReading({ database });
     expect(await placeOrder('ada@example.com')).toBe('placed');
-    await expect.poll(() => receiver.requests).toHaveLength(1);
+    // A request that has timed out is repeated.
+    await expect.poll(() => receiver.requests.length).toBeGreaterThan(0);
 
     for (const { headers, body } of receiver.requests) {
       const forwarded = Object.entries(headers).filter(([name]) => /^(ce-|webhook-|content-type)/.test(name));
@@ -119,8 +120,13 @@ describe.each<[string, Format, BuildOptions]>([
     await expect.poll(() => kafkaRequests).toContain('bundled-shop');
   });
 
-  it("recognizes Nest's Kafka client", () => {
-    expect(application.lines.join('\n')).not.toContain('this Kafka client can lose events');
+  it("recognizes Nest's Kafka client, and warns only about an unsafe subclass", () => {
+    const warning = 'this Kafka client can lose events';
+    expect(application.lines.filter((line) => line.startsWith('checking ') || line.includes(warning))).toEqual([
+      "checking Nest's client",
+      'checking a subclass',
+      expect.stringContaining(warning),
+    ]);
   });
 
   it('rejects a Kafka server that can lose events, or logs the problem if its class was renamed', async () => {

@@ -100,11 +100,11 @@ NestFactory.create(class Root {}, { logger: false }).then(() => console.log('cre
   expect(new Set(builds)).toEqual(new Set(['cjs']));
 });
 
-/** The matches in the package's ES modules, except for those of the CLI. */
-async function findInModules(pattern: RegExp): Promise<string[]> {
+/** The matches in the package's modules of one format, except for those of the CLI. */
+async function findInModules(pattern: RegExp, extension: '.js' | '.cjs' = '.js'): Promise<string[]> {
   const dist = join(project, 'node_modules', library.name, 'dist');
-  const paths = (await readdir(dist, { recursive: true })).filter((path) =>
-    /^(?!cli\/|dashboard\/page\/).*\.js$/.test(path),
+  const paths = (await readdir(dist, { recursive: true })).filter(
+    (path) => path.endsWith(extension) && !/^(cli|dashboard\/page)\//.test(path),
   );
   const files = await Promise.all(paths.map((path) => readFile(join(dist, path), 'utf8')));
   return files.flatMap((code) => code.match(pattern) ?? []).sort();
@@ -117,6 +117,17 @@ it('the ES modules load each optional package with import() and a literal name, 
   );
   expect(await findInModules(/\bimport\(.*?\)/g)).toEqual(calls);
   expect(await findInModules(/(?<=try \{\n.*)\bimport\(.*?\)/g)).toEqual(calls);
+});
+
+// Older versions of webpack fail for the import() of a missing package even in a try block.
+it('the ES modules hide the import of cron from webpack', async () => {
+  expect(await findInModules(/(typeof __webpack_require__ .*)?import\("cron"\)/g)).toEqual([
+    expect.stringMatching(/^typeof __webpack_require__ === "function" \? requireCron\(\) :/),
+  ]);
+});
+
+it('the CommonJS modules require cron only directly in a try block', async () => {
+  expect(await findInModules(/(try \{ return )?require\("cron"\)/g, '.cjs')).toEqual(['try { return require("cron")']);
 });
 
 it('the ES modules do not import createRequire(), whose calls webpack replaces with undefined', async () => {

@@ -1,11 +1,16 @@
 import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { atMostOnceAdapter } from '../../../libs/outbox/src/brokers/client-proxy/consumer/at-most-once-adapter.js';
 import { kafkaAdapter } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-adapter.js';
 import { rabbitmqAdapter } from '../../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-adapter.js';
 import { refuseUnsafeSubscribers } from '../../../libs/outbox/src/brokers/rabbitmq/golevelup/golevelup-adapter.js';
 import type { GuardedServer } from '../../../libs/outbox/src/brokers/shared/broker-message.js';
-import type { HandlerMethod } from '../../../libs/outbox/src/core/inbox/discovery/handler-method.js';
+import {
+  type HandlerMethod,
+  NackError,
+  throwIfNack,
+} from '../../../libs/outbox/src/core/inbox/discovery/handler-method.js';
 import { connectNestjsCls } from '../../../libs/outbox/src/core/transaction/libraries/nestjs-cls.js';
 
 function modulesWith(provider: object): ModulesContainer {
@@ -22,6 +27,34 @@ it("an unsafe setting of golevelup's renamed connection is logged, and does not 
   const handler = { where: 'Orders.on', golevelup: {} } as HandlerMethod; // Only these members are read.
   refuseUnsafeSubscribers(modulesWith({ instance: new _AmqpConnection() }), [handler]);
   expect(error.mock.calls).toEqual([[expect.stringContaining('Orders.on would lose events')]]);
+});
+
+it("automatic acknowledgements are reported for Nest's renamed RabbitMQ server", () => {
+  class _ServerRMQ {
+    readonly noAck = true;
+  }
+  expect(rabbitmqAdapter.findUnsafeSetting?.(new _ServerRMQ())).toContain('Set "noAck: false"');
+});
+
+it("a handler that returns golevelup's renamed Nack fails", () => {
+  class Nack2 {
+    readonly requeue = true;
+  }
+  expect(() => throwIfNack(new Nack2())).toThrow(NackError);
+});
+
+it("a large number keeps its digits if Nest's deserializer was renamed", () => {
+  class _IncomingRequestDeserializer {
+    deserialize(packet: { data: unknown }): { data: unknown } {
+      return packet;
+    }
+  }
+  const server = { deserializer: new _IncomingRequestDeserializer(), parseMessage: JSON.parse };
+  atMostOnceAdapter.attach(server, {} as GuardedServer); // It is not read.
+  const sent = '{"id":9007199254740993}';
+  const { data } = server.deserializer.deserialize(server.parseMessage(`{"pattern":"orders","data":${sent}}`));
+  const message = atMostOnceAdapter.messageOf({ getChannel: () => 'orders' }, data);
+  expect(String(message?.raw().body)).toBe(sent);
 });
 
 it("a custom server whose name resembles Nest's does not need the methods of Nest's server", () => {

@@ -1,8 +1,6 @@
 import { type DynamicModule, Module } from '@nestjs/common';
-import { ClientKafka } from '@nestjs/microservices';
 import { ScheduleModule } from '@nestjs/schedule';
 import { InboxModule, OutboxModule } from 'nestjs-transactional-outbox';
-import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
@@ -13,9 +11,6 @@ import { ShopController } from './shop.controller.js';
 const { DATABASE = '', RECEIVER = '', KAFKA = '' } = process.env;
 const brokers = [KAFKA];
 const secret = `whsec_${Buffer.alloc(32, 1).toString('base64')}`;
-
-/** The transport replaces a ClientKafka that does not wait for acknowledgements, and warns about any other class. */
-const unsafeClient = new ClientKafka({ client: { brokers }, send: { acks: 0 } });
 
 // A bundler cannot see how TypeORM loads its driver.
 const dataSource = new DataSource({ type: 'postgres', url: DATABASE, driver: pg });
@@ -39,7 +34,6 @@ const database: DynamicModule = {
       destinations: {
         http: { transport: new HttpTransport({ url: RECEIVER, source: '/shop', secret }) },
         kafka: { transport: new KafkaTransport({ kafka: { brokers, clientId: 'bundled-shop' }, source: '/shop' }) },
-        proxy: { transport: new ClientProxyTransport({ client: unsafeClient, method: 'emit' }) },
       },
       routes: [{ events: ['order.placed'], to: ['http', 'kafka'] }],
     }),
