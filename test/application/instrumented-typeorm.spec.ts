@@ -3,6 +3,7 @@ import { TypeormInstrumentation } from '@opentelemetry/instrumentation-typeorm';
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base';
 import * as typeorm from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
+import { wrapMethod } from '../../libs/outbox/src/core/support/wrap-method.js';
 import { Order, startOutboxApp } from '../support/outbox-app.js';
 
 it("OpenTelemetry's TypeORM instrumentation can be disabled and enabled, and the library's hooks stay", async () => {
@@ -38,4 +39,27 @@ it("OpenTelemetry's TypeORM instrumentation can be disabled and enabled, and the
     expect(await commitsUnawaitedSave()).toBe(true);
   }
   expect(counts).toEqual([1, 0, 1, 0]);
+});
+
+// A call restores missing hooks when it begins, so the test above would not notice that one was gone until then.
+it("a wrapper of the library stays when OpenTelemetry's instrumentation removes its own", () => {
+  class Store {
+    save(): string[] {
+      return ['saved'];
+    }
+  }
+  class StoreInstrumentation extends TypeormInstrumentation {
+    patch(): void {
+      this._wrap(Store.prototype, 'save', (save) => () => ['traced', ...save()]);
+    }
+    unpatch(): void {
+      this._unwrap(Store.prototype, 'save');
+    }
+  }
+  const instrumentation = new StoreInstrumentation({ enabled: false });
+  instrumentation.patch();
+  wrapMethod(Store.prototype, 'save', (save, self) => ['hooked', save.call(self)].flat());
+  expect(new Store().save()).toEqual(['hooked', 'traced', 'saved']);
+  instrumentation.unpatch();
+  expect(new Store().save()).toEqual(['hooked', 'saved']);
 });

@@ -1,8 +1,11 @@
+import { randomUUID } from 'node:crypto';
 import { type DynamicModule, Global, Injectable, Module, type Provider, type Type } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   DeadLetterService,
+  DestinationService,
   EmitsEvent,
+  EventLogService,
   EventNotStoredError,
   InboxModule,
   InboxService,
@@ -179,6 +182,7 @@ describe('a provider that uses the tables in onModuleInit', () => {
     ['cancel()', inInit(OutboxService, (service) => service.transaction(() => service.cancel({ key: 'k' })))],
     ['erase()', inInit(OutboxService, (service) => service.erase(erasure))],
     ['an operator service', inInit(DeadLetterService, (service) => service.list())],
+    ['a search', inInit(EventLogService, (service) => service.search())],
   ])('gets the error of the startup check from %s if they are missing', async (_, provider) => {
     const { message } = await failureOf([typeOrm(), outbox()]);
     const error = await failureOf([typeOrm(), outbox()], provider);
@@ -228,9 +232,20 @@ describe('a provider that uses the tables in onModuleInit', () => {
     expect(error.message).toMatch(/outbox tables .* OutboxModule has not migrated them yet.*onApplicationBootstrap/);
   });
 
-  it('gets the advice for a missing table of webhooks', async () => {
-    const list = inInit(WebhookEndpoints, (endpoints) => endpoints.of('acme').list());
-    const error = await failureOf([typeOrm(), outbox({ migrate: 'auto' }), webhooks()], list);
+  it('gets no error from a read that can do without its table', async () => {
+    let external: unknown;
+    const read = inInit(DestinationService, async (service) => {
+      external = await service.listExternal();
+    });
+    await failureOf([typeOrm(), outbox()], read);
+    expect(external).toEqual([]);
+  });
+
+  it.each<[string, Provider]>([
+    ['a read', inInit(WebhookEndpoints, (endpoints) => endpoints.of('acme').list())],
+    ['a change', inInit(WebhookEndpoints, (endpoints) => endpoints.of('acme').rotateSecret(randomUUID()))],
+  ])('gets the advice for a missing table of webhooks from %s', async (_, provider) => {
+    const error = await failureOf([typeOrm(), outbox({ migrate: 'auto' }), webhooks()], provider);
     expect(error).toMatchObject({ name: 'ConfigurationError', message: expect.stringContaining('webhookMigrations') });
   });
 

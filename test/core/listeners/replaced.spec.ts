@@ -167,6 +167,21 @@ describe('a listener that is provided with useClass under another token', () => 
     expect(onSold).toHaveBeenCalledOnce();
   });
 
+  it("takes the place of its token's listener, as it does without the override", async () => {
+    @Injectable()
+    class Letters {
+      @OnOutboxEvent('letters', ItemSold)
+      onSold(): void {
+        expect.unreachable();
+      }
+    }
+    const onSold = vi.fn();
+    const override: Override = (builder) => builder.overrideProvider(Mail).useValue({ onSold });
+    const { destinations } = await start(override, {}, [{ provide: Mail, useClass: Letters }]);
+    expect(destinations).toEqual(['letters']);
+    expect(onSold).toHaveBeenCalledOnce();
+  });
+
   it('keeps its events if the class is also provided itself', async () => {
     const onSold = vi.fn();
     const { app } = await start(withValue({ onSold }), {}, [provider, Mail]);
