@@ -48,6 +48,9 @@ it('a backfill gives examples of the aggregates whose history it leaves out', as
   const command = ['backfill', 'late', '--type', 'order.step'];
   const examples = expect.stringMatching(/Left out: 14 .* order a, order b, order c, order d, order e\./);
   expect(await app.cli(...command, '--dry-run')).toMatchObject({ code: 0, out: examples });
+  expect((await app.cli(...command, '--dry-run', '--allow-out-of-order')).out).toMatch(
+    /14 ordered events will follow .* such as order a, order b,/,
+  );
   expect(await app.cli(...command, ...CONFIRMED)).toMatchObject({ code: 1, out: examples });
   expect(await app.cli(...command, ...CONFIRMED)).toMatchObject({ code: 1, err: examples });
 });
@@ -123,6 +126,7 @@ describe('a backfill of events that were discarded', () => {
       code: 1,
       err: expect.stringContaining('3 selected events were discarded for late'),
     });
+    expect(err).toContain('even after newer events of their aggregates, so run it first');
     expect(err).not.toMatch(/has had every|--include-discarded|delivered before/);
     expect(await followAdvice(app, BOTH)).toHaveLength(1);
     expect(await app.received()).toEqual([...delivered, ...history]);
@@ -135,7 +139,7 @@ describe('a backfill of events that were discarded', () => {
     await discardQueue(app);
     await app.emit(...notes(1));
     expect(await app.backfills.preview(NOTED)).toMatchObject({ count: 1, discarded: 2 });
-    const err = expect.stringContaining('2 selected events were discarded');
+    const err = expect.stringMatching(/^2 selected events were discarded.* again\. To preview/);
     expect(await app.cli(...NOTES, ...CONFIRMED)).toEqual({ code: 0, out: '1 queued.\n', err });
   });
 

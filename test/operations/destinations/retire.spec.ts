@@ -268,6 +268,14 @@ describe('a replay without a destination', () => {
     });
   });
 
+  it('makes status print that command if only dead letters are left for a retired one', async () => {
+    const app = await startWithLeftovers(new MemoryTransport());
+    await app.withoutOld(async () => void (await app.cli(...RETIRE)));
+    expect(await app.cli(...REPLAY, ...CONFIRMED)).toMatchObject({ code: 0 });
+    await app.database.query(`update outbox_delivery set status = 1 where destination = 'old'`);
+    expect((await app.cli('status')).out).toContain('with: outbox retire old');
+  });
+
   it('is silent about a retired one that a dispatcher has again', async () => {
     const app = await startWithLeftovers(new MemoryTransport());
     await app.withoutOld(async () => void (await app.cli(...RETIRE)));
