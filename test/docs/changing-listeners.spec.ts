@@ -113,7 +113,7 @@ describe('the page on changing listeners', () => {
     },
   );
 
-  it('is like every page in passing no URL variable that may be empty', () => {
+  it('passes no URL variable that may be empty, and neither does any other page', () => {
     const unguarded = [...pages().values()].flatMap((text) => text.match(/\$\{?[A-Z_]*URL\b(?!:\?)/g) ?? []);
     expect(unguarded).toEqual([]);
   });

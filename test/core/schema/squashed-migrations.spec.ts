@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import type { TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
@@ -10,8 +11,9 @@ import { clientProgramsOf } from '../../operations/recovery/tools.js';
 import { ModuleHarness } from '../../support/module-harness.js';
 import { ItemSold, Mail } from '../listeners/listener-app.js';
 
+const MANUAL = readFileSync(new URL('../../../docs/operations/migrations.md', import.meta.url), 'utf8');
 /** The time stamp that the manual recommends. */
-const OLDER = 1_700_000_000_000;
+const OLDER = Number(/If you squash[^`]*`(\d{13})`/.exec(MANUAL)?.[1]);
 const NEWER = 1_800_000_000_000;
 
 describe('migrations that are squashed into a schema-only dump', () => {
@@ -51,6 +53,7 @@ describe('migrations that are squashed into a schema-only dump', () => {
     ["with a time stamp before the library's migrations", () => [squashedAt(OLDER), ...outboxAndInboxMigrations()]],
     ["without the library's migrations", () => [squashedAt(NEWER)]],
   ])('build a working database %s', async (_, migrations) => {
+    expect(OLDER).not.toBeNaN();
     const app = await start(migrations());
     const outbox = app.get(OutboxService);
     const sold = (sku: string): ItemSold => Object.assign(new ItemSold(), { sku });
