@@ -114,7 +114,8 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
 
   it('does not let a node of a supplied cluster reconnect, but those of its duplicate', async () => {
     const seed = attach(await startRedisCluster());
-    const cluster = new Cluster([seed.url], { clusterNodeRetryStrategy: () => 1 });
+    // ioredis would give up after a stall of one second, and the transport does not let the cluster try again.
+    const cluster = new Cluster([seed.url], { clusterNodeRetryStrategy: () => 1, slotsRefreshTimeout: 60_000 });
     await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: () => cluster })), [1]);
     const duplicate = cluster.duplicate();
     onTestFinished(() => duplicate.disconnect());
