@@ -2,6 +2,7 @@ import { Controller, type INestApplication, Injectable, Module, type ModuleMetad
 import { NestFactory } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import { TypeOrmModule } from '@nestjs/typeorm';
+import express from 'express';
 import {
   EmitsEvent,
   enableInboxRoutes,
@@ -129,6 +130,11 @@ describe('an inbox route on Express', () => {
     ['enableInboxRoutes', false, enableInboxRoutes],
     ['the rawBody option', true, ignore],
     ['its own parser', false, (app) => app.useBodyParser('json')],
+    [
+      'its own parser, which a bundler has renamed',
+      false,
+      (app) => app.use(Object.defineProperty(express.json(), 'name', { value: 'jsonParser2' })),
+    ],
   ])('is not reported in an application with %s', async (_, rawBody, prepare) => {
     const app = await create(metadata(), rawBody);
     prepare(app);

@@ -42,7 +42,7 @@ export function hasBodyParser(adapter: AbstractHttpAdapter): boolean {
   const express = adapter.getInstance<Express>();
   // Express 4 has no router until something is registered.
   const router = 'lazyrouter' in express ? express._router : express.router;
-  return router?.stack.some(({ name }) => PARSER_NAME.test(name)) ?? false;
+  return router?.stack.some(({ name }) => PARSER_NAME.test(declaredName(name))) ?? false;
 }
 
 /** Returns a function that registers a route. The parser of inbox routes is put ahead of the application's parsers. */
