@@ -118,5 +118,5 @@ function formatErasure({ outbox, inbox, waiting, left }: Erased, verb: string): 
 function formatLeft(events: string, aggregates: Erased['left']): string {
   if (aggregates === undefined) return `Without --include-caused, this leaves ${events} of other aggregates.`;
   const names = namesInWords(aggregates.map(({ aggregateType, aggregateId }) => `${aggregateType} ${aggregateId}`));
-  return `This leaves ${events} of ${printable(names)}. They are still delivered, and "retention.aggregateTypes" deletes them after that; a dead letter waits for you. To cancel them, erase those aggregates, which --json lists.`;
+  return `This leaves ${events} of ${printable(names)}. Waiting events are still sent, and dead letters stay until you redrive or discard them. "retention.aggregateTypes" deletes the events after that. To cancel an event, erase its own aggregate.`;
 }
