@@ -113,6 +113,17 @@ describe('the search index', { timeout: 120_000 }, () => {
       expect(await indexesOf('outbox_event')).toBe(3);
     });
 
+    it('is completed if it was about to remove an invalid index of that partition', async () => {
+      await other.query(`create index interrupted on ${partitionOf(30)} (aggregateid, created_at);
+        update pg_index set indisvalid = false where indexrelid = 'interrupted'::regclass`);
+      await other.query(`begin; lock table ${partitionOf(30)} in share mode`);
+      const build = log.createIndex();
+      await waiterFor(partitionOf(30), 'drop index%');
+      await other.query(`drop table ${partitionOf(30)}; commit`);
+      expect(await build).toBe(true);
+      expect(await indexesOf('outbox_event')).toBe(3);
+    });
+
     it('is completed if that partition has just been indexed', async () => {
       const query = app.dataSource.query.bind(app.dataSource);
       vi.spyOn(app.dataSource, 'query').mockImplementation(async (text, values, runner) => {
