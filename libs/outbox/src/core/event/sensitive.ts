@@ -89,6 +89,7 @@ export function maskFields(value: unknown, paths: readonly FieldPath[]): unknown
 
 /** The strings and numbers at and below these paths, as text. */
 export function sensitiveValues(event: unknown, paths: readonly FieldPath[]): string[] {
+  if (paths.length === 0) return [];
   const values: string[] = [];
   const seen = new Set<unknown>();
   const pending: [unknown, readonly FieldPath[]][] = [[event, paths]];

@@ -1,4 +1,4 @@
-import { createHash, type Hash } from 'node:crypto';
+import { createHash, type Hash, hash } from 'node:crypto';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { InboxRefusedError, UnexpectedStateError } from '../support/errors.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
@@ -69,8 +69,13 @@ export function isSameContent(recorded: Buffer, { eventType: type, contentDigest
  */
 function contentDigest({ type, payload, stableContent = payload }: Omit<InboxMessage['event'], 'id'>): Buffer {
   try {
-    const hash = createHash('sha256');
-    return hash.update(appendCanonical(hash, '', { type, payload: stableContent })).digest();
+    // Creating a Hash costs more than hashing a small event, so only a long text gets one.
+    let parts: Hash | undefined;
+    const hashPart = (text: string): void => {
+      parts = (parts ?? createHash('sha256')).update(text);
+    };
+    const rest = appendCanonical(hashPart, '', { type, payload: stableContent });
+    return parts?.update(rest).digest() ?? hash('sha256', rest, 'buffer');
   } catch (error) {
     // The causes are a number out of range, a value without a JSON form, or nesting that exhausts the stack.
     throw new InboxRefusedError(
@@ -85,16 +90,19 @@ function contentDigest({ type, payload, stableContent = payload }: Omit<InboxMes
  * Appends the canonical JSON of `value` to `pending`, and returns the text that is not hashed yet. That text is kept
  * short, because a string of many parts takes much memory.
  */
-function appendCanonical(hash: Hash, pending: string, value: unknown): string {
-  if (pending.length > MAX_PENDING_CHARACTERS) return appendCanonical(hash.update(pending), '', value);
+function appendCanonical(hashPart: (text: string) => void, pending: string, value: unknown): string {
+  if (pending.length > MAX_PENDING_CHARACTERS) {
+    hashPart(pending);
+    return appendCanonical(hashPart, '', value);
+  }
   if (typeof value === 'number' && !Number.isFinite(value)) throw new UnexpectedStateError(`${value} has no JSON form`);
   if (typeof value === 'number' || typeof value === 'boolean') return pending + value;
   if (typeof value !== 'object' || value === null) return pending + JSON.stringify(value);
   const toJson: unknown = Reflect.get(value, 'toJSON');
-  if (toJson instanceof Function) return appendCanonical(hash, pending, toJson.call(value));
+  if (toJson instanceof Function) return appendCanonical(hashPart, pending, toJson.call(value));
   if (Array.isArray(value)) {
     const appendItem = (text: string, item: unknown, index: number): string =>
-      appendCanonical(hash, index === 0 ? text : `${text},`, isOmitted(item) ? null : item);
+      appendCanonical(hashPart, index === 0 ? text : `${text},`, isOmitted(item) ? null : item);
     return `${value.reduce(appendItem, `${pending}[`)}]`;
   }
   let text = `${pending}{`;
@@ -102,7 +110,7 @@ function appendCanonical(hash: Hash, pending: string, value: unknown): string {
   for (const name of Object.keys(value).sort()) {
     const member: unknown = Reflect.get(value, name);
     if (isOmitted(member)) continue;
-    text = appendCanonical(hash, `${text}${comma}${JSON.stringify(name)}:`, member);
+    text = appendCanonical(hashPart, `${text}${comma}${JSON.stringify(name)}:`, member);
     comma = ',';
   }
   return `${text}}`;

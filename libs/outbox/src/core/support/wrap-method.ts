@@ -21,8 +21,7 @@ export function wrapMethod<Self extends object>(target: Self, name: string, arou
       return around(own ?? inheritedMethod(target, this, name), this, args);
     }
     if (own === undefined) return wrapper;
-    // Packages check the signatures of the methods that they patch.
-    Object.defineProperties(wrapper, { name: { value: own.name }, length: { value: own.length } });
+    copySignature(own, wrapper);
     if (!isInstrumented(own)) return wrapper;
     const uninstrumented = wrapperOf(own.__original);
     const unwrap = (): void => {
@@ -33,6 +32,13 @@ export function wrapMethod<Self extends object>(target: Self, name: string, arou
   const outermost = wrapperOf(Object.hasOwn(target, name) ? methods[name] : undefined);
   methods[name] = outermost;
   return outermost;
+}
+
+/** Packages check the signatures of the methods that they patch. */
+function copySignature<Self>({ name, length }: Method<Self>, wrapper: Method<Self>): void {
+  // Redefining them is slow, and most wrappers of a query runner wrap another wrapper.
+  if (wrapper.name === name && wrapper.length === length) return;
+  Object.defineProperties(wrapper, { name: { value: name }, length: { value: length } });
 }
 
 /** OpenTelemetry marks its wrappers as the package shimmer does, and looks for the marks only on the outermost function. */

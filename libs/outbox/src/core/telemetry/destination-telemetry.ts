@@ -15,6 +15,7 @@ import {
   DURATION_BUCKETS,
   emitSpanOf,
   endSpan,
+  isRecording,
   isTracing,
   libraryMeter,
   SAME_TRACE_MAX_AGE_MS,
@@ -40,6 +41,7 @@ export class DestinationTelemetry {
   private readonly lost: Counter;
   private readonly unclassifiedErrors: Counter;
   private readonly operation: Attributes;
+  private readonly hasMetrics: boolean;
 
   /** @param attributes identify the destination. */
   constructor(private readonly attributes: Attributes) {
@@ -50,6 +52,7 @@ export class DestinationTelemetry {
       [ATTRIBUTES.operationType]: 'send',
     };
     const meter = libraryMeter();
+    this.hasMetrics = isRecording(meter);
     this.duration = meter.createHistogram('messaging.client.operation.duration', {
       unit: 's',
       description: 'Duration of one transport call, with one event or a batch.',
@@ -86,7 +89,7 @@ export class DestinationTelemetry {
     const results = await (only !== undefined && spans.length === 1
       ? context.with(trace.setSpan(ROOT_CONTEXT, only), call)
       : call());
-    this.recordCall((monotonicMs() - startedAt) / 1000, results);
+    if (this.hasMetrics) this.recordCall((monotonicMs() - startedAt) / 1000, results);
     for (const [index, span] of spans.entries()) {
       const result = results[index];
       span.setAttribute(ATTRIBUTES.outcome, result?.outcome.kind ?? 'held');

@@ -19,6 +19,7 @@ import {
   emitSpanOf,
   endSpan,
   errorTypeOf,
+  isRecording,
   isTracing,
   libraryMeter,
   SAME_TRACE_MAX_AGE_MS,
@@ -37,10 +38,12 @@ export class InboxTelemetry {
   private readonly messages: Counter;
   private readonly parkedMessages: Counter;
   private readonly reusedSequences: Counter;
+  private readonly hasMetrics: boolean;
   private stopObserving: (() => void) | undefined;
 
   constructor() {
     const meter = libraryMeter();
+    this.hasMetrics = isRecording(meter);
     this.duration = meter.createHistogram('messaging.process.duration', {
       unit: 's',
       description: 'Processing time of a message from the inbox insert to the commit, for all outcomes.',
@@ -79,14 +82,10 @@ export class InboxTelemetry {
     message: Processing,
     work: () => Promise<R>,
   ): Promise<R> {
-    const operation = operationOf(message.consumer);
-    const span = isTracing() ? startProcessSpan(message, operation) : undefined;
+    const span = isTracing() ? startProcessSpan(message) : undefined;
     const startedAt = monotonicMs();
     const finish = (outcome: InboxOutcome, errorType?: string): void => {
-      const failed = errorType === undefined ? operation : { ...operation, [ATTRIBUTES.errorType]: errorType };
-      this.duration.record((monotonicMs() - startedAt) / 1000, { ...failed, [ATTRIBUTES.inboxOutcome]: outcome });
-      this.consumed.add(1, failed);
-      this.messages.add(1, attributesOf(message.consumer, outcome));
+      if (this.hasMetrics) this.recordMessage(message.consumer, (monotonicMs() - startedAt) / 1000, outcome, errorType);
       if (span === undefined) return;
       span.setAttribute(ATTRIBUTES.inboxOutcome, outcome);
       endSpan(span, errorType);
@@ -152,6 +151,14 @@ export class InboxTelemetry {
   parked(consumer: string): void {
     this.parkedMessages.add(1, { [ATTRIBUTES.consumer]: consumer });
   }
+
+  private recordMessage(consumer: string, seconds: number, outcome: InboxOutcome, errorType?: string): void {
+    const operation = operationOf(consumer);
+    const failed = errorType === undefined ? operation : { ...operation, [ATTRIBUTES.errorType]: errorType };
+    this.duration.record(seconds, { ...failed, [ATTRIBUTES.inboxOutcome]: outcome });
+    this.consumed.add(1, failed);
+    this.messages.add(1, attributesOf(consumer, outcome));
+  }
 }
 
 function operationOf(consumer: string): Attributes {
@@ -204,9 +211,9 @@ export function traceHeadersAfter(cause: Processing['event']): EventHeaders | un
 }
 
 /** A recent message is processed in the trace in which its event was emitted; an older one is linked with it. */
-function startProcessSpan({ consumer, event }: Processing, operation: Attributes): Span {
+function startProcessSpan({ consumer, event }: Processing): Span {
   const { parent, links } = relationOf(origins.get(event) ?? event);
-  const attributes = { ...operation, [ATTRIBUTES.messageId]: event.id, [ATTRIBUTES.eventType]: event.type };
+  const attributes = { ...operationOf(consumer), [ATTRIBUTES.messageId]: event.id, [ATTRIBUTES.eventType]: event.type };
   return startSpan(`process ${consumer}`, { kind: SpanKind.CONSUMER, attributes, links }, parent);
 }
 

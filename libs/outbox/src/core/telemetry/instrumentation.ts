@@ -1,6 +1,7 @@
 import {
   type Context,
   context,
+  createNoopMeter,
   createTraceState,
   isSpanContextValid,
   type Meter,
@@ -53,6 +54,11 @@ const SCOPE = 'nestjs-transactional-outbox';
 /** Returns a no-op meter unless the application has already set up an SDK. */
 export function libraryMeter(): Meter {
   return metrics.getMeter(SCOPE);
+}
+
+/** False for the no-op meter, whose instruments never record. Callers then skip the cost of building attributes. */
+export function isRecording(meter: Meter): boolean {
+  return meter !== createNoopMeter();
 }
 
 /** Without `root`, Sentry puts all spans that have no parent into one trace. */

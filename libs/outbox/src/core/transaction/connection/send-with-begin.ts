@@ -17,6 +17,9 @@ import { PreparedSession } from './transaction-client.js';
 /** As TypeORM spells it. */
 const BEGIN = 'START TRANSACTION';
 
+/** The `query` methods that `hasOriginalQuery` has recognized. */
+const originalQueries = new WeakSet<PgClient['query']>();
+
 /** A statement that may be sent in the same round trip as BEGIN. */
 export interface FirstStatement {
   /** The name of the prepared statement. */
@@ -86,7 +89,10 @@ function sessionFor(dataSource: DataSource, runner: QueryRunner, { name }: First
  * the original is recognized by the private method that it calls.
  */
 function hasOriginalQuery({ query }: PgClient): boolean {
-  return Function.prototype.toString.call(query).includes('this._pulseQueryQueue()');
+  if (originalQueries.has(query)) return true;
+  const isOriginal = Function.prototype.toString.call(query).includes('this._pulseQueryQueue()');
+  if (isOriginal) originalQueries.add(query);
+  return isOriginal;
 }
 
 /** Resolves with the response to BEGIN. */
