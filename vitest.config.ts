@@ -1,9 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import library from './libs/outbox/package.json' with { type: 'json' };
 import { CONDITION_TIMEOUT_MS } from './test/support/eventually.js';
-import { LongestFirst } from './test/support/longest-first.js';
+import { LongestFirst } from './test/support/runner/longest-first.js';
+import { testsOfOtherSuite } from './test/support/runner/suites.js';
 import { countWorkers, readConnectionLimit } from './test/support/runner/workers.js';
 
 const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -19,11 +20,12 @@ const subpaths = Object.entries(library.exports).flatMap(([name, target]) =>
 );
 
 const TESTS = ['test/**/*.spec.ts', 'bench/test/**/*.spec.ts', 'apps/*/test/**/*.spec.ts'];
-const NO_TESTS = [
+const EXCLUDED = [
   '**/node_modules/**',
   '**/dist/**',
   'test/package/compat/template/**',
   'test/package/grown/application/**',
+  ...testsOfOtherSuite(process.argv.slice(2)),
 ];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
 const PATCHES_TYPEORM = 'test/core/transaction/*-other-libraries.spec.ts';
@@ -51,7 +53,7 @@ const PATIENCE = {
   expect: { poll: { timeout: CONDITION_TIMEOUT_MS } },
 };
 
-export const shared = {
+const shared = {
   ...ours,
   test: {
     ...PATIENCE,
@@ -59,21 +61,21 @@ export const shared = {
     // Loading Nest and TypeORM for each file took longer than many a file's tests.
     isolate: false,
     include: TESTS,
-    exclude: [...NO_TESTS, PATCHES_TYPEORM, SIMULATIONS],
+    exclude: [...EXCLUDED, PATCHES_TYPEORM, SIMULATIONS],
   },
-} satisfies UserWorkspaceConfig;
+};
 
 export default defineConfig({
   test: {
     // Here and not in a project, each of which would start a server of its own.
     globalSetup: ['test/support/global-setup.ts'],
-    reporters: ['default', './test/support/slowest-files-reporter.ts', './test/support/closing-line-reporter.ts'],
+    reporters: ['default', './test/support/durations-reporter.ts', './test/support/closing-line-reporter.ts'],
     pool: 'forks',
     maxWorkers: countWorkers(availableParallelism(), await readConnectionLimit(process.env.DATABASE_URL)),
     sequence: { sequencer: LongestFirst },
     projects: [
       shared,
-      { ...ours, test: { ...PATIENCE, name: 'isolated', include: [PATCHES_TYPEORM, SIMULATIONS] } },
+      { ...ours, test: { ...PATIENCE, name: 'isolated', include: [PATCHES_TYPEORM, SIMULATIONS], exclude: EXCLUDED } },
       {
         ...ours,
         test: {
@@ -81,6 +83,7 @@ export default defineConfig({
           // typeorm-transactional has two storage drivers, and a process can choose only once.
           name: 'isolated, second driver',
           include: ['test/core/transaction/propagation-of-other-libraries.spec.ts'],
+          exclude: EXCLUDED,
           env: { TRANSACTIONAL_STORAGE: 'ASYNC_LOCAL_STORAGE' },
         },
       },

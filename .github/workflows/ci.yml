@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # test/support/runner/ci-jobs.spec.ts checks that each test file belongs to exactly one job.
+        # test/support/runner/suites.spec.ts checks that each test file belongs to exactly one job.
         include:
           - name: Packaging and benchmarks
             files: test/package/ test/release/ test/docs/ test/cli/ test/architecture/ test/support/ bench/test/

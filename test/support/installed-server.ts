@@ -10,7 +10,7 @@ export interface InstalledServer {
 /** A server that the runner installs before the tests start. Pass a literal: the runner finds the name in the source. */
 export function installedServer(name: ServerName): InstalledServer {
   const folder = findServer(name);
-  const advice = `Install ${prerequisitesOf(name)}, then run npm test.`;
+  const advice = `Install ${prerequisitesOf(name)}, then run the tests again.`;
   const mayLack = folder === undefined && !process.env.CI;
   if (mayLack) console.warn(`\n${name} IS NOT INSTALLED: its tests are SKIPPED. ${advice}\n`);
   return {

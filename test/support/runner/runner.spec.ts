@@ -5,7 +5,6 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SERVER_NAMES } from '../../../support/local-servers/src/installation.js';
 import { buildIfChanged } from './cached-build.js';
 import { needsOf, ROOT } from './needs.js';
-import { CORE, quickTests } from './quick.js';
 
 describe('the prerequisites of test files', () => {
   const of = (file: string) => needsOf([join(ROOT, 'test', file)]);
@@ -38,17 +37,6 @@ describe('the prerequisites of test files', () => {
         .map((name) => join(ROOT, folder, name)),
     );
     expect(needsOf(files).servers).toEqual(SERVER_NAMES.toSorted());
-  });
-});
-
-describe('the quick tests', () => {
-  it('include files of every core folder', () => {
-    const files = quickTests();
-    expect(CORE.filter((folder) => !files.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
-  });
-
-  it('refuse an exclusion that names no file', () => {
-    expect(() => quickTests(['emit/renamed'])).toThrow('entries of quick.ts: emit/renamed');
   });
 });
 

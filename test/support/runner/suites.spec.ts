@@ -1,0 +1,94 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { parse } from 'yaml';
+import { readDurations, recordDurations } from './durations.js';
+import { ROOT } from './needs.js';
+import { divideTests, LONGEST_LIBRARY_FILE_SECONDS } from './suites.js';
+
+const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+const EMIT_TEST = 'test/core/emit/emit-limits.spec.ts';
+
+/** One line for each file and project, such as `[shared] test/a.spec.ts`. */
+async function listedBy(args: readonly string[]): Promise<string[]> {
+  const vitest = ['node_modules/vitest/vitest.mjs', 'list', ...args, '--filesOnly'];
+  const { stdout } = await promisify(execFile)(process.execPath, vitest, { cwd: ROOT });
+  return stdout.trim().split('\n');
+}
+
+function runBy(script: string, ...args: string[]): Promise<string[]> {
+  const command: string = JSON.parse(read('package.json')).scripts[script];
+  expect(command).toMatch(/^vitest run /);
+  return listedBy([...command.split(' ').slice(2), ...args]);
+}
+
+describe('the test commands', { timeout: 120_000 }, () => {
+  let all: string[];
+  let library: string[];
+  beforeAll(async () => {
+    all = await listedBy([]);
+    library = await runBy('test');
+    expect(all).toContain('[shared] test/support/runner/suites.spec.ts');
+  });
+
+  it('each test file belongs to exactly one of npm test and npm run test:system', async () => {
+    const system = await runBy('test:system');
+    expect([...library, ...system].toSorted()).toEqual(all.toSorted());
+  });
+
+  it('npm test has a direct test of each guarantee', () => {
+    const [guarantees = ''] = read('docs/concepts/guarantees.md').split('\n## ');
+    const numbers = [...guarantees.matchAll(/^(\d+)\. /gm)].map(([, number]) => number);
+    const rows = [...read('docs/contributing/crash-windows.md').matchAll(/^\| (\d+) .*\(\.\.\/\.\.\/(test\/.+)\)/gm)];
+    expect(numbers).toContain('7');
+    expect(rows.map(([, number]) => number)).toEqual(numbers);
+    for (const [, , file] of rows) expect(library).toContain(`[shared] ${file}`);
+  });
+
+  it('npm test runs the files that a path names, from both suites', async () => {
+    expect((await runBy('test', EMIT_TEST, 'test/cli/commands.spec.ts')).toSorted()).toEqual([
+      '[shared] test/cli/commands.spec.ts',
+      `[shared] ${EMIT_TEST}`,
+    ]);
+  });
+
+  it('npm test does not take the value of an option for a path', async () => {
+    expect(await runBy('test', '-t', 'rolled back', '--maxWorkers', '1')).toEqual(library);
+  });
+
+  it('each test file belongs to exactly one job of the hosted CI', async () => {
+    const ofJobs: string[] = [];
+    for (const { files } of parse(read('.github/workflows/ci.yml')).jobs.test.strategy.matrix.include)
+      ofJobs.push(...(await runBy('test', ...files.split(' '))));
+    expect(ofJobs.toSorted()).toEqual(all.toSorted());
+  });
+});
+
+describe('the library suite', () => {
+  it('includes a file without a recorded duration, and leaves it to the system suite once it is slow', () => {
+    expect(divideTests({}).library).toContain(EMIT_TEST);
+    const { library, system } = divideTests({ [EMIT_TEST]: LONGEST_LIBRARY_FILE_SECONDS + 1 });
+    expect(library).not.toContain(EMIT_TEST);
+    expect(system).toContain(EMIT_TEST);
+  });
+
+  it.each([
+    ['a build', 'test/cli/commands.spec.ts'],
+    ['a downloaded server', 'test/brokers/kafka/inbox-over-kafka.spec.ts'],
+    ['a running broker', 'test/brokers/rabbitmq/inbox-over-rabbitmq.spec.ts'],
+  ])('leaves a file that needs %s to the system suite', (_, file) => {
+    expect(divideTests({}).system).toContain(file);
+  });
+});
+
+it('recording replaces the measured durations, keeps the others, and removes deleted files', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'durations-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'durations.json');
+  writeFileSync(file, JSON.stringify({ [EMIT_TEST]: 9, 'test/cli/commands.spec.ts': 30, 'test/deleted.spec.ts': 1 }));
+  recordDurations({ [EMIT_TEST]: 2.4 }, file);
+  expect(readDurations(file)).toEqual({ [EMIT_TEST]: 2, 'test/cli/commands.spec.ts': 30 });
+});

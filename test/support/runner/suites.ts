@@ -1,0 +1,63 @@
+import { readdirSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { parseCLI } from 'vitest/node';
+import { type Durations, readDurations } from './durations.js';
+import { needsOf, ROOT } from './needs.js';
+
+/** The test files of each command, as paths and patterns. */
+export interface Suites {
+  /** `npm test`: the library's tests that need only its sources and PostgreSQL, and are not recorded as slow. */
+  readonly library: readonly string[];
+  /** `npm run test:system`: all others. */
+  readonly system: readonly string[];
+}
+
+/** This limit keeps `npm test` at about ten minutes on two cores. */
+export const LONGEST_LIBRARY_FILE_SECONDS = 20;
+
+/** These test the samples, the repository itself, or the library under faults. */
+const SYSTEM_FOLDERS = [
+  'apps',
+  'bench',
+  'test/architecture',
+  'test/docs',
+  'test/package',
+  'test/support',
+  'test/system',
+];
+
+export function divideTests(durations: Durations = readDurations()): Suites {
+  const files = readdirSync(join(ROOT, 'test'), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => `test/${name}`)
+    .filter((folder) => !SYSTEM_FOLDERS.includes(folder))
+    .flatMap(specsBelow);
+  const library = files.filter(
+    (file) => (durations[file] ?? 0) <= LONGEST_LIBRARY_FILE_SECONDS && needsOnlyPostgres(file),
+  );
+  const others = files.filter((file) => !library.includes(file));
+  return { library, system: [...others, ...SYSTEM_FOLDERS.map((folder) => `${folder}/**`)] };
+}
+
+/**
+ * The files that a run leaves to the other command. Each command names its suite with `--mode`.
+ *
+ * @param args the arguments of Vitest.
+ */
+export function testsOfOtherSuite(args: readonly string[]): readonly string[] {
+  const { filter: paths, options } = parseCLI(['vitest', ...args]);
+  if (options.mode === 'system') return divideTests().library;
+  // `npm test -- <path>` runs any file.
+  return options.mode === 'library' && paths.length === 0 ? divideTests().system : [];
+}
+
+function specsBelow(folder: string): string[] {
+  return readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.spec.ts'))
+    .map((name) => `${folder}/${name.replaceAll(sep, '/')}`);
+}
+
+function needsOnlyPostgres(file: string): boolean {
+  const { build, servers, systemPackages } = needsOf([join(ROOT, file)]);
+  return !build && servers.length === 0 && !systemPackages;
+}
