@@ -8,6 +8,7 @@ import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
+import { detachHooks, UnfinishedWork } from '../../../libs/outbox/src/core/support/background.js';
 import { eventually } from '../../support/eventually.js';
 import { mustClaim, startOutboxQueue } from '../../support/outbox-queue.js';
 import { startRecordingServer } from '../../support/recording-server.js';
@@ -140,3 +141,23 @@ it.each([{ onDead: throwing }, { onFailed: 'log' }, throwing, null])(
     expect(() => resolveOptions(options)).toThrow('"hooks');
   },
 );
+
+it('a failing hook is logged once a minute, for each hook and application', async () => {
+  const now = vi.spyOn(performance, 'now');
+  onTestFinished(() => now.mockRestore());
+  const calls = new UnfinishedWork();
+  const lines: string[] = [];
+  const application = () => detachHooks({ one: throwing, other: throwing }, calls, (line) => lines.push(line));
+  const [first, second] = [application(), application()];
+  const linesAt = async (ms: number): Promise<string[]> => {
+    now.mockReturnValue(ms);
+    for (const hook of [first.one, first.one, first.other, second.one]) hook();
+    await calls.finish(60_000);
+    return lines.splice(0);
+  };
+
+  const logged = await linesAt(0);
+  expect(logged).toEqual(['one', 'other', 'one'].map((name) => `hook failed hook="${name}" error="${error}"`));
+  expect(await linesAt(59_999)).toEqual([]);
+  expect(await linesAt(60_000)).toEqual(logged);
+});

@@ -1,6 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { describeError, logLine } from './log-text.js';
-import { monotonicMs, type Random, waitFor } from './timing.js';
+import { LogThrottle } from './log-throttle.js';
+import { type Random, waitFor } from './timing.js';
 
 const RESOURCE_TYPE = 'OutboxBackgroundWork';
 /** The symbols under which an AsyncResource keeps its AsyncLocalStorage values: until Node 22, and from Node 24. */
@@ -124,7 +125,6 @@ export class UnfinishedWork {
 
 /** Calls of a hook are dropped while this many of them are unfinished, which bounds the memory that a hung hook holds. */
 const MAX_UNFINISHED = 10_000;
-const WARN_EVERY_MS = 60_000;
 
 /** Wraps each hook so that it runs later and in an empty async context, is not awaited and cannot throw. */
 export function detachHooks<Hooks extends object>(
@@ -143,11 +143,9 @@ function detach(
   warn: (line: string) => void,
 ): (info: unknown) => void {
   let unfinished = 0;
-  let warnedAt = Number.NEGATIVE_INFINITY;
+  const throttle = new LogThrottle();
   const warnThrottled = (error: string): void => {
-    if (monotonicMs() - warnedAt < WARN_EVERY_MS) return;
-    warnedAt = monotonicMs();
-    warn(logLine('hook failed', { hook: name, error }));
+    if (throttle.admit(name)) warn(logLine('hook failed', { hook: name, error }));
   };
   return (info) => {
     if (unfinished >= MAX_UNFINISHED)
