@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
+import { isWholeBetween, type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
 import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
 import { copyJson } from './json.js';
 import { Sensitive } from './sensitive.js';
@@ -184,7 +184,7 @@ export function OutboxEvent<E extends object = object>(
     if (!options?.aggregate?.trim())
       throw new ConfigurationError(`${where}: "aggregate" is empty. Specify the aggregate type, for example 'order'.`);
     const version = options.version ?? 1;
-    if (!Number.isSafeInteger(version) || version < 1 || version > 2_147_483_647) {
+    if (!isWholeBetween(version, 1, 2_147_483_647)) {
       throw new ConfigurationError(`${where}: "version" is ${version}; it must be a whole number from 1.`);
     }
     if (options.onDead !== undefined && options.ordered !== true) {

@@ -168,6 +168,6 @@ export function wholeNumber(
   return value;
 }
 
-function isWholeBetween(value: number, min: number, max: number): boolean {
+export function isWholeBetween(value: number, min: number, max: number): boolean {
   return Number.isSafeInteger(value) && value >= min && value <= max;
 }
