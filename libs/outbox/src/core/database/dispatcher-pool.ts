@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
 import { destroyedError, onDestroy } from '../support/on-destroy.js';
+import { copyPoolOptions } from '../support/pool-options.js';
 import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
 import { otherDriverError } from '../transaction/connection/other-drivers.js';
 import { poolOf } from '../transaction/connection/pg-client.js';
@@ -128,8 +129,6 @@ interface PgPool {
 }
 
 interface PgPoolOptions {
-  readonly password?: unknown;
-  readonly ssl?: unknown;
   readonly application_name?: string;
   readonly onConnect?: (client: PooledClient) => unknown;
   readonly [option: string]: unknown;
@@ -199,10 +198,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
     const source = master.options;
     const Pool = master.constructor as new (options: PgPoolOptions) => PgPool;
     this.pool = new Pool({
-      ...source,
-      // pg-pool makes both non-enumerable, so the spread leaves them out.
-      password: source.password,
-      ssl: source.ssl,
+      ...copyPoolOptions(source),
       max: size,
       min: 0,
       application_name: `${source.application_name ?? 'app'}:outbox`,

@@ -4,6 +4,7 @@ import { sqlStateOf } from '../../core/database/sql-state.js';
 import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { warnAboutVersions } from '../../core/support/optional-packages.js';
+import { copyPoolOptions } from '../../core/support/pool-options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
 import { type Lsn, lsnText, parseLsn } from '../relay-state.js';
@@ -281,8 +282,7 @@ function walConnectionOf(
   url: string | undefined,
 ): { readonly preferred: ClientOptions; readonly fallback?: ClientOptions } {
   const { options, Client } = (dataSource.driver as unknown as { master: Pool }).master; // TypeORM's pg.Pool
-  // pg-pool makes password and ssl non-enumerable, so the spread leaves them out.
-  const ofPool = { ...options, password: options.password, ssl: options.ssl };
+  const ofPool = copyPoolOptions(options);
   const common = { application_name: `${String(options.application_name ?? 'app')}:outbox-wal`, keepAlive: true };
   if (url === undefined) {
     return { preferred: { ...ofPool, statement_timeout: 0, query_timeout: 0, pipeline: false, ...common } };

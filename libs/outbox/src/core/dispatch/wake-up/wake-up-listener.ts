@@ -7,6 +7,7 @@ import { quoteIdentifier } from '../../database/table-names.js';
 import { notifyDestinations, probeChannel } from '../../database/wake-up-channel.js';
 import { ConnectionError } from '../../support/errors.js';
 import { destroyedError, onDestroy } from '../../support/on-destroy.js';
+import { copyPoolOptions } from '../../support/pool-options.js';
 import { type Random, resolvesWithin, systemRandom, waitFor, within } from '../../support/timing.js';
 
 export interface WakeUpListenerEvents {
@@ -286,10 +287,7 @@ function newClient(dataSource: DataSource): ListenClient {
   if (master === undefined) throw destroyedError();
   const { options, Client } = master;
   return new Client({
-    ...options,
-    // pg-pool makes both non-enumerable, so the spread leaves them out.
-    password: options.password,
-    ssl: options.ssl,
+    ...copyPoolOptions(options),
     application_name: `${String(options.application_name ?? 'app')}:outbox-listen`,
     statement_timeout: 0,
     query_timeout: 0,

@@ -1,5 +1,6 @@
 import type { DataSource } from 'typeorm';
 import { onDestroy } from '../../support/on-destroy.js';
+import { copyPoolOptions } from '../../support/pool-options.js';
 import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
 import { ConnectionState } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';
@@ -242,11 +243,9 @@ export class Reserve {
 
 function openBeside(dataSource: DataSource, pool: PgPool): OwnPool {
   const Pool = pool.constructor as new (options: object) => OwnPool; // the class that TypeORM has loaded
-  // pg-pool makes password and ssl non-enumerable.
-  const { password, ssl } = pool.options;
   const connectionTimeoutMillis = pool.options.connectionTimeoutMillis || databaseTimeoutMs(dataSource);
   const limits = { max: RESERVE_SIZE, min: 0, idleTimeoutMillis: 10_000, allowExitOnIdle: true };
-  const own = new Pool({ ...pool.options, password, ssl, connectionTimeoutMillis, ...limits });
+  const own = new Pool({ ...copyPoolOptions(pool.options), connectionTimeoutMillis, ...limits });
   own.on('connect', (client: PgClient) => {
     reserveClients.add(client);
     // Adds an error listener, without which an error during the test would end the process.
