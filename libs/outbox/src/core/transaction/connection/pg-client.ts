@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { OutboxError } from '../../support/errors.js';
+import { copyPoolOptions } from '../../support/pool-options.js';
 
 /**
  * The members of a node-postgres client that the library uses. `connection` and its events are not documented, hence
@@ -138,10 +139,8 @@ export interface SeparateClient extends PgClient {
 /** A client outside the pool, with the class and options of one inside. It is not connected yet. */
 export function clientBeside(pool: PgPool, pooled: PgClient, timeoutMs: number, options: object = {}): SeparateClient {
   const Client = pooled.constructor as new (options: object) => SeparateClient; // the class that the pool uses
-  // pg-pool makes password and ssl non-enumerable.
-  const { password, ssl } = pool.options;
   const timeouts = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
-  const client = new Client({ ...pool.options, password, ssl, ...timeouts, ...options });
+  const client = new Client({ ...copyPoolOptions(pool.options), ...timeouts, ...options });
   client.on('error', () => undefined); // the pending call fails too
   return client;
 }
