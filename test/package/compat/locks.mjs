@@ -12,7 +12,7 @@ import { QUIET } from './workshop.mjs';
 const UPDATE_COMMAND = 'node test/package/compat/update-locks.mjs';
 
 /**
- * The applications that `npm test` installs. Each has a lock file, so that no release of another package changes a test.
+ * The applications that the system tests install. Each has a lock file, so that no release of another package changes a test.
  * One with `files` is copied from that folder instead of being generated.
  */
 export const lockedApplications = {

@@ -16,7 +16,7 @@ const USAGE = `npm run compat                     every row, as a table
 npm run compat -- --only ROW       one row; may be given again
 npm run compat -- --page           every row, written to docs/contributing/tested-versions.md
 npm run compat -- --local URL      use this Node, the existing build and the PostgreSQL at URL; needs no micromamba
-npm run compat -- --locked         with --only: install from the committed lock file, as npm test does
+npm run compat -- --locked         with --only: install from the committed lock file, as the tests do
 
 Rows: ${rows.map(({ name }) => name).join(', ')}`;
 const PAGE = fileURLToPath(new URL('../../../docs/contributing/tested-versions.md', import.meta.url));
