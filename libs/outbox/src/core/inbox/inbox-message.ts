@@ -69,13 +69,14 @@ export function isSameContent(recorded: Buffer, { eventType: type, contentDigest
  */
 function contentDigest({ type, payload, stableContent = payload }: Omit<InboxMessage['event'], 'id'>): Buffer {
   try {
-    // Creating a Hash costs more than hashing a small event, so only a long text gets one.
+    // Creating a Hash costs more than hashing a small event, so only a long text gets one. The result of `hash` is
+    // requested as text, because a Buffer from the pool is cheaper than one with its own memory.
     let parts: Hash | undefined;
     const hashPart = (text: string): void => {
       parts = (parts ?? createHash('sha256')).update(text);
     };
     const rest = appendCanonical(hashPart, '', { type, payload: stableContent });
-    return parts?.update(rest).digest() ?? hash('sha256', rest, 'buffer');
+    return parts?.update(rest).digest() ?? Buffer.from(hash('sha256', rest, 'hex'), 'hex');
   } catch (error) {
     // The causes are a number out of range, a value without a JSON form, or nesting that exhausts the stack.
     throw new InboxRefusedError(

@@ -53,9 +53,9 @@ export class ListenerSlots implements HandlerSlots {
         signal.removeEventListener('abort', leave);
         resolve(signal.aborted ? undefined : this.occupy(consumer));
       };
-      signal.addEventListener('abort', leave);
       waiting.add(leave);
       this.admit();
+      if (waiting.has(leave)) signal.addEventListener('abort', leave);
     });
   }
 
