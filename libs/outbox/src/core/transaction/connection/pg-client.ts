@@ -78,22 +78,10 @@ export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
  */
 export function withMethods(query: PgQuery, replacements: object): PgQuery {
   const { emit, listeners } = EventEmitter.prototype;
-  const members: Record<string, unknown> = Object(query);
-  for (const name of methodNamesOf(Object.getPrototypeOf(query))) members[name] = Reflect.get(query, name);
+  for (const name of Object.getOwnPropertyNames(Object.getPrototypeOf(query))) {
+    Reflect.set(query, name, Reflect.get(query, name));
+  }
   return Object.assign(query, { emit, listeners }, replacements);
-}
-
-const methodNames = new WeakMap<object, readonly string[]>();
-
-/** Remembers only the names, so that a later patch of a method still applies. */
-function methodNamesOf(prototype: object): readonly string[] {
-  const known = methodNames.get(prototype);
-  if (known !== undefined) return known;
-  const names = Object.entries(Object.getOwnPropertyDescriptors(prototype))
-    .filter(([, { writable }]) => writable)
-    .map(([name]) => name);
-  methodNames.set(prototype, names);
-  return names;
 }
 
 /** Replaces `query` of one client. @returns a function that restores it. */
