@@ -232,7 +232,8 @@ describe('BEGIN is sent alone', () => {
     patches?.patch?.(pg);
     onTestFinished(() => patches?.unpatch?.(pg));
     expect(await receive()).toMatchObject({ outcome: 'processed', roundTrips: 4 });
-    expect(exporter.getFinishedSpans().filter(({ name }) => name.includes('START'))).toHaveLength(1);
+    expect(await receive()).toMatchObject({ outcome: 'processed', roundTrips: 4 });
+    expect(exporter.getFinishedSpans().filter(({ name }) => name.includes('START'))).toHaveLength(2);
   });
 
   it.skipIf(mayLackPgBouncer)('behind PgBouncer', async () => {

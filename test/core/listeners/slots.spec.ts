@@ -106,6 +106,12 @@ describe('ListenerSlots', () => {
     requests[1]?.abort.abort();
     expect(await startedAfter(1000)).toBe('ac');
   });
+
+  it('ends the wait of a request that is aborted while no slot is free', async () => {
+    const { requests } = request(1, 1, 'ab');
+    requests[1]?.abort.abort();
+    expect(await Promise.race([requests[1]?.slot, vi.advanceTimersByTimeAsync(1).then(() => 'waits')])).toBeUndefined();
+  });
 });
 
 describe('the warning about an idle transaction', () => {
