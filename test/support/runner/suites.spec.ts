@@ -62,7 +62,7 @@ describe('the test commands', { timeout: 120_000 }, () => {
   it('each test file belongs to exactly one job of the hosted CI', async () => {
     const ofJobs: string[] = [];
     for (const { files } of parse(read('.github/workflows/ci.yml')).jobs.test.strategy.matrix.include)
-      ofJobs.push(...(await runBy('test', ...files.split(' '))));
+      ofJobs.push(...(await listedBy(files.split(' '))));
     expect(ofJobs.toSorted()).toEqual(all.toSorted());
   });
 });
