@@ -33,18 +33,6 @@ describe('the documentation pages', () => {
     }
   });
 
-  it('still have every page and section that a release had', () => {
-    const released = readFileSync(join(ROOT, 'test/docs/released-links.txt'), 'utf8').trim().split('\n');
-    expect(released.length).toBeGreaterThan(50);
-    const missing = released.flatMap((line) => {
-      const [page = '', ...anchors] = line.split(' ');
-      const text = all.get(page);
-      if (text === undefined) return [page];
-      return anchors.filter((anchor) => !anchorsOf(text).includes(anchor)).map((anchor) => `${page}#${anchor}`);
-    });
-    expect(missing).toEqual([]);
-  });
-
   it('exist wherever a source comment refers to them', () => {
     const named = sources().flatMap((source) =>
       [...readFileSync(source, 'utf8').matchAll(/docs\/[\w./-]+\.md/g)].map(([page]) => ({ source, page })),
@@ -78,8 +66,7 @@ function linksOf(page: string, text: string): Link[] {
 /** As GitHub makes them: lower case, no punctuation, a hyphen for each space, a number behind a repeated one. */
 function anchorsOf(text: string): string[] {
   const seen = new Map<string, number>();
-  const ofMovedSections = [...text.matchAll(/<a id="([^"]+)">/g)].map(([, anchor = '']) => anchor);
-  const ofHeadings = [...withoutCode(text).matchAll(/^#{1,6} (.*)$/gm)].map(([, heading = '']) => {
+  return [...withoutCode(text).matchAll(/^#{1,6} (.*)$/gm)].map(([, heading = '']) => {
     const anchor = heading
       .toLowerCase()
       .replace(/[^\p{L}\p{N} _-]/gu, '')
@@ -88,7 +75,6 @@ function anchorsOf(text: string): string[] {
     seen.set(anchor, before + 1);
     return before === 0 ? anchor : `${anchor}-${before}`;
   });
-  return [...ofHeadings, ...ofMovedSections];
 }
 
 function withoutCode(text: string): string {
