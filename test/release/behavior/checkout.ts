@@ -32,7 +32,7 @@ export function checkOut(repository: string, commit: string, folder: string): Ch
     existsSync(join(folder, path)) ? readFileSync(join(folder, path), 'utf8') : undefined;
   const manifest = read(`${LIBRARY}/package.json`);
   if (manifest === undefined || read('test/support/runner/prepare.ts') === undefined) {
-    throw new UsageError('The tests of this commit cannot be run. The check supports version 0.2.0 and later.');
+    throw new UsageError('This commit is too old. The command supports version 0.2.0 and later.');
   }
   return { version: JSON.parse(manifest).version, specs: git(folder, 'ls-files', '*.spec.ts').split('\n'), read };
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { ROOT } from '../../support/runner/needs.js';
 import { findBrokenLines, loadExamples } from '../examples/recorded-examples.js';
 import releases from '../releases.json' with { type: 'json' };
+import { versionOf } from '../versions.js';
 import { type Arguments, applyFilters, parseArguments, USAGE } from './arguments.js';
 import { checkOut, resolveCommit, UsageError } from './checkout.js';
 import { type Difference, readDifferences } from './differences.js';
@@ -59,15 +60,15 @@ async function checkRelease(folder: string, { commit, filters, onlyLists }: Argu
   const { verdict, unsteady } = await runAndConfirm(folder, files, differences);
   print(...summarizeSelection(selection), `Ran ${files.length} of them, and compared with ${differencesFile}.`);
   print(...describeVerdict(verdict, unsteady));
-  const examplesCompile = checkExamples(commit);
+  const examplesCompile = checkExamples(version);
   return verdict.isCompatible && examplesCompile ? 0 : 1;
 }
 
 /** @returns false if a typed example of the release no longer compiles. */
-function checkExamples(commit: string): boolean {
-  const release = releases.find((name) => commit.startsWith(name));
+function checkExamples(version: string): boolean {
+  const release = releases.find((name) => versionOf(name) === version);
   if (release === undefined) {
-    print('No typed example was compiled, because test/release/releases.json does not list this commit.');
+    print(`No typed example was compiled, because version ${version} is not recorded in test/release.`);
     return true;
   }
   const recorded = loadExamples(release);

@@ -9,15 +9,14 @@ export interface RecordedExamples extends ExampleProject {
   readonly ownErrors: readonly CompilerError[];
 }
 
-const fileOf = (release: string): string => join(ROOT, 'test/release', release, 'examples.json.gz');
+const FILE = 'examples.json.gz';
 
 export function loadExamples(release: string): RecordedExamples {
-  return JSON.parse(gunzipSync(readFileSync(fileOf(release))).toString());
+  return JSON.parse(gunzipSync(readFileSync(join(ROOT, 'test/release', release, FILE))).toString());
 }
 
-/** @throws if the release already has examples. */
-export function saveExamples(release: string, recorded: RecordedExamples): void {
-  writeFileSync(fileOf(release), gzipSync(JSON.stringify(recorded, null, 2), { level: 9 }), { flag: 'wx' });
+export function saveExamples(folder: string, recorded: RecordedExamples): void {
+  writeFileSync(join(folder, FILE), gzipSync(JSON.stringify(recorded, null, 2), { level: 9 }));
 }
 
 /** Returns the errors with the current build, except those on a line that also failed with the release's own library. */

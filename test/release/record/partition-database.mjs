@@ -1,4 +1,4 @@
-// Partitions the event log of the database at DATABASE_URL. write-fixtures.mjs runs it.
+// Partitions the event log of the database at DATABASE_URL. write-fixtures.ts runs it.
 import 'reflect-metadata';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
