@@ -68,6 +68,21 @@ const STATES = {
     'retry-after': ['retrying'],
     parsed: ['pending'],
   },
+  // Most of these events were also delivered to the destination that they were emitted for.
+  '0.5.0': {
+    backfilled: ['delivered', 'delivered'],
+    'backfill-dead': ['dead', 'delivered'],
+    'backfill-discarded': ['delivered', 'discarded'],
+    'backfill-replayed': ['delivered', 'pending'],
+    interrupted: [...Array(5).fill('delivered'), 'pending'],
+    'interrupted-ordered': [...Array(5).fill('delivered'), 'pending'],
+    overtaken: ['delivered', 'delivered', 'delivered', 'pending'],
+    'retired-dead': ['discarded'],
+    'retired-pending': ['discarded'],
+    'retired-scheduled': ['canceled'],
+    'retired-shared': ['scheduled'],
+    unserved: ['pending'],
+  },
 };
 
 describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released) => {
@@ -86,7 +101,7 @@ describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released
   afterAll(() => database.drop());
 
   it('lists every event with its state', async () => {
-    const { events }: EventPage = await run('events', 'list', '--emitted-after', '2000-01-01', '--limit', '100');
+    const { events }: EventPage = await run('events', 'list', '--emitted-after', '2000-01-01', '--limit', '1000');
     const states: Record<string, string[]> = {};
     for (const { aggregateId, type, deliveries } of events) {
       const key = type.startsWith('webhook.') ? type : aggregateId;

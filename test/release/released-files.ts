@@ -24,6 +24,7 @@ export const CHANGE = { by: 'operator', reason: 'upgrade' };
 
 /** The releases whose databases have the data of this release's `write-database.mjs`. */
 export function releasesSince(release: string): readonly string[] {
+  if (!RELEASES.includes(release)) throw new Error(`${release} is not recorded. Run "npm run record:release".`);
   return RELEASES.slice(RELEASES.indexOf(release));
 }
 

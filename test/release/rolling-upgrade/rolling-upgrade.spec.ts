@@ -5,17 +5,23 @@ import { expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { startRecordingServer } from '../../support/recording-server.js';
+import { releasesSince } from '../released-files.js';
+import { versionOf } from '../versions.js';
 import { BillingProcess, installPrograms, PATIENT, type Version } from './billing-process.js';
 import { Customers, type Endpoint } from './customers.js';
 
 /** Every process keeps paying invoices of these tenants. */
 const BUSY_TENANTS = ['acme', 'globex', 'initech'];
+/** A new migration needs a case that runs it beside these releases, like that of 0.3.0. */
+const WITH_CURRENT_SCHEMA = releasesSince('690a90cd').map((release) => ({ release, version: versionOf(release) }));
+const LOSES_NOTHING = 'loses no event or webhook in a rolling upgrade, a rollback and another upgrade';
+const TIME_LIMIT = { timeout: 600_000 };
 
 let database: TestDatabase;
 let customers: Customers;
 let programs: Record<Version, string>;
 
-it('an application of 0.3.0 loses no event or webhook in a rolling upgrade, a rollback and another upgrade', async () => {
+it(`an application of 0.3.0 ${LOSES_NOTHING}`, TIME_LIMIT, async () => {
   await setUp('4a6c54e3');
 
   // Old only.
@@ -73,10 +79,10 @@ it('an application of 0.3.0 loses no event or webhook in a rolling upgrade, a ro
   await expectTraffic('after the second upgrade', upgradedAgain);
 
   await expectNothingLost(upgradedAgain);
-}, 600_000);
+});
 
-it('an application of 0.4.0 loses no event or webhook in a rolling upgrade, a rollback and another upgrade', async () => {
-  await setUp('690a90cd');
+it.for(WITH_CURRENT_SCHEMA)(`an application of $version ${LOSES_NOTHING}`, TIME_LIMIT, async ({ release }) => {
+  await setUp(release);
 
   // Old only. Both versions send an endpoint's headers, so busy endpoints have them.
   const original = await start('old', { migrationsRun: true });
@@ -123,7 +129,7 @@ it('an application of 0.4.0 loses no event or webhook in a rolling upgrade, a ro
     arrivals.filter(({ status }) => status === 401),
     'requests without their header',
   ).toEqual([]);
-}, 600_000);
+});
 
 async function setUp(release: string): Promise<void> {
   database = await createTestDatabase();
