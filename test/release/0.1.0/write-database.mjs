@@ -1,4 +1,4 @@
-// Stores data in every state of outbox schemas 1 to 3 and inbox schema 1. ../write-fixtures.mjs runs it.
+// Stores data in every state of outbox schemas 1 to 3 and inbox schema 1. ../record/write-fixtures.ts runs it.
 import 'reflect-metadata';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
