@@ -1,9 +1,8 @@
 import { parseArgs } from 'node:util';
-import { nameOf, numberedIdOf } from './numbered-ids.js';
 import { PUBLISHED } from './report/chapters.js';
 
 export interface BenchArguments {
-  /** Names or numbered ids of the targets to run; empty for all. */
+  /** Names of the targets to run; empty for all. */
   readonly only: ReadonlySet<string>;
   readonly isQuick: boolean;
   readonly isJson: boolean;
@@ -12,8 +11,6 @@ export interface BenchArguments {
   readonly repeats: number;
   /** File for all samples and plots, which `npm run bench:report` reads. */
   readonly out: string | undefined;
-  /** Length of the soak that runs instead of the targets. */
-  readonly soakMinutes: number | undefined;
 }
 
 /** An argument is unknown or makes no sense; the message says which. */
@@ -22,8 +19,6 @@ export class ArgumentError extends Error {}
 /** Below that, a median says nothing about how much the machine drifts. */
 const LEAST_REPEATS = 5;
 const MOST_REPEATS = 100;
-const DEFAULT_SOAK_MINUTES = 30;
-const MOST_SOAK_MINUTES = 24 * 60;
 
 export function usage(known: readonly { readonly id: string; readonly title: string }[]): string {
   return `npm run bench [-- options]
@@ -34,10 +29,9 @@ export function usage(known: readonly { readonly id: string; readonly title: str
   --repeats N       measured rounds per side, ${LEAST_REPEATS} to ${MOST_REPEATS} (default ${LEAST_REPEATS}); fewer only with --quick
   --out FILE        save the samples for npm run bench:report, keeping the file's other results
   --json            print the results as one JSON object on the last line
-  --soak [MINUTES]  run a constant mixed load instead of the benchmarks (default ${DEFAULT_SOAK_MINUTES})
   --help            print this help
 
-${known.map(({ id, title }) => `  ${id.padEnd(22)} ${(numberedIdOf(id) ?? '').padEnd(4)} ${title}`).join('\n')}
+${known.map(({ id, title }) => `  ${id.padEnd(22)} ${title}`).join('\n')}
 
 Set DATABASE_URL to use an existing server instead of the embedded one. Temporary databases are created there.
 Set BENCH_OTHER_NODE to the path of a second Node binary, and unrelated-find measures that one too.
@@ -47,13 +41,7 @@ The exit status is 0 even if a target is missed, 1 if a benchmark fails, and 2 f
 
 /** @throws ArgumentError */
 export function readArguments(given: readonly string[], known: readonly string[]): BenchArguments {
-  const values = parse(withSoakMinutes(given));
-  if (values.soak !== undefined && (values.only.length > 0 || values.quick || values.repeats !== undefined)) {
-    throw new ArgumentError('--soak cannot be combined with --only, --quick or --repeats.');
-  }
-  if (values.soak !== undefined && values.published) {
-    throw new ArgumentError('--soak cannot be combined with --published.');
-  }
+  const values = parse(given);
   return {
     only: readOnly(values.published ? [...PUBLISHED, ...values.only] : values.only, known),
     isQuick: values.quick,
@@ -61,7 +49,6 @@ export function readArguments(given: readonly string[], known: readonly string[]
     isHelp: values.help,
     repeats: readRepeats(values.repeats, values.quick),
     out: readOut(values.out),
-    soakMinutes: values.soak === undefined ? undefined : readMinutes(values.soak),
   };
 }
 
@@ -73,7 +60,6 @@ interface Values {
   readonly help: boolean;
   readonly repeats?: string;
   readonly out?: string;
-  readonly soak?: string;
 }
 
 function parse(given: readonly string[]): Values {
@@ -88,7 +74,6 @@ function parse(given: readonly string[]): Values {
         help: { type: 'boolean', short: 'h', default: false },
         repeats: { type: 'string' },
         out: { type: 'string' },
-        soak: { type: 'string' },
       },
     }).values;
   } catch (error) {
@@ -98,20 +83,9 @@ function parse(given: readonly string[]): Values {
   }
 }
 
-/** The minutes may be left out, which parseArgs has no word for. */
-function withSoakMinutes(given: readonly string[]): string[] {
-  return given.flatMap((argument, index) => {
-    if (argument === '--soak' && /^(-.*)?$/.test(given[index + 1] ?? '')) return [`--soak=${DEFAULT_SOAK_MINUTES}`];
-    return [argument];
-  });
-}
-
 function readOnly(given: readonly string[], known: readonly string[]): ReadonlySet<string> {
-  const ids = given
-    .flatMap((list) => list.split(','))
-    .map((id) => id.trim().toUpperCase())
-    .map((id) => known.find((name) => name.toUpperCase() === id) ?? id);
-  const unknown = ids.find((id) => !known.includes(nameOf(id)));
+  const ids = given.flatMap((list) => list.split(',')).map((id) => id.trim().toLowerCase());
+  const unknown = ids.find((id) => !known.includes(id));
   if (unknown === undefined) return new Set(ids);
   throw new ArgumentError(`--only names "${unknown}", which is not a benchmark. Choose from ${known.join(', ')}.`);
 }
@@ -129,10 +103,4 @@ function readRepeats(given: string | undefined, isQuick: boolean): number {
 function readOut(given: string | undefined): string | undefined {
   if (given === '') throw new ArgumentError('--out is empty; it must name a file.');
   return given;
-}
-
-function readMinutes(given: string): number {
-  const minutes = /^\d+(\.\d+)?$/.test(given) ? Number(given) : Number.NaN;
-  if (minutes > 0 && minutes <= MOST_SOAK_MINUTES) return minutes;
-  throw new ArgumentError(`--soak is "${given}"; it must be a number of minutes up to ${MOST_SOAK_MINUTES}.`);
 }

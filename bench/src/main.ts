@@ -3,11 +3,9 @@ import { ArgumentError, type BenchArguments, readArguments, usage } from './argu
 import { BenchServer } from './measure/bench-server.js';
 import { describeMachine } from './measure/machine.js';
 import { Progress } from './measure/progress.js';
-import { nameOf, numberedIdOf } from './numbered-ids.js';
 import { toJson } from './report/json-line.js';
 import { ResultsFile, ResultsFileError } from './report/results-file.js';
 import { runTargets } from './run-targets.js';
-import { soak } from './soak/soak.js';
 import { targets } from './targets/index.js';
 import type { Target } from './targets/target.js';
 
@@ -58,7 +56,7 @@ async function measureOn(
     at: new Date().toISOString(),
     command: commandOf(process.argv.slice(2)),
     isQuick: options.isQuick,
-    repeats: options.soakMinutes === undefined ? options.repeats : 1,
+    repeats: options.repeats,
     machine: describeMachine(),
     server: await server.describe(),
   };
@@ -70,15 +68,12 @@ async function measureOn(
     size: (full: number, quick: number) => (options.isQuick ? quick : full),
   };
   const outcomes = await runTargets(chosen(options), bench, run, file, signal);
-  const keyOf = (name: string): string => (options.only.has(name) ? name : (numberedIdOf(name) ?? name));
-  const keyed = new Map([...outcomes].map(([name, outcome]) => [keyOf(name), outcome]));
-  if (options.isJson && !signal.aborted) process.stdout.write(`${toJson(keyed)}\n`);
+  if (options.isJson && !signal.aborted) process.stdout.write(`${toJson(outcomes)}\n`);
   return [...outcomes.values()].some((outcome) => 'failure' in outcome) ? 1 : 0;
 }
 
-function chosen({ only, soakMinutes }: BenchArguments): readonly Target[] {
-  if (soakMinutes !== undefined) return [soak(soakMinutes)];
-  return targets.filter(({ id }) => only.size === 0 || [...only].map(nameOf).includes(id));
+function chosen({ only }: BenchArguments): readonly Target[] {
+  return targets.filter(({ id }) => only.size === 0 || only.has(id));
 }
 
 /** The command to reproduce the run, without the local path of the results file. */

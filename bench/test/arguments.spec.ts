@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ArgumentError, readArguments, usage } from '../src/arguments.js';
 import { PUBLISHED } from '../src/report/chapters.js';
 
-const KNOWN = ['dispatcher-overhead', 'peer-throughput', 'hot-updates'];
+const KNOWN = ['inbox', 'large-body', 'memory'];
 
 describe("the benchmark's command line", () => {
   it('measures every target five times by default', () => {
@@ -13,18 +13,17 @@ describe("the benchmark's command line", () => {
       isHelp: false,
       repeats: 5,
       out: undefined,
-      soakMinutes: undefined,
     });
   });
 
   it('accepts target names in any letter case, in lists and in repeated options', () => {
-    const { only } = readArguments(['--only', 'p1, P10', '--only=Peer-Throughput'], KNOWN);
-    expect([...only]).toEqual(['P1', 'P10', 'peer-throughput']);
+    const { only } = readArguments(['--only', 'inbox, MEMORY', '--only=Large-Body'], KNOWN);
+    expect([...only]).toEqual(['inbox', 'memory', 'large-body']);
   });
 
   it('--published selects the benchmarks of the performance page, and --only adds to them', () => {
-    const { only } = readArguments(['--published', '--only', 'hot-updates'], [...KNOWN, ...PUBLISHED]);
-    expect([...only]).toEqual([...PUBLISHED, 'hot-updates']);
+    const { only } = readArguments(['--published', '--only', 'memory'], [...KNOWN, ...PUBLISHED]);
+    expect([...only]).toEqual([...PUBLISHED, 'memory']);
     expect(only).toContain('whole-job');
   });
 
@@ -34,29 +33,17 @@ describe("the benchmark's command line", () => {
     expect(readArguments(['--repeats', '7'], KNOWN).repeats).toBe(7);
   });
 
-  it('the duration after --soak is optional in any position', () => {
-    expect(readArguments(['--soak'], KNOWN).soakMinutes).toBe(30);
-    expect(readArguments(['--soak', '--json'], KNOWN)).toMatchObject({ soakMinutes: 30, isJson: true });
-    expect(readArguments(['--soak', '5', '--out', 'x.json'], KNOWN)).toMatchObject({ soakMinutes: 5, out: 'x.json' });
-    expect(readArguments(['--soak=0.5'], KNOWN).soakMinutes).toBe(0.5);
-  });
-
   it.each([
-    [['--only', 'P3'], '--only names "P3", which is not a benchmark. Choose from dispatcher-overhead,'],
+    [['--only', 'outbox'], '--only names "outbox", which is not a benchmark. Choose from inbox,'],
     [['--only', ''], '--only names "", which is not a benchmark.'],
     [['--repeats', '3'], '--repeats is "3"; it must be a whole number from 5 to 100 (fewer only with --quick).'],
-    [['--repeats', '4', '--only', 'P1'], '--repeats is "4"'],
+    [['--repeats', '4', '--only', 'inbox'], '--repeats is "4"'],
     [['--quick', '--repeats', '0'], '--repeats is "0"; it must be a whole number from 1 to 100.'],
     [['--repeats', '5.5'], '--repeats is "5.5"'],
     [['--repeats', 'many'], '--repeats is "many"'],
-    [['--soak', 'long'], '--soak is "long"; it must be a number of minutes up to 1440.'],
-    [['--soak', '0'], '--soak is "0"'],
-    [['--soak', '5', '--quick'], '--soak cannot be combined with --only, --quick or --repeats.'],
-    [['--soak', '--only', 'P1'], '--soak cannot be combined'],
-    [['--soak', '--published'], '--soak cannot be combined with --published.'],
     [['--out', ''], '--out is empty; it must name a file.'],
     [['--fast'], "Unknown option '--fast'"],
-    [['P1'], "Unexpected argument 'P1'"],
+    [['inbox'], "Unexpected argument 'inbox'"],
     [['--only'], "Option '--only <value>' argument missing"],
   ])('%j is rejected with the reason', (given, complaint) => {
     expect(() => readArguments(given, KNOWN)).toThrow(ArgumentError);
@@ -64,9 +51,9 @@ describe("the benchmark's command line", () => {
   });
 
   it('the help names every option and every target', () => {
-    const text = usage([{ id: 'dispatcher-overhead', title: 'it is fast' }]);
-    for (const option of ['only', 'quick', 'repeats', 'out', 'json', 'soak', 'help'])
+    const text = usage([{ id: 'inbox', title: 'it is fast' }]);
+    for (const option of ['only', 'quick', 'repeats', 'out', 'json', 'published', 'help'])
       expect(text).toContain(`--${option}`);
-    expect(text).toMatch(/dispatcher-overhead +P1 +it is fast/);
+    expect(text).toMatch(/inbox +it is fast/);
   });
 });

@@ -95,11 +95,16 @@ describe('the benchmark report', () => {
   });
 
   it('names each environment once', () => {
-    const later = { ...RUN, at: '2026-03-02T10:00:00.000Z', command: 'npm run bench -- --soak 30', repeats: 1 };
-    const { page } = contributorReport({ http: result(), inbox: result(), soak: result({ run: later }) });
+    const later = {
+      ...RUN,
+      at: '2026-03-02T10:00:00.000Z',
+      command: 'npm run bench -- --only memory --repeats 7',
+      repeats: 7,
+    };
+    const { page } = contributorReport({ http: result(), inbox: result(), memory: result({ run: later }) });
     expect(page.match(/Some CPU/g)).toHaveLength(2);
     expect(page).toMatch(/Measured on 2026-03-01 on 2 cores .*PostgreSQL 18.1 with `fsync` on: http, inbox\./);
-    expect(page).toContain('`npm run bench -- --soak 30`');
+    expect(page).toContain('`npm run bench -- --only memory --repeats 7`');
   });
 
   it('writes the plots next to the page and embeds them', () => {
@@ -129,15 +134,15 @@ describe('benchmark results files', () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  it('adding a result replaces only that target\'s earlier result, even if the file stores it under an id such as "P1"', async () => {
+  it("adding a result replaces only that target's earlier result", async () => {
     const path = join(folder, 'kept.json');
     const first = await ResultsFile.open(path);
-    await first.add('P1', result({ title: 'old' }));
-    await first.add('P2', result({ title: 'other' }));
-    await (await ResultsFile.open(path)).add('dispatcher-overhead', result({ title: 'new' }));
+    await first.add('inbox', result({ title: 'old' }));
+    await first.add('memory', result({ title: 'other' }));
+    await (await ResultsFile.open(path)).add('inbox', result({ title: 'new' }));
     const kept = await readResults(path);
-    expect([kept['dispatcher-overhead']?.title, kept['peer-throughput']?.title]).toEqual(['new', 'other']);
-    expect(kept['dispatcher-overhead']?.comparisons[0]?.ours.samples).toEqual([40_000, 41_000, 39_000]);
+    expect([kept.inbox?.title, kept.memory?.title]).toEqual(['new', 'other']);
+    expect(kept.inbox?.comparisons[0]?.ours.samples).toEqual([40_000, 41_000, 39_000]);
   });
 
   it('a later file overrides an earlier one', () => {

@@ -79,18 +79,9 @@ export class BenchServer {
 
   /** After an interruption there are two callers, and both must wait, or the process could exit too early. */
   private drop(name: string): Promise<void> {
-    const removal = this.databases.get(name) ?? this.remove(name);
+    const removal = this.databases.get(name) ?? this.administer(`drop database ${name} with (force)`);
     this.databases.set(name, removal);
     return removal;
-  }
-
-  private async remove(name: string): Promise<void> {
-    // A WAL reader prevents dropping the database, and would reconnect immediately.
-    await this.administer(`alter database ${name} with allow_connections false`);
-    await this.administer(
-      `select pg_terminate_backend(active_pid, 10000) from pg_replication_slots where database = '${name}' and active`,
-    );
-    await this.administer(`drop database ${name} with (force)`);
   }
 
   private async administer(sql: string): Promise<void> {

@@ -18,15 +18,6 @@ export function latenciesOf(begun: Moments, ended: Moments): number[] {
   });
 }
 
-/** Points of the cumulative distribution, enough to draw it. */
-export function cumulativeShares(latencies: readonly number[], points = 100): [ms: number, share: number][] {
-  const sorted = [...latencies].sort((a, b) => a - b);
-  return Array.from({ length: points }, (_, index) => {
-    const share = (index + 1) / points;
-    return [sorted[Math.ceil(share * sorted.length) - 1] ?? Number.NaN, share];
-  });
-}
-
 /** Calls `work` at a steady pace, one call after the other: a late one does not wait for its turn. */
 export async function atPace(
   options: { readonly calls: number; readonly perSecond: number },

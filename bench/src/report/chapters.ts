@@ -123,8 +123,14 @@ export const NOT_MEASURED = `- Separate machines. A delay on loopback stands in 
 - PgBouncer, replication, and a database with other load.
 - \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.`;
 
-export const UNPUBLISHED = `\`npm run bench -- --help\` lists further benchmarks of single steps, such as the WAL relays, large backlogs, memory and retention. They are
-tools for contributors, and their figures are not published.`;
+export const UNPUBLISHED = `Four more benchmarks check how a cost grows, and their figures are not published. Run them before and after a change to their subject.
+
+| Benchmark | Checks |
+| --- | --- |
+| \`large-backlog\` | The rate of dispatch along a backlog of a million events, and while a long transaction prevents vacuum |
+| \`memory\` | A dispatcher's memory, against its [documented bound](../operations/scaling.md#memory) |
+| \`scheduled\` | The rate of dispatch and the lateness of due events, beside a million scheduled events |
+| \`partitioned-emit\` | The duration of an emit, by the number of partitions |`;
 
 export const MISSED = `- **whole-job.** The Node process is the limit on two shared cores, even with the delay, and its profile is flat. A default listener needs
   one round trip less than a task with an inbox, but about twice its CPU time in Node. Every listener builds and validates each event,

@@ -196,7 +196,6 @@ function figureText({ side, unit, samples, median, min, max }: Figure, row: stri
 }
 
 function commandOf(id: string, { command, repeats }: RunDescription): string {
-  if (id === 'soak') return command;
   return `npm run bench -- --only ${id}${command.includes('--repeats') ? ` --repeats ${repeats}` : ''}`;
 }
 

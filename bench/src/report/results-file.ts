@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { access, constants, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { nameOf } from '../numbered-ids.js';
 import type { TargetResult } from '../targets/target.js';
 
 /** What a figure has to be read with. */
@@ -38,7 +37,7 @@ export async function readResults(path: string): Promise<StoredResults> {
   if (format !== FORMAT || typeof results !== 'object' || results === null) {
     throw new ResultsFileError(`${path} was not written by npm run bench -- --out.`);
   }
-  return Object.fromEntries(Object.entries(results).map(([id, result]) => [nameOf(id), result]));
+  return results as StoredResults; // the format names the shape
 }
 
 /** Results of several runs; where two of them measured the same target, the later one in the list counts. */

@@ -20,7 +20,7 @@ export async function fillBacklog(database: BenchDatabase, backlog: Backlog): Pr
   await lookAtTables(database);
 }
 
-export async function emptyOutbox(database: BenchDatabase): Promise<void> {
+async function emptyOutbox(database: BenchDatabase): Promise<void> {
   await database.query('truncate outbox_event, outbox_delivery, outbox_aggregate');
   await database.query('update outbox_lane set lease_owner = null, lease_until = null');
 }
@@ -32,10 +32,7 @@ export async function lookAtTables(database: BenchDatabase): Promise<void> {
 }
 
 /** Adds to what is there; PostgreSQL keeps the statistics that it has. */
-export async function addBacklog(
-  database: BenchDatabase,
-  { events, aggregates, shareOfFirst = 0 }: Backlog,
-): Promise<void> {
+async function addBacklog(database: BenchDatabase, { events, aggregates, shareOfFirst = 0 }: Backlog): Promise<void> {
   await database.query(
     `with input as (
        -- The ids ascend with time, like the UUIDv7 that emit generates.

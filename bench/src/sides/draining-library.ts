@@ -2,12 +2,7 @@ import type { BenchDatabase } from '../measure/bench-server.js';
 import { CountingTransport } from './counting-transport.js';
 import { startLibrary } from './library.js';
 
-export interface DrainSettings {
-  readonly batchSize?: number;
-  readonly batchesInFlight?: number;
-}
-
-/** The library with nothing to do but drain when it is told to; by default with its default settings. */
+/** The library with nothing to do but drain when it is told to, at its default settings. */
 export interface DrainingLibrary {
   /**
    * Drains the backlog.
@@ -19,15 +14,13 @@ export interface DrainingLibrary {
   close(): Promise<void>;
 }
 
-/** As many connections as batches in flight, so that no batch waits for one, and three of them at least, the default. */
 export async function startDrainingLibrary(
   database: BenchDatabase,
-  settings: DrainSettings = {},
   transport = new CountingTransport(),
 ): Promise<DrainingLibrary> {
   const library = await startLibrary(database, {
-    destination: { transport, ...settings },
-    dispatcher: { schedule: false, wakeUp: false, poolSize: Math.max(3, settings.batchesInFlight ?? 0) },
+    destination: { transport },
+    dispatcher: { schedule: false, wakeUp: false },
   });
   await library.dispatcher.drain(); // makes the destination known
   return {

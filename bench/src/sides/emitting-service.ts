@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { EmitsEvent } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { BenchNoted, BenchStepped } from './bench-events.js';
-import { insertOrder, noted, stepped } from './business.js';
+import { BenchNoted } from './bench-events.js';
+import { insertOrder, noted } from './business.js';
 
 /** A business service as a user writes it, once with the decorator and once without an event. */
 @Injectable()
@@ -17,12 +17,6 @@ export class EmittingService {
   @EmitsEvent(BenchNoted, (id: string, amountCents: number) => noted(id, amountCents))
   @EmitsEvent(BenchNoted, (id: string, amountCents: number) => noted(id, amountCents))
   placeWithTwoEvents(amountCents: number): Promise<string> {
-    return insertOrder(this.dataSource.manager, amountCents);
-  }
-
-  /** All of its events are of one aggregate, in their order. */
-  @EmitsEvent(BenchStepped, (_id: string, amountCents: number) => stepped('the busy one', amountCents))
-  placeWithStep(amountCents: number): Promise<string> {
     return insertOrder(this.dataSource.manager, amountCents);
   }
 

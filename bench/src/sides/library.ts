@@ -10,7 +10,6 @@ import {
   OutboxModule,
   type OutboxModuleOptions,
   OutboxService,
-  type Relay,
 } from 'nestjs-transactional-outbox';
 import { DataSource, type EntitySchema } from 'typeorm';
 import type { BenchDatabase } from '../measure/bench-server.js';
@@ -25,7 +24,6 @@ export interface LibraryOptions {
   /** Default: by hand, nothing runs by itself. */
   readonly dispatcher?: DispatcherOptions;
   readonly headers?: OutboxModuleOptions['headers'];
-  readonly relay?: Relay;
   readonly entities?: readonly (EntitySchema | Type)[];
   readonly poolSize?: number;
   readonly providers?: readonly Type[];
@@ -71,7 +69,6 @@ export function libraryModule(database: Pick<BenchDatabase, 'url'>, options: Lib
         migrate: 'auto',
         dispatcher: options.dispatcher ?? { schedule: false },
         headers: options.headers,
-        relay: options.relay,
       }),
       ...(options.imports ?? []),
     ],

@@ -31,13 +31,3 @@ export async function saveNaiveEvent(manager: EntityManager, aggregateId: string
     payload: { benchId: aggregateId, number, filler: FILLER },
   });
 }
-
-/** The cheapest hand-written outbox: one SQL insert, without the entity. */
-export async function insertNaiveEvent(manager: EntityManager, aggregateId: string, number: number): Promise<void> {
-  await manager.query('insert into naive_event (id, type, "aggregateId", payload) values ($1, $2, $3, $4)', [
-    randomUUID(),
-    'bench.noted',
-    aggregateId,
-    JSON.stringify({ benchId: aggregateId, number, filler: FILLER }),
-  ]);
-}

@@ -1,10 +1,8 @@
-import type { BenchDatabase } from '../measure/bench-server.js';
-import { type Comparison, compare, type Figure, figure } from '../measure/comparison.js';
-import { interleave, type Side } from '../measure/interleave.js';
+import { compare, figure } from '../measure/comparison.js';
+import { interleave } from '../measure/interleave.js';
 import { median } from '../measure/statistics.js';
-import { addBacklog, fillBacklog, lookAtTables } from '../sides/backlog.js';
+import { fillBacklog } from '../sides/backlog.js';
 import { startDrainingLibrary } from '../sides/draining-library.js';
-import { addDelayed, addFinished } from '../sides/laid-by.js';
 import { PaceTransport } from '../sides/pace-transport.js';
 import { withPinnedXmin } from '../sides/pinned-xmin.js';
 import type { Bench, Target, TargetResult } from './target.js';
@@ -16,10 +14,10 @@ const AGGREGATES = 1000;
 /** Undefined for unordered events. */
 type Aggregates = { readonly aggregates?: number };
 
-/** Finished and delayed events must not slow down due ones. Ordered events belong to 1,000 aggregates. */
+/** The dead rows of finished deliveries must not slow down claims. Ordered events belong to 1,000 aggregates. */
 export const flat: Target = {
   id: 'large-backlog',
-  title: 'Throughput with large tables and during a long transaction',
+  title: 'Throughput along a large backlog and during a long transaction',
   async run(bench: Bench): Promise<TargetResult> {
     const unordered = await along(bench, {});
     const ordered = await along(bench, { aggregates: AGGREGATES });
@@ -27,12 +25,8 @@ export const flat: Target = {
       comparisons: [
         compare('last tenth of a million', unordered.last, unordered.first, { atLeast: 0.85 }),
         await underPinnedXmin(bench, 'pinned xmin', {}, 0.8),
-        await besideFinished(bench, 'behind a million finished', {}, 0.8),
-        await besideDelayed(bench, 'behind 100,000 delayed', {}, 0.9),
         compare('ordered: last tenth of a million', ordered.last, ordered.first, { atLeast: 0.85 }),
         await underPinnedXmin(bench, 'ordered: pinned xmin', { aggregates: AGGREGATES }, 0.8),
-        await besideFinished(bench, 'ordered: behind a million finished', { aggregates: AGGREGATES }, 0.8),
-        await besideDelayed(bench, 'ordered: behind 100,000 delayed', { aggregates: AGGREGATES }, 0.9),
       ],
       plots: [
         {
@@ -54,7 +48,7 @@ export const flat: Target = {
 async function along({ server, progress, repeats, size }: Bench, { aggregates }: Aggregates) {
   return await server.withDatabase(async (database) => {
     const transport = new PaceTransport();
-    const library = await startDrainingLibrary(database, {}, transport);
+    const library = await startDrainingLibrary(database, transport);
     const events = size(1_000_000, 10_000);
     const rounds: number[][] = [];
     for (let round = 0; round <= repeats; round += 1) {
@@ -90,56 +84,6 @@ async function underPinnedXmin(bench: Bench, name: string, { aggregates }: Aggre
       { repeats, unit: 'events/s', progress },
     );
     await library.close();
-    return bounded(name, figures, bound);
+    return compare(name, figures.ours, figures.against, { atLeast: bound });
   });
-}
-
-function besideFinished(bench: Bench, name: string, { aggregates }: Aggregates, bound: number): Promise<Comparison> {
-  const events = bench.size(1_000_000, 10_000);
-  return beside(bench, { name, without: 'an empty log', aggregates, bound }, (database) =>
-    addFinished(database, { events, aggregates }),
-  );
-}
-
-function besideDelayed(bench: Bench, name: string, { aggregates }: Aggregates, bound: number): Promise<Comparison> {
-  const events = bench.size(100_000, 1000);
-  return beside(bench, { name, without: 'nothing delayed', aggregates, bound }, (database) =>
-    addDelayed(database, { events, aggregates }),
-  );
-}
-
-/** The sides have a database each, so that what lies there is written once: rounds only add what is due. */
-async function beside(
-  { server, progress, repeats, size }: Bench,
-  { name, without, aggregates, bound }: Aggregates & { name: string; without: string; bound: number },
-  lay: (database: BenchDatabase) => Promise<void>,
-): Promise<Comparison> {
-  const events = size(20_000, 500);
-  const sideIn = async (database: BenchDatabase, side: string): Promise<Side & { close(): Promise<void> }> => {
-    const library = await startDrainingLibrary(database);
-    return {
-      name: side,
-      async prepare() {
-        await addBacklog(database, { events, aggregates });
-        await lookAtTables(database);
-      },
-      measure: () => library.drain(events),
-      close: () => library.close(),
-    };
-  };
-  return await server.withDatabase(
-    async (full) =>
-      await server.withDatabase(async (empty) => {
-        const ours = await sideIn(full, name);
-        const against = await sideIn(empty, without);
-        await lay(full);
-        const figures = await interleave({ ours, against }, { repeats, unit: 'events/s', progress });
-        for (const side of [ours, against]) await side.close();
-        return bounded(name, figures, bound);
-      }),
-  );
-}
-
-function bounded(name: string, { ours, against }: Record<'ours' | 'against', Figure>, bound: number): Comparison {
-  return compare(name, ours, against, { atLeast: bound });
 }

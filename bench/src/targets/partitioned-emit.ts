@@ -2,7 +2,7 @@ import { PartitionService } from 'nestjs-transactional-outbox';
 import { compare } from '../measure/comparison.js';
 import { interleave, type Side } from '../measure/interleave.js';
 import { runWriters } from '../measure/run-writers.js';
-import { WRITING } from '../relays/relaying.js';
+import { BenchOrderEntity } from '../sides/business.js';
 import { CountingTransport } from '../sides/counting-transport.js';
 import { EmittingService } from '../sides/emitting-service.js';
 import { startLibrary } from '../sides/library.js';
@@ -24,7 +24,8 @@ function sideOf({ server, size }: Bench, days: number | undefined): Side {
     measure: () =>
       server.withDatabase(async (database) => {
         const { app, close } = await startLibrary(database, {
-          ...WRITING,
+          entities: [BenchOrderEntity],
+          providers: [EmittingService],
           destination: { transport: new CountingTransport() },
           dispatcher: { schedule: false, wakeUp: false },
         });

@@ -62,29 +62,6 @@ export const wholeJob: Target = {
   },
 };
 
-/** A shorter run, for work on the default listener. */
-export const defaultListener: Target = {
-  id: 'default-listener',
-  title: 'The part of whole-job that compares a default listener with a job queue and an inbox',
-  async run(bench) {
-    const workloads = workloadsOf(bench);
-    const paced = await measureSides(bench, workloads.paced, ONCE.sides);
-    const distant = await measureDistant(bench, workloads);
-    const sustained = await measureSides(bench, workloads.sustained, ONCE.sides);
-    const backlog = await measureSides(bench, workloads.backlog, ONCE.sides);
-    return {
-      comparisons: [
-        ...comparePairs('sustained', [ONCE], sustained, 'perSecond'),
-        ...comparePairs('backlog', [ONCE], backlog, 'perSecond'),
-        ...comparePairs('median latency', [ONCE], paced, 'p50Ms'),
-        ...comparePairs('p99 latency', [ONCE], paced, 'p99Ms'),
-        ...distant.comparisons,
-      ],
-      tables: [costTable({ sustained, backlog, ...distant.byWorkload })],
-    };
-  },
-};
-
 export const besideLastRelease: Target = {
   id: 'last-release',
   title: 'The listeners of whole-job, beside the same listeners with the last release of the library',
