@@ -3,8 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compare, figure } from '../src/measure/comparison.js';
-import { contributorReport, userReport } from '../src/report/markdown.js';
-import { mergeResults, ResultsFile, readResults, type StoredResult } from '../src/report/results-file.js';
+import * as markdown from '../src/report/markdown.js';
+import {
+  mergeResults,
+  ResultsFile,
+  readResults,
+  type StoredResult,
+  type StoredResults,
+} from '../src/report/results-file.js';
 
 const RUN = {
   at: '2026-03-01T10:00:00.000Z',
@@ -29,6 +35,13 @@ function result(overrides: Partial<StoredResult> = {}): StoredResult {
     ...overrides,
   };
 }
+
+function withoutPadding(report: markdown.Report): markdown.Report {
+  return { ...report, page: report.page.replaceAll(/ {2,}/g, ' ') };
+}
+const userReport = (results: StoredResults): markdown.Report => withoutPadding(markdown.userReport(results));
+const contributorReport = (results: StoredResults): markdown.Report =>
+  withoutPadding(markdown.contributorReport(results));
 
 describe('the benchmark report', () => {
   const plot = { title: 'A curve', kind: 'lines', xLabel: 'x', yLabel: 'y', series: [] } as const;
@@ -120,9 +133,9 @@ describe('the benchmark report', () => {
 
   it('lists a target that has no chapter under "Further measurements", with its tables and notes', () => {
     const table = { title: 'Costs', columns: ['size', 'bytes'], rows: [['300 B', 1234.5]] };
-    const { page } = contributorReport({ P99: result({ tables: [table], notes: ['Nothing else ran.'] }) });
+    const { page } = markdown.contributorReport({ P99: result({ tables: [table], notes: ['Nothing else ran.'] }) });
     expect(page).toContain('## Further measurements\n\n### P99');
-    expect(page).toContain('| size | bytes |\n| --- | --: |\n| 300 B | 1,235 |');
+    expect(page).toContain('| size  | bytes |\n| ----- | ----: |\n| 300 B | 1,235 |');
     expect(page).toContain('- Nothing else ran.');
   });
 });

@@ -123,14 +123,18 @@ export const NOT_MEASURED = `- Separate machines. A delay on loopback stands in 
 - PgBouncer, replication, and a database with other load.
 - \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.`;
 
-export const UNPUBLISHED = `Four more benchmarks check how a cost grows, and their figures are not published. Run them before and after a change to their subject.
+export const UNPUBLISHED =
+  'These check how a cost grows, which no test does. Run one before and after a change to its subject, and do not commit its figures.';
 
-| Benchmark | Checks |
-| --- | --- |
-| \`large-backlog\` | The rate of dispatch along a backlog of a million events, and while a long transaction prevents vacuum |
-| \`memory\` | A dispatcher's memory, against its [documented bound](../operations/scaling.md#memory) |
-| \`scheduled\` | The rate of dispatch and the lateness of due events, beside a million scheduled events |
-| \`partitioned-emit\` | The duration of an emit, by the number of partitions |`;
+export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: string])[] = [
+  [
+    '`large-backlog`',
+    'The rate of dispatch along a backlog of a million events, and while a long transaction prevents vacuum',
+  ],
+  ['`memory`', "A dispatcher's memory, against its [documented bound](../operations/scaling.md#memory)"],
+  ['`scheduled`', 'The rate of dispatch and the delay of due events, beside a million scheduled events'],
+  ['`partitioned-emit`', 'The duration of an emit, by the number of partitions'],
+];
 
 export const MISSED = `- **whole-job.** The Node process is the limit on two shared cores, even with the delay, and its profile is flat. A default listener needs
   one round trip less than a task with an inbox, but about twice its CPU time in Node. Every listener builds and validates each event,

@@ -13,6 +13,7 @@ import {
   PREAMBLE,
   PUBLISHED,
   UNPUBLISHED,
+  UNPUBLISHED_CHECKS,
   USER_CHAPTERS,
 } from './chapters.js';
 import type { RunDescription, StoredResult, StoredResults } from './results-file.js';
@@ -70,7 +71,9 @@ export function contributorReport(results: StoredResults): Report {
     '## Method',
     provenance(results),
     METHOD,
+    '## Unpublished benchmarks',
     UNPUBLISHED,
+    markdownTable({ columns: ['Benchmark', 'Checks'], rows: UNPUBLISHED_CHECKS }),
   ]);
   return { page, plots };
 }
@@ -108,11 +111,18 @@ function titledTable(table: Table): string {
   return table.note === undefined ? text : `${text}\n\n${table.note}`;
 }
 
+/** Columns are padded to one width, as in the other pages. Those that hold only numbers are aligned right. */
 function markdownTable({ columns, rows }: Pick<Table, 'columns' | 'rows'>): string {
-  const line = (cells: readonly string[]): string =>
-    `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-  const rule = columns.map((_, index) => (rows.every((row) => typeof row[index] === 'number') ? '--:' : '---'));
-  return [line(columns), line(rule), ...rows.map((row) => line(row.map(cellText)))].join('\n');
+  const texts = [columns, ...rows].map((row) => row.map((cell) => cellText(cell).replaceAll('|', '\\|')));
+  const padded = columns.map((_, index): string[] => {
+    const cells = texts.map((row) => row[index] ?? '');
+    const width = Math.max(3, ...cells.map(({ length }) => length));
+    const isNumeric = rows.every((row) => typeof row[index] === 'number');
+    const rule = (isNumeric ? ':' : '').padStart(width, '-');
+    return cells.map((cell) => (isNumeric ? cell.padStart(width) : cell.padEnd(width))).toSpliced(1, 0, rule);
+  });
+  const lineOf = (line: number): string => `| ${padded.map((column) => column[line]).join(' | ')} |`;
+  return Array.from({ length: texts.length + 1 }, (_, line) => lineOf(line)).join('\n');
 }
 
 /** In words: which machine, server and settings the figures of a run stand for. */
