@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ArgumentError, type BenchArguments, readArguments, usage } from './arguments.js';
 import { BenchServer } from './measure/bench-server.js';
@@ -55,6 +56,7 @@ async function measureOn(
   const run = {
     at: new Date().toISOString(),
     command: commandOf(process.argv.slice(2)),
+    library: libraryVersion(),
     isQuick: options.isQuick,
     repeats: options.repeats,
     machine: describeMachine(),
@@ -74,6 +76,10 @@ async function measureOn(
 
 function chosen({ only }: BenchArguments): readonly Target[] {
   return targets.filter(({ id }) => only.size === 0 || only.has(id));
+}
+
+function libraryVersion(): string {
+  return JSON.parse(readFileSync(new URL('../../libs/outbox/package.json', import.meta.url), 'utf8')).version;
 }
 
 /** The command to reproduce the run, without the local path of the results file. */

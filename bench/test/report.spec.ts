@@ -15,6 +15,7 @@ import {
 const RUN = {
   at: '2026-03-01T10:00:00.000Z',
   command: 'npm run bench -- --only P1',
+  library: '1.2.3',
   isQuick: false,
   repeats: 5,
   machine: { cores: '2', processor: 'Some CPU', memory: '8 GiB', node: 'v20.20.0', platform: 'linux x64' },
@@ -48,7 +49,9 @@ describe('the benchmark report', () => {
 
   it('shows each comparison with its medians, spreads, ratio, bound and outcome', () => {
     const { page } = contributorReport({ http: result() });
-    expect(page).toContain('### http\n\nthe dispatcher costs little: `npm run bench -- --only http`');
+    expect(page).toContain(
+      '### http\n\nthe dispatcher costs little, measured with version 1.2.3: `npm run bench -- --only http`',
+    );
     expect(page).toContain(
       '| batch 100 | dispatcher: 40,000 events/s (39,000–41,000) | raw loop: 50,000 events/s (50,000–50,000) | 0.80 | at least 0.8 | met |',
     );
@@ -116,8 +119,19 @@ describe('the benchmark report', () => {
     };
     const { page } = contributorReport({ http: result(), inbox: result(), memory: result({ run: later }) });
     expect(page.match(/Some CPU/g)).toHaveLength(2);
-    expect(page).toMatch(/Measured on 2026-03-01 on 2 cores .*PostgreSQL 18.1 with `fsync` on: http, inbox\./);
+    expect(page).toContain('| http, inbox | 1.2.3 | 2026-03-01 | Some CPU | v20.20.0 | 18.1 |');
+    expect(page.match(/share 2 cores and 8 GiB on linux x64. PostgreSQL has `fsync` on\./g)).toHaveLength(1);
     expect(page).toContain('`npm run bench -- --only memory --repeats 7`');
+  });
+
+  it('names the version of the library beside each result and under Method, on both pages', () => {
+    const library = 'a development version before 2.0.0';
+    const results = { 'whole-job': result(), sizing: result({ run: { ...RUN, library } }) };
+    expect(userReport(results).page).toContain(`measured with ${library}: \`npm run bench -- --only sizing\``);
+    for (const { page } of [userReport(results), contributorReport(results)]) {
+      expect(page).toContain('| whole-job | 1.2.3 |');
+      expect(page).toContain(`| sizing | ${library} |`);
+    }
   });
 
   it('writes the plots next to the page and embeds them', () => {

@@ -98,7 +98,7 @@ function targetsOfUserPage(results: StoredResults): string {
     const bounded = result.comparisons.filter(({ bound }) => bound !== undefined);
     return [
       `### ${id}`,
-      `[Performance](../performance.md#${id}) has all comparisons and their conditions.`,
+      `[Performance](../performance.md#${id}) has all comparisons and their conditions. They were measured with ${versionText(result.run)}.`,
       bounded.length === 0 ? 'This benchmark has no target.' : comparisonTable(bounded),
       ...(result.tables ?? []).filter(({ isProfile }) => isProfile).map(titledTable),
     ];
@@ -123,14 +123,6 @@ function markdownTable({ columns, rows }: Pick<Table, 'columns' | 'rows'>): stri
   });
   const lineOf = (line: number): string => `| ${padded.map((column) => column[line]).join(' | ')} |`;
   return Array.from({ length: texts.length + 1 }, (_, line) => lineOf(line)).join('\n');
-}
-
-/** In words: which machine, server and settings the figures of a run stand for. */
-function conditions({ machine, server }: RunDescription): string {
-  const { cores, processor, memory, node, platform } = machine;
-  const { server_version: version, ...settings } = server;
-  const set = Object.entries(settings).map(([name, value]) => `\`${name}\` ${value}`);
-  return `${cores} cores (${processor}) with ${memory}, shared by client and server; Node ${node} on ${platform}; PostgreSQL ${version} with ${set.join(', ')}`;
 }
 
 function summary(results: StoredResults): string {
@@ -169,7 +161,7 @@ function furtherChapter(results: StoredResults): Chapter {
 
 function resultText(id: string, result: StoredResult, plots: Map<string, string>): string {
   const { title, comparisons, tables = [], notes = [], run } = result;
-  const parts = [`### ${id}`, `${title}: \`${commandOf(id, run)}\``];
+  const parts = [`### ${id}`, `${title}, measured with ${versionText(run)}: \`${commandOf(id, run)}\``];
   if (run.isQuick) parts.push('**From a quick run: these figures are not meaningful.**');
   if (comparisons.length > 0) parts.push(comparisonTable(comparisons));
   parts.push(...tables.map(titledTable));
@@ -209,14 +201,46 @@ function commandOf(id: string, { command, repeats }: RunDescription): string {
   return `npm run bench -- --only ${id}${command.includes('--repeats') ? ` --repeats ${repeats}` : ''}`;
 }
 
-/** Each distinct environment appears once. Benchmarks are listed only if there are several. */
+function versionText({ library }: RunDescription): string {
+  return /^\d/.test(library) ? `version ${library}` : library;
+}
+
+/** A table of what often differs between runs, followed by the conditions that they usually share. */
 function provenance(results: StoredResults): string {
-  const environments = new Map<string, string[]>();
+  const columns = ['Benchmarks', 'Library version', 'Date', 'Processor', 'Node', 'PostgreSQL'];
+  const runs = groupIds(results, ({ library, at, machine, server }) => [
+    library,
+    at.slice(0, 10),
+    machine.processor ?? '',
+    machine.node ?? '',
+    server.server_version?.split(' ')[0] ?? '',
+  ]);
+  const shared = groupIds(results, (run) => [conditions(run)]);
+  return [
+    markdownTable({ columns, rows: runs.map(({ ids, cells }) => [ids.join(', '), ...cells]) }),
+    ...shared.map(({ ids, cells: [text] }) => (shared.length > 1 ? `${text}: ${ids.join(', ')}.` : `${text}.`)),
+  ].join('\n\n');
+}
+
+function conditions({ machine: { cores, memory, platform }, server }: RunDescription): string {
+  const settings = Object.entries(server)
+    .filter(([name]) => name !== 'server_version')
+    .map(([name, value]) => `\`${name}\` ${value}`);
+  return `Client and server share ${cores} cores and ${memory} on ${platform}. PostgreSQL has ${settings.join(', ')}`;
+}
+
+interface Group {
+  readonly ids: readonly string[];
+  readonly cells: readonly string[];
+}
+
+/** Groups the benchmarks whose runs have the same cells. */
+function groupIds(results: StoredResults, cellsOf: (run: RunDescription) => string[]): Group[] {
+  const groups = new Map<string, Group>();
   for (const [id, { run }] of Object.entries(results)) {
-    const text = `Measured on ${run.at.slice(0, 10)} on ${conditions(run)}`;
-    environments.set(text, [...(environments.get(text) ?? []), id]);
+    const cells = cellsOf(run);
+    const key = JSON.stringify(cells);
+    groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), id], cells });
   }
-  return [...environments]
-    .map(([text, ids]) => (environments.size > 1 ? `${text}: ${ids.join(', ')}.` : `${text}.`))
-    .join('\n\n');
+  return [...groups.values()];
 }

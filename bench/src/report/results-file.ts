@@ -8,6 +8,8 @@ export interface RunDescription {
   /** ISO time at which the run began. */
   readonly at: string;
   readonly command: string;
+  /** The version in the library's package.json, or a description such as "a development version before 0.4.0". */
+  readonly library: string;
   readonly isQuick: boolean;
   readonly repeats: number;
   readonly machine: Readonly<Record<string, string>>;
