@@ -48,3 +48,8 @@ export function meets(ratio: number, bound: Bound | undefined): boolean {
   if (bound === undefined) return true;
   return 'atLeast' in bound ? ratio >= bound.atLeast : ratio <= bound.atMost;
 }
+
+/** Whether our median is worse than the other side's worst round. */
+export function isWorseThanEveryRound({ ours, against }: Comparison): boolean {
+  return ours.unit === 'ms' ? ours.median > against.max : ours.median < against.min;
+}

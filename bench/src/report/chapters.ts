@@ -1,8 +1,13 @@
+import { isWorseThanEveryRound } from '../measure/comparison.js';
+import type { TargetResult } from '../targets/target.js';
+
 /** One question that users ask, and the targets that answer it. */
 export interface Chapter {
   readonly title: string;
   readonly text: string;
   readonly ids: readonly string[];
+  /** For a target that the text states and that is no bound for a ratio: whether each row meets it. */
+  readonly verdicts?: (result: TargetResult) => readonly boolean[];
 }
 
 /** The chapters of docs/performance.md. */
@@ -35,8 +40,9 @@ so the table separates their shares.`,
 export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
   {
     title: 'Is the library slower than its last release?',
-    text: 'The workloads are those of [whole-job](../performance.md#whole-job). No median may be worse than every round of the last release.',
+    text: 'The workloads are those of [whole-job](../performance.md#whole-job). The target for each row is a median that is no worse than the worst round of the last release.',
     ids: ['last-release'],
+    verdicts: ({ comparisons }) => comparisons.map((comparison) => !isWorseThanEveryRound(comparison)),
   },
   {
     title: 'How fast does an event reach another service?',
@@ -80,8 +86,13 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
   },
   {
     title: 'What does a long outage leave behind?',
-    text: "The aim for an operator's view is about a second. Three miss it: the failures and a rare cause match a pattern in every error, and the delivered events lie behind the whole backlog.",
+    text: "The aim for an operator's view is about a second. A view of the dashboard misses its target if it takes more than two.",
     ids: ['long-outage'],
+    verdicts: ({ tables = [] }) =>
+      tables
+        .flatMap(({ rows }) => rows)
+        .filter(([view]) => String(view).startsWith('dashboard: '))
+        .map(([, ms]) => Number(ms) <= 2000),
   },
   {
     title: 'What does ordering cost?',
@@ -108,8 +119,8 @@ other results, such as the cost of the inbox and of ordering, and the rates of
 <a id="how-fast-does-an-event-reach-another-service"></a><a id="end-to-end"></a>[delivery to another service](contributing/benchmarks.md#end-to-end) and of
 <a id="how-fast-are-customer-webhooks"></a><a id="webhook-rate"></a>[customer webhooks](contributing/benchmarks.md#webhook-rate).`;
 
-export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. A target is a bound for the ratio of a
-measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;
+export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. Unless a section states another, a target is
+a bound for the ratio of a measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;
 
 export const LEGEND = `A cell shows the median of the rounds and their range. **The ratio is not the quotient of the two cells:** each round is divided by the
 baseline's round beside it, and the table shows the median of those ratios. Higher is better for rates, and lower for durations.`;
@@ -145,8 +156,7 @@ export const MISSED = `- **whole-job.** The Node process is the limit on two sha
 - **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
 - **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row. Sending the
   event with COMMIT saves a round trip, which matters only over a network.
+- **long-outage.** The views of the failures and of a rare cause match a pattern in every error. The delivered events lie behind the whole backlog.
 - **ordering, with a retrying aggregate.** Each waiting delivery is updated once to remove it from the index that claims read.
 - **ordering, with few aggregates and four workers.** Their batches run one at a time, whereas the unordered baseline uses both cores.
-  That does not explain why "half in one" drains more slowly with four workers than with one.
-
-The other misses have not been profiled.`;
+  It is not known why "half in one" drains more slowly with four workers than with one.`;

@@ -128,15 +128,18 @@ function markdownTable({ columns, rows }: Pick<Table, 'columns' | 'rows'>): stri
 function summary(results: StoredResults): string {
   const ids = [...PUBLISHED, ...furtherChapter(results).ids];
   const rows = ids.flatMap((id) => {
-    const comparisons = results[id]?.comparisons ?? [];
-    if (comparisons.length === 0) return [];
+    const result = results[id];
+    if (result === undefined || result.comparisons.length === 0) return [];
+    const { comparisons } = result;
     const bounded = comparisons.filter(({ bound }) => bound !== undefined);
     const unbounded = comparisons.filter(({ bound }) => bound === undefined);
-    const missed = bounded.filter(({ isMet }) => !isMet).length;
-    const count = bounded.length === 0 ? '' : `${missed === 0 ? 0 : `**${missed}**`} of ${bounded.length}`;
+    const chapter = CONTRIBUTOR_CHAPTERS.find((candidate) => candidate.ids.includes(id));
+    const verdicts = [...bounded.map(({ isMet }) => isMet), ...(chapter?.verdicts?.(result) ?? [])];
+    const missed = verdicts.filter((isMet) => !isMet).length;
+    const count = verdicts.length === 0 ? '' : `${missed === 0 ? 0 : `**${missed}**`} of ${verdicts.length}`;
     return [[`[${id}](#${id})`, count, worstOf(bounded), worstOf(unbounded)]];
   });
-  const columns = ['Benchmark', 'Targets missed', 'Worst ratio with a target', 'Worst ratio without a target'];
+  const columns = ['Benchmark', 'Targets missed', 'Worst ratio with a bound', 'Worst ratio without a bound'];
   return rows.length === 0 ? '' : `## Summary\n\n${markdownTable({ columns, rows })}`;
 }
 

@@ -1,4 +1,11 @@
-import { type Bound, type Comparison, compare, type Figure, figure } from '../measure/comparison.js';
+import {
+  type Bound,
+  type Comparison,
+  compare,
+  type Figure,
+  figure,
+  isWorseThanEveryRound,
+} from '../measure/comparison.js';
 import { median } from '../measure/statistics.js';
 import { packageLabel } from '../sides/package-label.js';
 import { MAIL_CALL_MS, MAIL_CALLS, POOL_SIZE } from '../whole-job/job.js';
@@ -95,10 +102,6 @@ export const besideLastRelease: Target = {
     return { comparisons, notes };
   },
 };
-
-function isWorseThanEveryRound({ ours, against }: Comparison): boolean {
-  return ours.unit === 'ms' ? ours.median > against.max : ours.median < against.min;
-}
 
 type ByWorkload = Readonly<Record<string, Results>>;
 
