@@ -115,9 +115,7 @@ export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `The figures come from [one virtual machine](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
 by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
-other results, such as the cost of the inbox and of ordering, and the rates of
-<a id="how-fast-does-an-event-reach-another-service"></a><a id="end-to-end"></a>[delivery to another service](contributing/benchmarks.md#end-to-end) and of
-<a id="how-fast-are-customer-webhooks"></a><a id="webhook-rate"></a>[customer webhooks](contributing/benchmarks.md#webhook-rate).`;
+other results, such as the rates of the inbox, ordered events, delivery to another service and customer webhooks.`;
 
 export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. Unless a section states another, a target is
 a bound for the ratio of a measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;
