@@ -1,13 +1,30 @@
 import 'reflect-metadata';
-import type { Effect } from '../whole-job/job.js';
+import type { Effect, StartShop } from '../whole-job/job.js';
+import { useLastRelease } from '../whole-job/last-release.js';
 import { type Round, Rounds } from '../whole-job/rounds.js';
-import { loadSide, type SideName } from '../whole-job/sides.js';
+import { OF_LAST_RELEASE, type ShopName, type SideName } from '../whole-job/sides.js';
 
 // Runs one side of the whole-job benchmark. It responds to each Round with a RoundResult.
 
+/** Loaded on demand, so that a side's process has only its own packages. */
+const SHOPS: Readonly<Record<ShopName, () => Promise<StartShop>>> = {
+  listener: async () => (await import('../whole-job/listener-shop.js')).startListener,
+  'listener, whole pool': async () => (await import('../whole-job/listener-shop.js')).startListenerWithWholePool,
+  'listener, no transaction': async () =>
+    (await import('../whole-job/listener-shop.js')).startListenerWithoutTransaction,
+  'batch listener': async () => (await import('../whole-job/listener-shop.js')).startBatchListener,
+  'batch listener, one statement': async () => (await import('../whole-job/listener-shop.js')).startBulkListener,
+  'graphile-worker': async () => (await import('../whole-job/graphile-shop.js')).startGraphile,
+  'graphile-worker with an inbox': async () => (await import('../whole-job/graphile-shop.js')).startGraphileWithInbox,
+  'pg-boss': async () => (await import('../whole-job/pg-boss-shop.js')).startPgBoss,
+  'pg-boss, one statement': async () => (await import('../whole-job/pg-boss-shop.js')).startBulkPgBoss,
+  'hand-written': async () => (await import('../whole-job/hand-written-shop.js')).startHandWritten,
+};
+
 const [side, effect, url] = process.argv.slice(2) as [SideName, Effect, string]; // given by the target
 const rounds = new Rounds();
-const startShop = await loadSide(side);
+if (side.endsWith(OF_LAST_RELEASE)) useLastRelease();
+const startShop = await SHOPS[side.replace(OF_LAST_RELEASE, '') as ShopName](); // what remains without the suffix
 const shop = await startShop(url, effect, rounds.apply);
 
 process.on('disconnect', () => process.exit(0));
