@@ -10,17 +10,26 @@ export interface Side {
   measure(): Promise<number>;
 }
 
+interface Rounds {
+  readonly repeats: number;
+  readonly unit: string;
+  readonly progress: Progress;
+  /** Default: true, except in a quick run. */
+  readonly warmUp?: boolean;
+  readonly isQuick?: boolean;
+}
+
 /**
  * Measures all sides turn by turn, so that whatever else the machine does meets each of them alike: one unmeasured
  * warm-up of each, then `repeats` rounds, every second one in the opposite order.
  */
 export async function interleave<Name extends string>(
   sides: Readonly<Record<Name, Side>>,
-  options: { readonly repeats: number; readonly unit: string; readonly progress: Progress; readonly warmUp?: boolean },
+  options: Rounds,
 ): Promise<Readonly<Record<Name, Figure>>> {
   const names = Object.keys(sides) as Name[];
   const samples = new Map<Name, number[]>(names.map((name) => [name, []]));
-  for (let round = options.warmUp === false ? 1 : 0; round <= options.repeats; round += 1) {
+  for (let round = (options.warmUp ?? !options.isQuick) ? 0 : 1; round <= options.repeats; round += 1) {
     for (const name of round % 2 === 0 ? names : names.toReversed()) {
       const side = sides[name];
       await side.prepare?.();

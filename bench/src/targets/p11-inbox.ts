@@ -25,7 +25,7 @@ function measureWorkers({ server, progress, repeats, size }: Bench, workers: num
     const label = `${workers} ${workers === 1 ? 'worker' : 'workers'}`;
     progress.step(label);
     const consumer = await startConsumer(database, workers);
-    const calls = size(1500, 50);
+    const calls = size(1500, 16);
     const rate = async (work: (call: number) => Promise<unknown>): Promise<number> =>
       1000 / (await runWriters({ writers: workers, calls }, work));
     const inProcess = await interleave(inProcessSides(consumer, calls, rate), { repeats, unit: 'events/s', progress });

@@ -29,8 +29,8 @@ export const memory: Target = {
   id: 'memory',
   title: 'Memory growth compared with the documented bound',
   async run(bench: Bench): Promise<TargetResult> {
-    const many = bench.size(1_000_000, 20_000);
-    const large = bench.size(200, 20);
+    const many = bench.size(1_000_000, 2000);
+    const large = bench.size(200, 5);
     const backlogs: Backlog[] = [
       {
         name: `backlog of ${many} events`,

@@ -49,7 +49,7 @@ async function along({ server, progress, repeats, size }: Bench, { aggregates }:
   return await server.withDatabase(async (database) => {
     const transport = new PaceTransport();
     const library = await startDrainingLibrary(database, transport);
-    const events = size(1_000_000, 10_000);
+    const events = size(1_000_000, 2000);
     const rounds: number[][] = [];
     for (let round = 0; round <= repeats; round += 1) {
       const isWarmUp = round === 0;

@@ -82,7 +82,7 @@ async function measureSetting(bench: Bench, setting: Setting): Promise<Compariso
       providers: [EmittingService],
       poolSize: setting.writers,
     });
-    const calls = bench.size(1500, 50);
+    const calls = bench.size(1500, 16);
     const work = transactionsOf(library);
     const sideOf = (variant: Variant): Side => ({
       name: NAMES[variant],

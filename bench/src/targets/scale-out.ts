@@ -123,7 +123,7 @@ async function measureIdleProcesses(bench: Bench): Promise<Table> {
   const rows: number[][] = [];
   for (const processes of [1, 4]) {
     const { transactions, connections } = await bench.server.withDatabase((database) =>
-      measureIdle(database, { processes, ms: bench.size(30_000, 2000) }),
+      measureIdle(database, { processes, ms: bench.size(30_000, 500) }),
     );
     rows.push([processes, transactions, connections]);
   }

@@ -69,23 +69,31 @@ export const wholeJob: Target = {
   },
 };
 
+type Case = readonly [name: string, workload: Workload, shops: readonly ShopName[]];
+
 export const besideLastRelease: Target = {
   id: 'last-release',
   title: 'The listeners of whole-job, beside the same listeners with the last release of the library',
   async run(bench) {
     const { paced, distant, sustained, backlog, slow } = workloadsOf(bench);
     const forms: readonly ShopName[] = ['listener', 'listener, no transaction', 'batch listener'];
-    const cases: readonly (readonly [name: string, workload: Workload, shops: readonly ShopName[]])[] = [
+    const allForms: readonly ShopName[] = [...forms, 'batch listener, one statement'];
+    const cases: readonly Case[] = [
       ['latency', paced, forms],
       [`${DISTANT}, latency`, distant.paced, ['listener']],
       [`${DISTANT}, sustained`, distant.sustained, ['listener']],
       [`${DISTANT}, backlog`, distant.backlog, ['listener', 'listener, whole pool']],
       ['sustained', sustained, forms],
-      ['backlog', backlog, [...forms, 'batch listener, one statement']],
+      ['backlog', backlog, allForms],
       ['slow call', slow, ['listener, no transaction']],
     ];
+    // Each side is a process, whose start takes most of a quick run.
+    const quickCases: readonly Case[] = [
+      ['latency', paced, ['listener']],
+      ['backlog', backlog, allForms.slice(1)],
+    ];
     const comparisons: Comparison[] = [];
-    for (const [name, workload, shops] of cases) {
+    for (const [name, workload, shops] of bench.isQuick ? quickCases : cases) {
       const pairs = shops.map((shop): Pair => ({ name: shop, sides: [shop, `${shop}${OF_LAST_RELEASE}`] }));
       const allSides = pairs.flatMap(({ sides }) => sides);
       const results = await measureSides(bench, workload, allSides);

@@ -1,7 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, inject, it } from 'vitest';
+import { describe, expect, inject, it, onTestFinished } from 'vitest';
+import { readResults } from '../../../bench/src/report/results-file.js';
+import { targets } from '../../../bench/src/targets/index.js';
 import { startChild } from '../../support/child-process.js';
 import { createTestDatabase } from '../../support/database.js';
 import { mayLackKafka } from '../../support/kafka-cluster.js';
@@ -9,6 +14,30 @@ import { mayLackKafka } from '../../support/kafka-cluster.js';
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const bench = new URL('../../../bench/dist/main.js', import.meta.url);
 const report = new URL('../../../bench/dist/report/main.js', import.meta.url);
+
+/** The comparisons of one benchmark in the JSON output, by name. */
+type Parts = Readonly<Record<string, { readonly ours: number; readonly against: number; readonly ratio: number }>>;
+
+/** Each benchmark verifies its own outcome. These check that no side is missing from the output. */
+const FURTHER_CHECKS: Readonly<Record<string, (parts: Parts) => void>> = {
+  'whole-job': (parts) => {
+    const figures = Object.values(parts).flatMap(({ ours, against }) => [ours, against]);
+    // Twenty comparisons of two sides.
+    expect(figures.filter((value) => value > 0)).toHaveLength(40);
+  },
+  'end-to-end': (parts) => {
+    for (const name of mayLackKafka ? ['HTTP'] : ['HTTP', 'Kafka']) expect(parts[name]?.ours).toBeGreaterThan(0);
+  },
+  'unrelated-find': (parts) => {
+    const node = `Node ${Number.parseInt(process.versions.node, 10)}`;
+    for (const name of ['library', 'AsyncLocalStorage alone', 'control']) {
+      expect(parts[`${node}, ${name}`]?.ratio).toBeGreaterThan(0);
+    }
+  },
+};
+
+/** Runs through npm in the first test, and is therefore left out of the others. */
+const FIRST = 'large-body';
 
 describe('the benchmark command', () => {
   const start = (args: readonly string[]): ReturnType<typeof startChild> =>
@@ -24,13 +53,17 @@ describe('the benchmark command', () => {
     return rows.map(({ datname }) => datname);
   };
 
-  // First, because it installs what the bench needs and compiles it.
+  // First, because it installs what the bench needs and compiles it. That also checks the types of the files that
+  // tsconfig.check.json excludes, which need the job queues.
   it('a quick run of one target ends with one JSON object that has its ratio and whether its bound is met', async () => {
-    const { status, output } = await npmRunBench(['--quick', '--only', 'P10', '--json']);
+    const folder = await mkdtemp(join(tmpdir(), 'bench-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const out = join(folder, 'results.json');
+    const { status, output } = await npmRunBench(['--quick', '--only', FIRST, '--json', '--out', out]);
     expect(status, output).toBe(0);
     const result: unknown = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
     expect(result).toEqual({
-      P10: expect.objectContaining({
+      [FIRST]: expect.objectContaining({
         ours: expect.any(Number),
         against: expect.any(Number),
         ratio: expect.any(Number),
@@ -38,45 +71,22 @@ describe('the benchmark command', () => {
         met: expect.any(Boolean),
       }),
     });
+    const { version } = JSON.parse(await readFile(join(ROOT, 'libs/outbox/package.json'), 'utf8'));
+    expect((await readResults(out))[FIRST]?.run.library).toBe(version);
     expect(await leftBehind()).toEqual([]);
   }, 300_000);
 
-  it.skipIf(mayLackKafka)(
-    'measures end to end over HTTP and Kafka, and against the other packages',
-    async () => {
-      const child = start(['--quick', '--only', 'end-to-end,peer-throughput', '--json']);
+  it.each(targets.map(({ id }) => id).filter((id) => id !== FIRST))(
+    'measures %s in a quick run',
+    async (id) => {
+      const child = start(['--quick', '--only', id, '--json']);
       expect(await child.exited, child.lines.join('\n')).toBe(0);
-      const { parts } = JSON.parse(await child.waitForLine(/^\{"end-to-end"/))['end-to-end'];
-      expect(Math.min(parts.HTTP.ours, parts.Kafka.ours)).toBeGreaterThan(0);
-      expect(child.lines.join()).toMatch(/@fullstackhouse\/nestjs-outbox \d+\.\d+/);
+      const { parts } = JSON.parse(await child.waitForLine(new RegExp(`^\\{"${id}"`)))[id];
+      FURTHER_CHECKS[id]?.(parts);
       expect(await leftBehind()).toEqual([]);
     },
     600_000,
   );
-
-  it('measures an unrelated find() with the library, with an AsyncLocalStorage alone, and with neither', async () => {
-    const child = start(['--quick', '--only', 'unrelated-find', '--json']);
-    expect(await child.exited, child.lines.join('\n')).toBe(0);
-    const { parts } = JSON.parse(await child.waitForLine(/^\{"unrelated-find"/))['unrelated-find'];
-    const node = `Node ${Number.parseInt(process.versions.node, 10)}`;
-    for (const name of ['library', 'AsyncLocalStorage alone', 'control']) {
-      expect(parts[`${node}, ${name}`].ratio).toBeGreaterThan(0);
-    }
-    expect(await leftBehind()).toEqual([]);
-  }, 300_000);
-
-  it('runs the whole-job benchmark for every implementation', async () => {
-    const child = start(['--quick', '--only', 'whole-job', '--json']);
-    expect(await child.exited, child.lines.join('\n')).toBe(0);
-    const { parts } = JSON.parse(await child.waitForLine(/^\{"whole-job"/))['whole-job'];
-    const figures = Object.values<{ ours: number; against: number }>(parts).flatMap(({ ours, against }) => [
-      ours,
-      against,
-    ]);
-    // Twenty comparisons of two sides.
-    expect(figures.filter((value) => value > 0)).toHaveLength(40);
-    expect(await leftBehind()).toEqual([]);
-  }, 300_000);
 
   it('exits with code 2 for invalid arguments', async () => {
     const child = start(['--out', '/nowhere/results.json']);
