@@ -1,6 +1,7 @@
 import { type OnOutboxEventOptions, OutboxDispatcher } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/destination-dispatch.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { sell, useApplications } from './listener-app.js';
@@ -42,8 +43,14 @@ async function startListeners(poolSize: number, count: number, options: OnOutbox
       onTestFinished(failed.open);
       listener.work = () => failed.opened.then(() => Promise.reject(new Error('reset')));
       await queue([index]);
+      const runs = vi.spyOn(DestinationDispatch.prototype, 'dispatchOnce');
+      onTestFinished(() => runs.mockRestore());
       const dispatched = dispatch();
       await eventually(() => expect(listener.running).toBe(1));
+      // A late claim for another listener would take the next event while `queue` is still preparing it.
+      await eventually(() =>
+        expect(runs.mock.settledResults.filter(({ type }) => type === 'incomplete')).toHaveLength(1),
+      );
       return async () => {
         failed.open();
         await dispatched;
