@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { readDurations, recordDurations } from './durations.js';
 import { ROOT } from './needs.js';
-import { divideTests, LONGEST_LIBRARY_FILE_SECONDS } from './suites.js';
+import { divideTests } from './suites.js';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const EMIT_TEST = 'test/core/emit/emit-limits.spec.ts';
@@ -68,11 +68,8 @@ describe('the test commands', { timeout: 120_000 }, () => {
 });
 
 describe('the library suite', () => {
-  it('includes a file without a recorded duration, and leaves it to the system suite once it is slow', () => {
-    expect(divideTests({}).library).toContain(EMIT_TEST);
-    const { library, system } = divideTests({ [EMIT_TEST]: LONGEST_LIBRARY_FILE_SECONDS + 1 });
-    expect(library).not.toContain(EMIT_TEST);
-    expect(system).toContain(EMIT_TEST);
+  it('includes a file that needs only the sources and PostgreSQL', () => {
+    expect(divideTests().library).toContain(EMIT_TEST);
   });
 
   it.each([
@@ -80,7 +77,7 @@ describe('the library suite', () => {
     ['a downloaded server', 'test/brokers/kafka/inbox-over-kafka.spec.ts'],
     ['a running broker', 'test/brokers/rabbitmq/inbox-over-rabbitmq.spec.ts'],
   ])('leaves a file that needs %s to the system suite', (_, file) => {
-    expect(divideTests({}).system).toContain(file);
+    expect(divideTests().system).toContain(file);
   });
 });
 

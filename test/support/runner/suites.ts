@@ -1,19 +1,15 @@
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parseCLI } from 'vitest/node';
-import { type Durations, readDurations } from './durations.js';
 import { needsOf, ROOT } from './needs.js';
 
 /** The test files of each command, as paths and patterns. */
 export interface Suites {
-  /** `npm test`: the library's tests that need only its sources and PostgreSQL, and are not recorded as slow. */
+  /** `npm test`: the library's tests that need only its sources and PostgreSQL. */
   readonly library: readonly string[];
   /** `npm run test:system`: all others. */
   readonly system: readonly string[];
 }
-
-/** This limit keeps `npm test` at about ten minutes on two cores. */
-export const LONGEST_LIBRARY_FILE_SECONDS = 20;
 
 /** These test the samples, the repository itself, or the library under faults. */
 const SYSTEM_FOLDERS = [
@@ -26,15 +22,13 @@ const SYSTEM_FOLDERS = [
   'test/system',
 ];
 
-export function divideTests(durations: Durations = readDurations()): Suites {
+export function divideTests(): Suites {
   const files = readdirSync(join(ROOT, 'test'), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => `test/${name}`)
     .filter((folder) => !SYSTEM_FOLDERS.includes(folder))
     .flatMap(specsBelow);
-  const library = files.filter(
-    (file) => (durations[file] ?? 0) <= LONGEST_LIBRARY_FILE_SECONDS && needsOnlyPostgres(file),
-  );
+  const library = files.filter(needsOnlyPostgres);
   const others = files.filter((file) => !library.includes(file));
   return { library, system: [...others, ...SYSTEM_FOLDERS.map((folder) => `${folder}/**`)] };
 }
