@@ -12,11 +12,11 @@ import { divideTests } from './suites.js';
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const EMIT_TEST = 'test/core/emit/emit-limits.spec.ts';
 
-/** One line for each file and project, such as `[shared] test/a.spec.ts`. */
+/** One line for each file and project, such as `[shared] test/a.spec.ts`. Vitest's own order varies. */
 async function listedBy(args: readonly string[]): Promise<string[]> {
   const vitest = ['node_modules/vitest/vitest.mjs', 'list', ...args, '--filesOnly'];
   const { stdout } = await promisify(execFile)(process.execPath, vitest, { cwd: ROOT });
-  return stdout.trim().split('\n');
+  return stdout.trim().split('\n').sort();
 }
 
 function runBy(script: string, ...args: string[]): Promise<string[]> {
@@ -36,7 +36,7 @@ describe('the test commands', { timeout: 120_000 }, () => {
 
   it('each test file belongs to exactly one of npm test and npm run test:system', async () => {
     const system = await runBy('test:system');
-    expect([...library, ...system].toSorted()).toEqual(all.toSorted());
+    expect([...library, ...system].toSorted()).toEqual(all);
   });
 
   it('npm test has a direct test of each guarantee', () => {
@@ -49,7 +49,7 @@ describe('the test commands', { timeout: 120_000 }, () => {
   });
 
   it('npm test runs the files that a path names, from both suites', async () => {
-    expect((await runBy('test', EMIT_TEST, 'test/cli/commands.spec.ts')).toSorted()).toEqual([
+    expect(await runBy('test', EMIT_TEST, 'test/cli/commands.spec.ts')).toEqual([
       '[shared] test/cli/commands.spec.ts',
       `[shared] ${EMIT_TEST}`,
     ]);
@@ -63,7 +63,7 @@ describe('the test commands', { timeout: 120_000 }, () => {
     const ofJobs: string[] = [];
     for (const { files } of parse(read('.github/workflows/ci.yml')).jobs.test.strategy.matrix.include)
       ofJobs.push(...(await listedBy(files.split(' '))));
-    expect(ofJobs.toSorted()).toEqual(all.toSorted());
+    expect(ofJobs.toSorted()).toEqual(all);
   });
 });
 
