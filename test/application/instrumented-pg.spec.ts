@@ -36,7 +36,7 @@ describe.each([
 
   it('emit() and @EmitsEvent store events that are delivered', async () => {
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
-    // From the second call of a connection on, the event is sent with COMMIT.
+    // From the second call of a connection on, the statement can be prepared.
     for (const amountCents of [1, 2]) await app.service.place({ id: randomUUID(), amountCents });
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 3 });
   });

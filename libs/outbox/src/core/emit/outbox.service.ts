@@ -13,7 +13,7 @@ import {
 import type { Signal } from '../support/background.js';
 import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
 import { UnknownOptions } from '../support/options.js';
-import { carriesTrace, isTracing } from '../telemetry/instrumentation.js';
+import { carriesTrace } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
 import { withExplanation } from '../transaction/connection/explain-failure.js';
@@ -171,10 +171,7 @@ export class OutboxService {
           await this.storeAll(emissions, async (store, prepared) => {
             // Validate first: a validator may query the database, which is rejected once the call starts to close.
             await prepared;
-            // A traced emit is not sent with COMMIT, because its span has to report the outcome of the insert.
-            return this.context.withLastEmitClient((client) =>
-              store(isTracing() ? { ...client, sendWithCommit: undefined } : client),
-            );
+            return this.context.withLastEmitClient(store);
           });
         }
         return result;
@@ -245,9 +242,8 @@ export class OutboxService {
     if (hasOptions || all.some(({ orderingKey }) => orderingKey !== undefined)) await client.waitForEarlierEmits();
     if (!hasOptions) return this.write(client, all);
     // Several emissions come only from @EmitsEvent, whose transaction or savepoint keeps their statements together.
-    const immediate = { ...client, sendWithCommit: undefined };
     const ids: string[][] = [];
-    for (const { events, options } of emissions) ids.push(await this.write(immediate, events, options));
+    for (const { events, options } of emissions) ids.push(await this.write(client, events, options));
     return ids.flat();
   }
 

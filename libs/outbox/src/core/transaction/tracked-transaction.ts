@@ -6,7 +6,7 @@ import { outsideTransaction } from './ambient-context.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './connection/database-timeout.js';
 import { clientOf } from './connection/pg-client.js';
-import { type LastStatement, sendCommit } from './connection/send-with-commit.js';
+import { sendCommit } from './connection/send-with-commit.js';
 import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';
 import { StatementOrder } from './scope/statement-order.js';
 import { lostWorkError, rolledBackError, stalledEmitError, unfinishedWorkError } from './transaction-errors.js';
@@ -34,8 +34,6 @@ export class TrackedTransaction implements Opener {
   acceptsAnyIsolation = false;
   /** Distinguishes a failed commit from a deliberate rollback. */
   hasTriedCommit = false;
-  /** A statement to send together with COMMIT. */
-  lastStatement: LastStatement | undefined;
   /** Resolves when the emits that have started so far have ended. */
   emitsEnded: Promise<void> | undefined;
   /** The savepoints whose code has taken or released a session advisory lock, and whether such a statement was refused. */
@@ -173,7 +171,7 @@ export class TrackedTransaction implements Opener {
     if (this.isOver) throw rolledBackError();
     const lost = this.stack.lostWork;
     if (lost !== undefined) throw lostWorkError(lost.cause);
-    const result = await sendCommit(this.runner, send, this.lastStatement);
+    const result = await sendCommit(this.runner, send);
     this.end('committed');
     return result;
   }
@@ -187,7 +185,6 @@ export class TrackedTransaction implements Opener {
   private end(outcome: 'committed' | 'rolled-back'): void {
     this.outcome = outcome;
     this.resolveEnded();
-    this.lastStatement = undefined;
     this.notifyListeners();
   }
 

@@ -60,7 +60,7 @@ export interface RunOptions {
  *   UPDATE stock        This operation belongs to the child scope.
  *   INSERT event        `reserveStock()` has returned. `withLastEmitClient` first waits for work that it did not await.
  *   RELEASE outbox_1    The child has succeeded. Work that its timers start now belongs to the root scope.
- *   INSERT event        `placeOrder()` has returned. If possible, this statement shares a round trip with the next.
+ *   INSERT event        `placeOrder()` has returned. The commit waits for the response.
  *   COMMIT              TrackedTransaction checks the response, and schedules the `onCommit` callbacks of both emits.
  *
  * If `reserveStock()` throws, ROLLBACK TO outbox_1 undoes its update, and its later writes are rejected. `placeOrder()` may
@@ -168,7 +168,7 @@ export class TransactionContext {
     const scope = this.requireScope(manager, caller);
     return scope.admit('emit', {
       open: (open) => {
-        const client = emitClientFor(scope, { isLast: false });
+        const client = emitClientFor(scope);
         const inOrder = (): Promise<T> =>
           scope.transaction.orderEmit((waitForEarlierEmits) => store({ ...client, waitForEarlierEmits }));
         return open.trackEmit(this.beforeEmits.get(open)?.then(inOrder) ?? inOrder(), scope.currentSavepoint);
@@ -177,14 +177,11 @@ export class TransactionContext {
     });
   }
 
-  /**
-   * Lets `store` write the last events of the function that `run()` called, once its other work has finished. The
-   * client offers `sendWithCommit` if the commit comes next.
-   */
+  /** Lets `store` write the last events of the function that `run()` called, once its other work has finished. */
   withLastEmitClient<T>(store: (client: EmitClient) => Promise<T>): Promise<T> {
     const scope = this.requireScope(undefined, '@EmitsEvent');
     return scope.close('closing', () => {
-      const client = emitClientFor(scope, { isLast: scope === scope.root });
+      const client = emitClientFor(scope);
       return scope.transaction.orderEmit((waitForEarlierEmits) => store({ ...client, waitForEarlierEmits }));
     });
   }
@@ -264,15 +261,10 @@ function hasTransaction(runner: QueryRunner | undefined): boolean {
   return runner?.isTransactionActive === true && !runner.isReleased;
 }
 
-function emitClientFor(
-  scope: Scope,
-  { isLast }: { readonly isLast: boolean },
-): Omit<EmitClient, 'waitForEarlierEmits'> {
+function emitClientFor(scope: Scope): Omit<EmitClient, 'waitForEarlierEmits'> {
   const { transaction, currentSavepoint: savepoint } = scope;
-  const { query, sendWithCommit } = transactionClientFor(scope);
   return {
-    query,
-    sendWithCommit: isLast ? sendWithCommit : undefined,
+    query: transactionClientFor(scope).query,
     runner: transaction.runner,
     onCommit: (onCommit) => transaction.onOutcome(savepoint, { onCommit }),
   };

@@ -8,7 +8,7 @@ export const IS_SAME_TRANSACTION = '($2::xid8 is null or pg_current_xact_id_if_a
  * or the id of the transaction that the events are meant for: in any other transaction the query returns no rows.
  * `coalesce` restores a JSON null payload, which `json_to_recordset` turns into SQL null.
  */
-export const EMITTED = `select place, id, aggregatetype, aggregateid, type, coalesce(payload, 'null') as payload, headers, version,
+const EMITTED = `select place, id, aggregatetype, aggregateid, type, coalesce(payload, 'null') as payload, headers, version,
     ordering_key, adds, behind, payload_bytes, destinations
   from json_to_recordset($1::json) as t(place int, id uuid, aggregatetype text, aggregateid text, type text, payload jsonb,
     headers jsonb, version int, ordering_key bigint, adds int, behind int, payload_bytes int, destinations text[])

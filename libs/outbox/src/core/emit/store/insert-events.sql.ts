@@ -1,5 +1,5 @@
 import type { OutboxNames } from '../../database/table-names.js';
-import { ALL_EMITTED, EMITTED, type EmittedInput, IS_SAME_TRANSACTION, unlessDuplicate } from './emitted-input.js';
+import { ALL_EMITTED, type EmittedInput, IS_SAME_TRANSACTION, unlessDuplicate } from './emitted-input.js';
 import { RELAYED_XID, selectTakeover } from './event-relay.js';
 import { insertDeliveries } from './insert-deliveries.js';
 
@@ -27,28 +27,12 @@ const SELECT_RESULT =
  */
 export function insertUnorderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   const isRelayed = "(select takeover <> 'nothing' from relay)";
-  return insertUnordered(names, relayAndInput(names, emitted, UNLESS_TAKEN_OVER), isRelayed, emitted.columns);
-}
-
-/**
- * As insertUnorderedEventsSql, but it always stores, because COMMIT follows before the result is read. If the takeover
- * has changed to `events`, it also writes the deliveries, which is always safe for events without an order.
- */
-export function insertEventsAtCommitSql(names: OutboxNames): string {
-  const input = `relay as materialized (
-  ${selectTakeover(names)}
-), input as materialized (${EMITTED})`;
-  return insertUnordered(names, input, "(select takeover = 'deliveries' from relay)");
-}
-
-/** @param isRelayed the condition under which the deliveries are left to the relay. */
-function insertUnordered(names: OutboxNames, input: string, isRelayed: string, columns = ''): string {
   const insert = insertDeliveries(names, {
     event_id: 'i.id',
     destination: 'd.destination',
     payload_bytes: 'i.payload_bytes',
   });
-  return `with ${input}, stored as (
+  return `with ${relayAndInput(names, emitted, UNLESS_TAKEN_OVER)}, stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
   select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations,
     case when ${isRelayed} then pg_current_xact_id() end
@@ -58,28 +42,21 @@ function insertUnordered(names: OutboxNames, input: string, isRelayed: string, c
   from input i cross join lateral unnest(i.destinations) as d(destination)
   where not ${isRelayed}
 )
-${SELECT_RESULT}${columns} from input`;
+${SELECT_RESULT}${emitted.columns} from input`;
 }
 
-/** As insertUnorderedEventsSql, for one event. It has no list to take apart, so it is cheaper to plan and to run. */
+/**
+ * As insertUnorderedEventsSql, for one event. It has no list to take apart, so it is cheaper to plan and to run.
+ * $2 is the transaction's id, as in emitted-input.ts. The other parameters are the event's columns.
+ */
 export function insertOneEventSql(names: OutboxNames): string {
-  return insertOne(names, "takeover <> 'events'");
-}
-
-/** As insertEventsAtCommitSql, for one event. */
-export function insertOneEventAtCommitSql(names: OutboxNames): string {
-  return insertOne(names, 'true');
-}
-
-/** $2 is the transaction's id, as in emitted-input.ts. The other parameters are the event's columns. */
-function insertOne(names: OutboxNames, condition: string): string {
   const insert = insertDeliveries(names, {
     event_id: '$1::uuid',
     destination: 'unnest($9::text[])',
     payload_bytes: '$10::int',
   });
   return `with relay as materialized (
-  select takeover, (${condition} and ${IS_SAME_TRANSACTION}) is true as stores
+  select takeover, (takeover <> 'events' and ${IS_SAME_TRANSACTION}) is true as stores
   from (${selectTakeover(names)}) mode
 ), stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})

@@ -16,9 +16,7 @@ type Statements = Readonly<Record<'unordered' | 'ordered', ApplicationStatement>
 type Values = (transactionId: string | null) => unknown[];
 
 interface Insert {
-  readonly now: ApplicationStatement;
-  /** The form that can be sent with COMMIT, if there is one. */
-  readonly atCommit?: ApplicationStatement;
+  readonly statement: ApplicationStatement;
   /** Default: the parameters of emitted-input.ts. */
   readonly values?: Values;
 }
@@ -27,8 +25,7 @@ export class PostgresEventStore implements EventStore {
   readonly table: string;
   private readonly plain: Statements;
   private readonly deduplicating: Statements;
-  private readonly atCommit: ApplicationStatement;
-  private readonly single: Insert;
+  private readonly single: ApplicationStatement;
   private readonly scheduling: ApplicationStatement;
 
   /** The takeover that was last seen, if any. Each statement checks the current one itself. */
@@ -48,11 +45,7 @@ export class PostgresEventStore implements EventStore {
     });
     this.plain = statements(ALL_EMITTED);
     this.deduplicating = statements(unlessDuplicate(names));
-    this.atCommit = statement(sql.insertEventsAtCommitSql(names));
-    this.single = {
-      now: statement(sql.insertOneEventSql(names)),
-      atCommit: statement(sql.insertOneEventAtCommitSql(names)),
-    };
+    this.single = statement(sql.insertOneEventSql(names));
     this.scheduling = statement(sql.scheduleEventsSql(names));
   }
 
@@ -74,11 +67,8 @@ export class PostgresEventStore implements EventStore {
     if (options.schedule !== undefined) {
       return outcomeOf(await emit.execute(this.scheduling), events.length) ?? throwEnded();
     }
-    const { now, atCommit, values = list } = this.insertFor(events, options);
-    if (atCommit !== undefined && this.postpone(client, atCommit, values)) {
-      return { areQueued: this.takeover === 'nothing' };
-    }
-    return this.insertNow(emit, () => queryRow(client, now, values), events.length);
+    const { statement, values = list } = this.insertFor(events, options);
+    return this.insertNow(emit, () => queryRow(client, statement, values), events.length);
   }
 
   async cancel(client: TransactionClient, { id, key }: CancelTarget): Promise<boolean> {
@@ -99,11 +89,10 @@ export class PostgresEventStore implements EventStore {
 
   private insertFor(events: readonly StorableEvent[], { dedupe }: StoreOptions): Insert {
     const { ordered, unordered } = dedupe === undefined ? this.plain : this.deduplicating;
-    if (events.some((event) => event.orderingKey !== undefined)) return { now: ordered };
-    if (dedupe !== undefined) return { now: unordered };
+    if (events.some((event) => event.orderingKey !== undefined)) return { statement: ordered };
     const only = events.length === 1 ? events[0] : undefined;
-    if (only === undefined) return { now: unordered, atCommit: this.atCommit };
-    return { ...this.single, values: (transactionId) => valuesOfOne(only, transactionId) };
+    if (dedupe !== undefined || only === undefined) return { statement: unordered };
+    return { statement: this.single, values: (transactionId) => valuesOfOne(only, transactionId) };
   }
 
   /** Takes one round trip, unless the relay has started or stopped taking over events since the last emit. */
@@ -117,13 +106,6 @@ export class PostgresEventStore implements EventStore {
       const isTakenOver = this.takeover === 'events';
       if (isTakenOver === wasTakenOver) throwEnded();
     }
-  }
-
-  private postpone(client: TransactionClient, { text, name }: ApplicationStatement, values: Values): boolean {
-    if (client.sendWithCommit === undefined || this.takeover === undefined || this.takeover === 'events') return false;
-    return client.sendWithCommit({ text, name, values: values(null) }, ({ rows }) => {
-      this.takeover = takeoverOf(rows[0]);
-    });
   }
 }
 
@@ -154,8 +136,8 @@ function outcomeOf(row: SqlRow, events: number): StoredEvents | undefined {
   return row.stored === events ? { areQueued: takeoverOf(row) === 'nothing' } : undefined;
 }
 
-function takeoverOf(row: SqlRow | undefined): Takeover | undefined {
-  return row?.takeover as Takeover | undefined; // selectTakeover returns no other value
+function takeoverOf(row: SqlRow): Takeover | undefined {
+  return row.takeover as Takeover | undefined; // selectTakeover returns no other value
 }
 
 function throwEnded(): never {

@@ -5,13 +5,13 @@ import {
   clientOf,
   type PgClient,
   type PgQuery,
+  type PgQueryClass,
   type PgQueryConfig,
   type PgResult,
   queryClassOf,
   replaceQuery,
   withMethods,
 } from './pg-client.js';
-import { canShareRoundTrip, type Protocol, type Session } from './send-with-commit.js';
 import { PreparedSession } from './transaction-client.js';
 
 /** As TypeORM spells it. */
@@ -19,6 +19,15 @@ const BEGIN = 'START TRANSACTION';
 
 /** The `query` methods that `hasOriginalQuery` has recognized. */
 const originalQueries = new WeakSet<PgClient['query']>();
+
+interface Session {
+  readonly runner: QueryRunner;
+  readonly client: PgClient;
+  readonly Query: PgQueryClass;
+}
+
+/** Messages of the extended query protocol, as a node-postgres connection sends them. */
+type Protocol = Record<'parse' | 'bind' | 'execute' | 'flush', (message?: object) => void>;
 
 /** A statement that may be sent in the same round trip as BEGIN. */
 export interface FirstStatement {
@@ -74,7 +83,7 @@ function sessionFor(dataSource: DataSource, runner: QueryRunner, { name }: First
   if (client?.connection === undefined || Query === undefined || name === undefined) return undefined;
   const session = { runner, client, Query };
   const isPossible =
-    canShareRoundTrip(session, 'I') &&
+    canShareRoundTrip(session) &&
     PreparedSession.of(client, client.connection).keepsStatements &&
     // Otherwise node-postgres would regard the statement as prepared as soon as BEGIN is parsed.
     client.connection.parsedStatements?.[name] !== undefined &&
@@ -82,6 +91,18 @@ function sessionFor(dataSource: DataSource, runner: QueryRunner, { name }: First
     // These would be told of a BEGIN that has not run yet.
     dataSource.subscribers.every((one) => one.afterTransactionStart === undefined && one.afterQuery === undefined);
   return isPossible ? session : undefined;
+}
+
+/** Whether BEGIN and a statement can be sent as one query now. */
+function canShareRoundTrip({ client, Query }: Session): boolean {
+  return (
+    'prepare' in Query.prototype &&
+    !client.pipeline &&
+    client.readyForQuery === true &&
+    client.getTransactionStatus?.() === 'I' &&
+    // This timeout abandons a command without canceling it, and the statement behind it would still run.
+    !client.connectionParameters?.query_timeout
+  );
 }
 
 /**

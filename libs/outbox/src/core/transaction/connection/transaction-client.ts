@@ -20,7 +20,6 @@ import {
   queryClassOf,
   withMethods,
 } from './pg-client.js';
-import { canSendWithCommit } from './send-with-commit.js';
 import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrappers.js';
 
 /** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
@@ -40,12 +39,6 @@ export interface TransactionClient {
    *   when they differ, or null where the statement needs no check of its own.
    */
   query(build: (transactionId: string | null) => PgQueryConfig): Promise<PgResult>;
-  /**
-   * Postpones a statement that stores events to the round trip of COMMIT, which fails if the statement does.
-   *
-   * @returns false if that is not possible; nothing was done then.
-   */
-  sendWithCommit?(statement: PgQueryConfig, onResult: (result: PgResult) => void): boolean;
 }
 
 /** The client for the transaction that is open on this manager. @throws NoActiveTransactionError when none is. */
@@ -78,7 +71,6 @@ export function transactionClientFor(scope: Scope, lockLimitMs?: number): Transa
   }
   const bound = bindBySubmit(transaction, client) ?? bindByTransactionId(client);
   return {
-    sendWithCommit: bound.sendWithCommit,
     query(build) {
       if (savepoint.undone !== undefined) return Promise.reject(rolledBackError());
       countAtomicWrite();
@@ -92,7 +84,7 @@ export function transactionClientFor(scope: Scope, lockLimitMs?: number): Transa
  * status is accurate. Undefined where the client cannot do it (pg-native, pipelining, old pg).
  */
 function bindBySubmit(transaction: TrackedTransaction, client: PgClient): TransactionClient | undefined {
-  const { runner, dataSource } = transaction;
+  const { dataSource } = transaction;
   const Query = queryClassOf(dataSource);
   if (Query === undefined || client.pipeline || !client.connection || !client.getTransactionStatus) return undefined;
   const epoch = epochOf(client, client.connection);
@@ -121,12 +113,6 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
         // A subclass per TransactionClient would give every query a new shape and deoptimize node-postgres.
         client.query(withMethods(query, { submit }));
       }),
-    sendWithCommit(statement, onResult) {
-      const isPossible =
-        epoch.value === boundEpoch && session.keepsStatements && canSendWithCommit({ runner, client, Query });
-      if (isPossible) transaction.lastStatement = { session: { runner, client, Query }, statement, onResult };
-      return isPossible;
-    },
   };
 }
 

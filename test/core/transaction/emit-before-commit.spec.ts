@@ -26,14 +26,25 @@ describe('@EmitsEvent in a transaction that it opened', () => {
   });
   afterEach(() => app.close());
 
-  it('takes no more round trips than the transaction without an event', async () => {
+  it('takes one more round trip than the transaction without an event', async () => {
     const onRoundTrip = vi.fn();
     client.connection.on('readyForQuery', onRoundTrip);
     await place();
     await expectStored(1);
-    expect(onRoundTrip).toHaveBeenCalledTimes(4);
+    expect(onRoundTrip).toHaveBeenCalledTimes(5);
     await app.orders.save({ id: randomUUID(), amountCents: 1 });
-    expect(onRoundTrip).toHaveBeenCalledTimes(8);
+    expect(onRoundTrip).toHaveBeenCalledTimes(9);
+  });
+
+  it('has stored the event when TypeORM is asked to commit', async () => {
+    const stored: unknown[] = [];
+    app.dataSource.subscribers.push({
+      async beforeQuery({ query }) {
+        if (query === 'COMMIT') stored.push(...(await client.query('select type from outbox_event')).rows);
+      },
+    });
+    await place();
+    expect(stored).toEqual([{ type: 'order.noted' }]);
   });
 
   it('commits nothing if the event is rejected', async () => {
@@ -85,9 +96,10 @@ describe('@EmitsEvent in a transaction that it opened', () => {
     await expectStored(1);
   });
 
-  it('delivers an event that is emitted right after a switch to wal-only', async () => {
+  it('leaves an event to the relay right after a switch to wal-only', async () => {
     await app.database.query(`select setval('outbox_delivery_relay_mode', 3)`);
     await place();
-    expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+    // There is no slot, so the event is stored as a row.
+    expect(await app.database.query('select from outbox_event where wal_xid is not null')).toHaveLength(1);
   });
 });
