@@ -44,7 +44,7 @@ export function describeUnsupported(name: OptionalPackage, version: string): str
   return `${name} ${version} is not supported by nestjs-transactional-outbox. Install a stable version from ${lowest} ${limit}.`;
 }
 
-function importedVersion(name: string): string | undefined {
+export function importedVersion(name: string): string | undefined {
   try {
     return installedVersion(name, fileURLToPath(import.meta.url));
   } catch {

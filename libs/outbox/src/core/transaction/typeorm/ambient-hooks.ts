@@ -18,6 +18,7 @@ import { PlainTransaction } from './plain-transaction.js';
 import { queryCacheHook } from './query-cache-hooks.js';
 import { withOwnData } from './runner-data.js';
 import { scopeOn } from './runner-hooks.js';
+import { requireWorkingAccessor } from './typeorm-checks.js';
 
 /** The runner that a manager was made with. A property, so that proxies and derived objects have it too. */
 const OWN_RUNNER = Symbol.for('nestjs-transactional-outbox/own-runner');
@@ -38,6 +39,7 @@ const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release']
  * `dataSource.createEntityManager()` before the module is initialized.
  *
  * @returns a function to run before each call. It adapts to what other code has patched or restored in the meantime.
+ * @throws ConfigurationError if the installed TypeORM would ignore the hooks.
  */
 export function enlistDataSource(dataSource: DataSource): () => void {
   const prototype = entityManagerPrototype(dataSource.manager);
@@ -62,6 +64,7 @@ export function enlistDataSource(dataSource: DataSource): () => void {
     connectTypeormTransactional(dataSource);
   }
   prepare();
+  requireWorkingAccessor(dataSource, prototype, OWN_RUNNER);
   for (const { install } of hooks) install();
   // Keeps a copy of version 0.3.0 or 0.4.0 from adding its own hooks.
   for (const target of [prototype, dataSource, ...builders]) needsHooks(target);
