@@ -169,7 +169,7 @@ export class TransactionEndedError extends OutboxError {
 }
 
 /**
- * An error inside the transaction was swallowed, so the transaction cannot commit. Nothing was stored.
+ * An error inside the transaction was swallowed, or other code kept the transaction from committing. Nothing was stored.
  *
  * What to do: find the `catch` that swallowed the error, which is in `cause` if known. Rethrow it, or wrap the
  * statement in a savepoint.

@@ -24,8 +24,8 @@ export interface AmbientContext {
   readonly left?: readonly Entry[];
   /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
   readonly atomic?: { writes: number };
-  /** The enclosing operation, which a scope waits for. */
-  readonly operation?: { readonly isRunning: boolean };
+  /** The enclosing operation, which a scope waits for. `statementOn` is set if it is a single statement. */
+  readonly operation?: { readonly isRunning: boolean; readonly statementOn?: QueryRunner | undefined };
   /** The values of each TransactionLocal. */
   readonly locals?: ReadonlyMap<object, unknown>;
   /** The StatementOrder whose command, such as COMMIT, is running. TypeORM's subscribers for it inherit this. */

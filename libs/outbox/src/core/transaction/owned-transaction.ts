@@ -15,9 +15,10 @@ import { sharedRunnerError } from './connection/test-wrappers.js';
 import { ambientScope, runInScope, type Scope } from './scope/scope.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
 import type { TrackedTransaction } from './tracked-transaction.js';
-import { unfinishedWorkError } from './transaction-errors.js';
+import { notCommittedError, unfinishedWorkError } from './transaction-errors.js';
 import { enclosingPlainTransaction } from './typeorm/plain-transaction.js';
 import { trackTransaction } from './typeorm/runner-hooks.js';
+import { requireKnownRunner } from './typeorm/typeorm-checks.js';
 
 /** A PostgreSQL transaction isolation level. */
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
@@ -63,7 +64,10 @@ async function open(
   { firstStatement: first, reserveUse }: OwnTransactionOptions,
 ): Promise<Scope> {
   const runner = await checkOut(dataSource, {
-    begin: (fresh) => begin(fresh, isolation, first),
+    begin: (fresh) => {
+      requireKnownRunner(dataSource, fresh);
+      return begin(fresh, isolation, first);
+    },
     isSecondConnection: () => holdsConnection(dataSource),
     reserveUse,
   });
@@ -78,7 +82,7 @@ async function runAndEnd<T>(root: Scope, work: (manager: EntityManager) => Promi
   const watchdog = startWatchdog(runner, NO_LIMIT);
   try {
     const result = await runInScope(root, () => work(runner.manager));
-    await root.close('closing', () => commit(runner));
+    await root.close('closing', () => commit(transaction));
     return result;
   } catch (error) {
     transaction.abandon(error);
@@ -92,9 +96,19 @@ async function runAndEnd<T>(root: Scope, work: (manager: EntityManager) => Promi
   }
 }
 
-function commit(runner: QueryRunner): Promise<void> {
-  if (depthOf(runner) > 1) return Promise.reject(unfinishedWorkError());
-  return runner.commitTransaction().catch((error: unknown) => Promise.reject(libraryErrorBehind(error)));
+async function commit(transaction: TrackedTransaction): Promise<void> {
+  const { runner } = transaction;
+  if (depthOf(runner) > 1) throw unfinishedWorkError();
+  const commitTransaction = (): Promise<void> => runner.commitTransaction();
+  const isUndecided = (): boolean => !transaction.isOver;
+  try {
+    // The application may have sent COMMIT itself.
+    await (transaction.isOver ? commitTransaction() : transaction.proveCommit(commitTransaction, isUndecided));
+  } catch (error) {
+    throw libraryErrorBehind(error);
+  }
+  // A wrapper of the method has swallowed its error.
+  if (transaction.outcome !== 'committed') throw notCommittedError(transaction.stack.root.undone?.cause);
 }
 
 async function begin(

@@ -1,12 +1,14 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { resolvesWithin } from '../support/timing.js';
+import { resolvesWithin, whenSettled } from '../support/timing.js';
 import type { Opener } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
+import { type CommitProof, commitProofFor, rollbackErrorOf } from './connection/commit-proof.js';
+import { observerOf } from './connection/connection-state.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './connection/database-timeout.js';
 import { clientOf } from './connection/pg-client.js';
-import { sendCommit } from './connection/send-with-commit.js';
+import type { ObservedTransaction } from './connection/transaction-observer.js';
 import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';
 import { StatementOrder } from './scope/statement-order.js';
 import { lostWorkError, rolledBackError, stalledEmitError, unfinishedWorkError } from './transaction-errors.js';
@@ -34,6 +36,8 @@ export class TrackedTransaction implements Opener {
   acceptsAnyIsolation = false;
   /** Distinguishes a failed commit from a deliberate rollback. */
   hasTriedCommit = false;
+  /** True while the statement COMMIT passes through the wrappers below the library's. */
+  isSendingCommit = false;
   /** Resolves when the emits that have started so far have ended. */
   emitsEnded: Promise<void> | undefined;
   /** The savepoints whose code has taken or released a session advisory lock, and whether such a statement was refused. */
@@ -43,6 +47,8 @@ export class TrackedTransaction implements Opener {
   /** True once a statement has visibly changed a local setting. */
   hasChangedSettings = false;
   afterRelease: Opener['afterRelease'] = [];
+  private readonly observed: ObservedTransaction | undefined;
+  private proof: CommitProof | undefined;
   private writes = 0;
   private hasWarned = false;
   private resolveEnded: () => void = () => undefined;
@@ -59,6 +65,12 @@ export class TrackedTransaction implements Opener {
     readonly isOwned: boolean,
   ) {
     this.savepoints = new SavepointCommands(runner, this.stack, this.order);
+    this.observed = observerOf(runner)?.current;
+  }
+
+  /** Also true after a ROLLBACK that did not pass the runner's hooks, when each further write would commit on its own. */
+  get isRolledBackOnServer(): boolean {
+    return this.observed?.outcome === 'rolled-back';
   }
 
   get isOver(): boolean {
@@ -137,9 +149,42 @@ export class TrackedTransaction implements Opener {
     }
   }
 
+  /** Sends a statement that was recognized as COMMIT. */
   commit<T>(send: () => Promise<T>): Promise<T> {
     this.hasTriedCommit = true;
-    return this.sendEnd(() => this.commitNow(send));
+    return this.sendEnd(() => {
+      this.isSendingCommit = true;
+      return whenSettled(this.proveCommit(send), () => {
+        this.isSendingCommit = false;
+      });
+    });
+  }
+
+  /**
+   * Runs code that should commit the transaction, and records the outcome that the server reports. The statement, the
+   * runner's method and the library's own commit all come through here, so a wrapper between them can hide nothing. The
+   * innermost one records the outcome before TypeORM's subscribers hear of it.
+   *
+   * @param hasEnded false if the code has resolved without claiming that the transaction has ended.
+   * @throws TransactionNotCommittedError
+   */
+  async proveCommit<T>(commit: () => Promise<T>, hasEnded = (): boolean => true): Promise<T> {
+    this.hasTriedCommit = true;
+    this.requireCommittable();
+    this.proof ??= commitProofFor(this.runner, this);
+    const { proof } = this;
+    if (proof?.prepare) await proof.prepare();
+    let result: T;
+    try {
+      result = await commit();
+    } catch (error) {
+      if (!this.isOver && (await proof?.hasCommitted())) this.end('committed');
+      throw error;
+    }
+    if (this.outcome === 'committed' || !hasEnded()) return result;
+    await proof?.confirm();
+    this.end('committed');
+    return result;
   }
 
   /** Calls that are still running are not waited for: from now on their writes are rejected. */
@@ -167,13 +212,11 @@ export class TrackedTransaction implements Opener {
     );
   }
 
-  private async commitNow<T>(send: () => Promise<T>): Promise<T> {
+  private requireCommittable(): void {
     if (this.isOver) throw rolledBackError();
     const lost = this.stack.lostWork;
     if (lost !== undefined) throw lostWorkError(lost.cause);
-    const result = await sendCommit(this.runner, send);
-    this.end('committed');
-    return result;
+    if (this.observed?.outcome === 'rolled-back') throw rollbackErrorOf(this.observed);
   }
 
   private sendEnd<T>(send: () => Promise<T>): Promise<T> {

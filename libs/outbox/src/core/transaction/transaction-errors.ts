@@ -52,6 +52,13 @@ export function swallowedError(cause?: unknown): TransactionNotCommittedError {
   );
 }
 
+export function notCommittedError(cause: unknown): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'PostgreSQL did not commit the transaction. Other code, such as a wrapper of query(), has rolled it back, left out its COMMIT or hidden the error of its COMMIT. Let that error propagate, and repeat the whole transaction instead of one statement.',
+    cause,
+  );
+}
+
 export function abortedError(cause: unknown): TransactionNotCommittedError {
   return asRefusal(
     new TransactionNotCommittedError(

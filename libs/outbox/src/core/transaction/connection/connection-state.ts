@@ -2,6 +2,7 @@ import type { QueryRunner } from 'typeorm';
 import { ConnectionError } from '../../support/errors.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
+import { TransactionObserver } from './transaction-observer.js';
 
 const READ_ONLY_TRANSACTION = '25006';
 /** Raised by the WAL functions on a standby. */
@@ -17,8 +18,7 @@ export class ConnectionState {
   isLost = false;
   isReadOnly = false;
   hasTimedOut = false;
-  /** Transaction status, for versions of node-postgres that do not expose it. */
-  private status: string | undefined;
+  readonly observer: TransactionObserver;
 
   static of(client: PgClient): ConnectionState {
     return states.get(client) ?? new ConnectionState(client);
@@ -29,9 +29,7 @@ export class ConnectionState {
     client.on('error', () => {
       this.isLost = true;
     });
-    client.connection?.prependListener('readyForQuery', ({ status }: { status?: string }) => {
-      this.status = status;
-    });
+    this.observer = new TransactionObserver(client);
     client.connection?.prependListener('errorMessage', ({ code }: { code?: string }) => {
       if (code === READ_ONLY_TRANSACTION || code === NOT_IN_PREREQUISITE_STATE) this.isReadOnly = true;
       if (TRANSACTION_TOO_LONG.test(code ?? '')) this.hasTimedOut = true;
@@ -40,7 +38,9 @@ export class ConnectionState {
 
   /** The transaction status of the protocol; undefined if it is unknown or a statement is in progress. */
   get knownStatus(): string | undefined {
-    return this.client.readyForQuery === true ? (this.client.getTransactionStatus?.() ?? this.status) : undefined;
+    return this.client.readyForQuery === true
+      ? (this.client.getTransactionStatus?.() ?? this.observer.status)
+      : undefined;
   }
 
   /** True outside a transaction. Queries the server only if the status is unknown or a statement is in progress. */
@@ -49,6 +49,12 @@ export class ConnectionState {
     const { rows } = (await this.client.query('select 1 where now() = statement_timestamp()')) as PgResult;
     return rows.length === 1;
   }
+}
+
+/** Undefined for SQLite, and before the runner has connected. */
+export function observerOf(runner: QueryRunner): TransactionObserver | undefined {
+  const client = clientOf(runner);
+  return client && ConnectionState.of(client).observer;
 }
 
 /** Makes `release()` close a connection that proved read-only, so that the pool reconnects after a failover. */

@@ -45,6 +45,7 @@ export interface PgQueryConfig {
 type QueryCallback = (error: Error | null | undefined, result: PgResult) => void;
 
 export interface PgQuery {
+  readonly text?: string;
   /** Read by `submit()`. */
   name?: string | undefined;
   submit(connection: EventEmitter): Error | null | undefined;
@@ -82,17 +83,6 @@ export function withMethods(query: PgQuery, replacements: object): PgQuery {
     Reflect.set(query, name, Reflect.get(query, name));
   }
   return Object.assign(query, { emit, listeners }, replacements);
-}
-
-/** Replaces `query` of one client. @returns a function that restores it. */
-export function replaceQuery(client: PgClient, replacement: PgClient['query']): () => void {
-  const original = Object.getOwnPropertyDescriptor(client, 'query');
-  client.query = replacement;
-  return () => {
-    // `query` is a method of the prototype, unless instrumentation has put its own on this client.
-    if (original === undefined) delete (client as Partial<PgClient>).query;
-    else Object.defineProperty(client, 'query', original);
-  };
 }
 
 /** Closes the connection instead of returning it to the pool: its transaction is in an unknown state. */
@@ -143,6 +133,10 @@ export function clientBeside(pool: PgPool, pooled: PgClient, timeoutMs: number, 
   const client = new Client({ ...copyPoolOptions(pool.options), ...timeouts, ...options });
   client.on('error', () => undefined); // the pending call fails too
   return client;
+}
+
+export function bytesSentOn(client: PgClient): number | undefined {
+  return client.connection?.stream?.bytesWritten;
 }
 
 /** Also true for a TypeORM error, which copies the fields of the driver's error. */

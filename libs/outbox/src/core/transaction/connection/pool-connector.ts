@@ -1,7 +1,7 @@
 import { type EventEmitter, once } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 import { ConnectionError } from '../../support/errors.js';
-import type { PgClient, PgPool } from './pg-client.js';
+import { bytesSentOn, type PgClient, type PgPool } from './pg-client.js';
 
 /** Releasing it with an error closes it. */
 export type Connection = [client: PgClient, release: (error?: unknown) => void];
@@ -74,8 +74,4 @@ function requestFrom(pool: PgPool): Promise<Connection> {
       else resolve([client, release]);
     });
   });
-}
-
-function bytesSentOn(client: PgClient): number | undefined {
-  return client.connection?.stream?.bytesWritten;
 }

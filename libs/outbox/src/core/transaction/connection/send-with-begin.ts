@@ -1,7 +1,10 @@
+import type { Socket } from 'node:net';
 import type { DataSource, QueryRunner } from 'typeorm';
+import { UnexpectedStateError } from '../../support/errors.js';
 import { startWatchdog } from './connection-watchdog.js';
 import { withDefaultParsers } from './default-types.js';
 import {
+  bytesSentOn,
   clientOf,
   type PgClient,
   type PgQuery,
@@ -9,7 +12,6 @@ import {
   type PgQueryConfig,
   type PgResult,
   queryClassOf,
-  replaceQuery,
   withMethods,
 } from './pg-client.js';
 import { PreparedSession } from './transaction-client.js';
@@ -19,6 +21,8 @@ const BEGIN = 'START TRANSACTION';
 
 /** The `query` methods that `hasOriginalQuery` has recognized. */
 const originalQueries = new WeakSet<PgClient['query']>();
+/** The DataSources on which a statement has overtaken a BEGIN that was held back. */
+const overtaken = new WeakSet<DataSource>();
 
 interface Session {
   readonly runner: QueryRunner;
@@ -27,7 +31,8 @@ interface Session {
 }
 
 /** Messages of the extended query protocol, as a node-postgres connection sends them. */
-type Protocol = Record<'parse' | 'bind' | 'execute' | 'flush', (message?: object) => void>;
+const MESSAGES = ['parse', 'bind', 'execute', 'flush'] as const;
+type Protocol = Record<(typeof MESSAGES)[number], (message?: object) => void> & { readonly stream: Partial<Socket> };
 
 /** A statement that may be sent in the same round trip as BEGIN. */
 export interface FirstStatement {
@@ -44,7 +49,8 @@ export interface FirstStatement {
  * BEGIN, so the caller waits for `first` like for any other statement.
  *
  * BEGIN is held back at the client until `start` has ended. If another statement comes before that, such as an isolation
- * level or a tenant that a wrapper sets, BEGIN goes ahead of it alone. So `first` never overtakes a statement.
+ * level or a tenant that a wrapper sets, BEGIN goes ahead of it alone. So `first` never overtakes a statement. If a
+ * statement has reached the server in another way meanwhile, the transaction starts again without this shortcut.
  */
 export async function sendBegin(runner: QueryRunner, start: () => Promise<void>, first: FirstStatement): Promise<void> {
   const dataSource: DataSource = runner.manager.dataSource ?? runner.manager.connection;
@@ -53,27 +59,60 @@ export async function sendBegin(runner: QueryRunner, start: () => Promise<void>,
   const { client } = session;
   const query = client.query.bind(client);
   let state: 'held' | 'passed' | undefined;
+  let isOvertaken = false;
   let begun: Promise<unknown> | undefined;
+  let bytesWhenHeld: number | undefined;
   const restore = replaceQuery(client, (...args) => {
-    if (state === 'held') {
+    if (stopHolding()) {
       begun = Promise.resolve(query(BEGIN));
       begun.catch(() => undefined); // awaited below, unless `start` fails too
     }
-    state = state === undefined && args[0] === BEGIN ? 'held' : 'passed';
-    return state === 'held' ? Promise.resolve({ command: 'START', rowCount: null, rows: [] }) : query(...args);
+    const isPlainBegin = args[0] === BEGIN && args.every((argument) => typeof argument !== 'function');
+    state = state === undefined && isPlainBegin ? 'held' : 'passed';
+    if (state === 'passed') return query(...args);
+    bytesWhenHeld = bytesSentOn(client);
+    return Promise.resolve({ command: 'START', rowCount: null, rows: [] });
   });
+  /** @returns true if BEGIN has yet to be sent. */
+  function stopHolding(): boolean {
+    if (state !== 'held') return false;
+    state = 'passed';
+    isOvertaken = bytesSentOn(client) !== bytesWhenHeld;
+    return true;
+  }
+  let isUnsent: boolean;
   try {
     await start();
   } finally {
     restore();
+    isUnsent = stopHolding();
+    state = 'passed'; // a wrapper may have kept the replacement
   }
   try {
-    await (state === 'held' ? beginAndRun(session, first) : begun);
+    if (!isUnsent) await begun;
+    else if (isOvertaken || !hasOriginalQuery(client)) await query(BEGIN);
+    else await beginAndRun(session, first);
   } catch (error) {
     // TypeORM has not seen this failure. node-postgres rejects only with errors.
     dataSource.logger.logQueryError(error as Error, BEGIN, undefined, runner);
     throw error;
   }
+  if (!isOvertaken) return;
+  overtaken.add(dataSource);
+  await runner.rollbackTransaction();
+  await start();
+}
+
+/** Replaces `query` of one client. @returns a function that restores it, unless other code has wrapped it meanwhile. */
+function replaceQuery(client: PgClient, replacement: PgClient['query']): () => void {
+  const original = Object.getOwnPropertyDescriptor(client, 'query');
+  client.query = replacement;
+  return () => {
+    if (client.query !== replacement) return;
+    // `query` is a method of the prototype, unless instrumentation has put its own on this client.
+    if (original === undefined) delete (client as Partial<PgClient>).query;
+    else Object.defineProperty(client, 'query', original);
+  };
 }
 
 /** Undefined if BEGIN must be sent alone. */
@@ -83,6 +122,7 @@ function sessionFor(dataSource: DataSource, runner: QueryRunner, { name }: First
   if (client?.connection === undefined || Query === undefined || name === undefined) return undefined;
   const session = { runner, client, Query };
   const isPossible =
+    !overtaken.has(dataSource) &&
     canShareRoundTrip(session) &&
     PreparedSession.of(client, client.connection).keepsStatements &&
     // Otherwise node-postgres would regard the statement as prepared as soon as BEGIN is parsed.
@@ -96,7 +136,9 @@ function sessionFor(dataSource: DataSource, runner: QueryRunner, { name }: First
 /** Whether BEGIN and a statement can be sent as one query now. */
 function canShareRoundTrip({ client, Query }: Session): boolean {
   return (
-    'prepare' in Query.prototype &&
+    'handleCommandComplete' in Query.prototype &&
+    MESSAGES.every((message) => message in Object(client.connection)) &&
+    bytesSentOn(client) !== undefined &&
     !client.pipeline &&
     client.readyForQuery === true &&
     client.getTransactionStatus?.() === 'I' &&
@@ -125,19 +167,25 @@ function beginAndRun({ runner, client, Query }: Session, first: FirstStatement):
       const query = new Query(withDefaultParsers(statement), undefined, (error, response) => {
         watchdog?.stop();
         if (error) reject(error);
-        else resolve(response);
+        else if (first.result === result) resolve(response);
+        else reject(new UnexpectedStateError('pg did not report BEGIN. Install the last version of pg that worked.'));
       });
-      client.query(withMethods(query, { prepare, handleCommandComplete }));
+      client.query(withMethods(query, { submit, handleCommandComplete }));
     });
     result.catch(onBeginFailed);
 
     /** There is one Sync, so PostgreSQL skips the statement if BEGIN fails. It can never commit on its own. */
-    function prepare(this: PgQuery, connection: Protocol): void {
-      connection.parse({ text: BEGIN });
-      connection.bind();
-      connection.execute();
-      connection.flush();
-      Query.prototype.prepare.call(this, connection);
+    function submit(this: PgQuery, connection: Protocol): unknown {
+      connection.stream.cork?.();
+      try {
+        connection.parse({ text: BEGIN });
+        connection.bind();
+        connection.execute();
+        connection.flush();
+        return Query.prototype.submit.call(this, connection);
+      } finally {
+        connection.stream.uncork?.();
+      }
     }
 
     function handleCommandComplete(this: PgQuery, message: { readonly text: string }, connection: unknown): void {

@@ -6,6 +6,8 @@ import type { Scope } from '../scope/scope.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { endedError, rolledBackError } from '../transaction-errors.js';
 import { joinRunner, scopeOn } from '../typeorm/runner-hooks.js';
+import { unsupportedTypeormError } from '../typeorm/typeorm-checks.js';
+import { ConnectionState } from './connection-state.js';
 import { withWatchdog } from './connection-watchdog.js';
 import { DEFAULT_TYPES, withDefaultParsers } from './default-types.js';
 import {
@@ -21,13 +23,6 @@ import {
   withMethods,
 } from './pg-client.js';
 import { hasPgTransactionalTests, pgTransactionalTestsError } from './test-wrappers.js';
-
-/** Counts the transactions that a client has begun or ended; two equal numbers mean the same transaction. */
-interface Epoch {
-  value: number;
-}
-
-const epochs = new WeakMap<PgClient, Epoch>();
 
 /** Sends the library's own statements in one specific transaction, and never in a later one on the same connection. */
 export interface TransactionClient {
@@ -64,6 +59,9 @@ export function transactionClientFor(scope: Scope, lockLimitMs?: number): Transa
   const { transaction, currentSavepoint: savepoint } = scope;
   const { runner } = transaction;
   const client = runner.isReleased ? undefined : clientOf(runner);
+  if (client === undefined && hasConnected(transaction)) {
+    throw unsupportedTypeormError('its query runner has no "databaseConnection"');
+  }
   if (client === undefined || !runner.isTransactionActive) {
     throw new NoActiveTransactionError(
       'no transaction is active on this query runner. Call startTransaction() and await it first.',
@@ -73,10 +71,15 @@ export function transactionClientFor(scope: Scope, lockLimitMs?: number): Transa
   return {
     query(build) {
       if (savepoint.undone !== undefined) return Promise.reject(rolledBackError());
+      if (transaction.isRolledBackOnServer) return Promise.reject(endedError());
       countAtomicWrite();
       return transaction.sendWrite(savepoint, () => withWatchdog(runner, () => bound.query(build), lockLimitMs));
     },
   };
+}
+
+function hasConnected({ dataSource, runner }: TrackedTransaction): boolean {
+  return Reflect.get(dataSource.driver, 'connectedQueryRunners')?.includes(runner) === true;
 }
 
 /**
@@ -87,18 +90,19 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
   const { dataSource } = transaction;
   const Query = queryClassOf(dataSource);
   if (Query === undefined || client.pipeline || !client.connection || !client.getTransactionStatus) return undefined;
-  const epoch = epochOf(client, client.connection);
+  const { observer } = ConnectionState.of(client);
   const session = PreparedSession.of(client, client.connection);
-  const boundEpoch = epoch.value;
+  const boundEpoch = observer.epoch;
 
-  function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
+  function submitChecked(query: PgQuery, text: string, connection: EventEmitter): Error | null | undefined {
     const status = client.getTransactionStatus?.();
-    if (epoch.value !== boundEpoch || status === 'I' || status === null) {
+    if (observer.epoch !== boundEpoch || status === 'I' || status === null) {
       return hasPgTransactionalTests(dataSource) ? pgTransactionalTestsError() : endedError();
     }
     if (status === 'E') return failedError();
-    if (!session.keepsStatements) this.name = undefined;
-    return Query?.prototype.submit.call(this, connection);
+    // A name belongs to one text, and a wrapper may add another comment each time.
+    if (!session.keepsStatements || query.text !== text) query.name = undefined;
+    return Query?.prototype.submit.call(query, connection);
   }
 
   return {
@@ -110,8 +114,13 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
           if (statement.name !== undefined) session.learn(result.rows[0]?.backend_pid);
           resolve(result);
         });
+        function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
+          return submitChecked(this, statement.text, connection);
+        }
         // A subclass per TransactionClient would give every query a new shape and deoptimize node-postgres.
-        client.query(withMethods(query, { submit }));
+        const returned = client.query(withMethods(query, { submit }));
+        // A wrapper may fail before it passes the query on, or send only its text and values. The callback is not called then.
+        Object(returned).then?.((result?: PgResult) => Array.isArray(result?.rows) && resolve(result), reject);
       }),
   };
 }
@@ -127,6 +136,7 @@ function bindByTransactionId(client: PgClient): TransactionClient {
     query: async (build) => {
       try {
         const id = (await owner).rows[0]?.id;
+        if (ConnectionState.of(client).knownStatus === 'I') throw endedError();
         return await sendTo(client, build(String(id)));
       } catch (error) {
         throw hasState(error, IN_FAILED_TRANSACTION) ? failedError() : error;
@@ -141,21 +151,6 @@ async function sendTo(client: PgClient, statement: PgQueryConfig): Promise<PgRes
     values: [...statement.values],
     types: DEFAULT_TYPES,
   })) as PgResult;
-}
-
-function epochOf(client: PgClient, connection: EventEmitter): Epoch {
-  const known = epochs.get(client);
-  if (known !== undefined) return known;
-  const epoch: Epoch = { value: 0 };
-  // Ignore the tag ROLLBACK, which ROLLBACK TO SAVEPOINT shares. The idle status below detects a full rollback.
-  connection.prependListener('commandComplete', (message: { text?: string }) => {
-    if (/^(COMMIT|BEGIN|START TRANSACTION)$/.test(message.text ?? '')) epoch.value += 1;
-  });
-  connection.prependListener('readyForQuery', (message: { status?: string }) => {
-    if (message.status === 'I') epoch.value += 1;
-  });
-  epochs.set(client, epoch);
-  return epoch;
 }
 
 function failedError(): TransactionNotCommittedError {

@@ -2,6 +2,7 @@ import type { DataSource, QueryRunner } from 'typeorm';
 import { outsideTransaction } from '../ambient-context.js';
 import { checkOut, hasSingleConnection } from '../connection/check-out.js';
 import { hasState } from '../connection/pg-client.js';
+import { textOf } from '../typeorm/transaction-commands.js';
 
 /** The arguments of `QueryRunner.query()`. */
 type QueryArguments = readonly [sql: string, ...rest: unknown[]];
@@ -26,7 +27,7 @@ export async function readOnItsOwn(
   args: QueryArguments,
   options: { readonly send: () => Promise<unknown>; readonly rejection: () => Error },
 ): Promise<unknown> {
-  const sql = args[0].replace(COMMENTS_AND_PARENTHESES, '');
+  const sql = textOf(args[0]).replace(COMMENTS_AND_PARENTHESES, '');
   if (hasSingleConnection(dataSource)) {
     if (/^select\b/i.test(sql)) return options.send();
     throw options.rejection();

@@ -116,8 +116,8 @@ export class Scope {
   }
 
   /** Runs an operation. The scope waits for it, and for what its subscribers do, so that the commit does not divide it. */
-  runOperation<T>(work: () => Promise<T>, savepoint: Savepoint): Promise<T> {
-    const operation = { isRunning: true };
+  runOperation<T>(work: () => Promise<T>, savepoint: Savepoint, statementOn?: QueryRunner): Promise<T> {
+    const operation = { isRunning: true, statementOn };
     return this.track(runWith({ operation }, work), savepoint, () => {
       operation.isRunning = false;
     });

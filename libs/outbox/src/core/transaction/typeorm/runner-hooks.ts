@@ -1,6 +1,8 @@
+import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
+import { describeError } from '../../support/log-text.js';
 import { wrapMethod } from '../../support/wrap-method.js';
-import { countAtomicWrite } from '../ambient-context.js';
+import { countAtomicWrite, currentContext } from '../ambient-context.js';
 import { hasSingleConnection } from '../connection/check-out.js';
 import { withWatchdog } from '../connection/connection-watchdog.js';
 import { depthOf, destroyConnection, hasState, IN_FAILED_TRANSACTION, setDepth } from '../connection/pg-client.js';
@@ -10,8 +12,15 @@ import { type SettingStatement, settingsIn } from '../scope/local-settings.js';
 import type { Savepoint } from '../scope/savepoint-stack.js';
 import { ambientScope, currentScopes, Scope } from '../scope/scope.js';
 import { TrackedTransaction } from '../tracked-transaction.js';
-import { abortedError, committedError, replacedSettingError, rolledBackError } from '../transaction-errors.js';
-import { commandsIn, isPlainRead, needsIsolation, type TransactionCommand } from './transaction-commands.js';
+import {
+  abortedError,
+  committedError,
+  endedError,
+  replacedSettingError,
+  rolledBackError,
+} from '../transaction-errors.js';
+import { commandsIn, isPlainRead, needsIsolation, type TransactionCommand, textOf } from './transaction-commands.js';
+import { requireKnownRunner } from './typeorm-checks.js';
 
 type Send = () => Promise<unknown>;
 
@@ -31,6 +40,7 @@ export function trackTransaction(
   runner: QueryRunner,
   { isOwned }: { readonly isOwned: boolean },
 ): Scope {
+  if (!isOwned) requireKnownRunner(dataSource, runner);
   if (rootOf(runner) === undefined) hookRunner(runner);
   const transaction = new TrackedTransaction(dataSource, runner, isOwned);
   const root = new Scope(transaction, transaction.stack.root);
@@ -89,20 +99,31 @@ async function release(runner: QueryRunner, releaseRunner: Send): Promise<unknow
 }
 
 function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], send: Send): Promise<unknown> {
-  const commands = commandsIn(args[0]);
+  const sql = textOf(args[0]);
+  const commands = commandsIn(sql);
   const scope = scopeOn(runner);
   if (scope === undefined) {
     const root = commands.some(({ kind }) => kind === 'commit') ? unfinishedRoot(runner) : undefined;
-    return root === undefined ? send() : sendCommitOf(root, send);
+    return root === undefined || root.transaction.isSendingCommit ? send() : sendCommitOf(root, send);
   }
-  if (commands.length > 0) return routeCommands(scope, commands, send);
+  if (commands.length > 0) return isInStatementOn(runner) ? send() : routeCommands(scope, commands, send);
   const { dataSource } = scope;
   return scope.admit('operation', {
     open: (open) =>
-      open.runOperation(() => sendStatement(open, scope.currentSavepoint, args, send), scope.currentSavepoint),
+      open.runOperation(
+        () => sendStatement(open, scope.currentSavepoint, [sql, args[1] ?? Object(args[0]).values], send),
+        scope.currentSavepoint,
+        runner,
+      ),
     committed: () => (hasSingleConnection(dataSource) ? send() : queryOnItsOwn(dataSource, args)),
     rolledBack: () => readOnItsOwn(dataSource, args, { send, rejection: rolledBackError }),
   });
+}
+
+/** A wrapper's commands are part of the statement that it wraps. Like other commands, they would wait for it forever. */
+function isInStatementOn(runner: QueryRunner): boolean {
+  const { operation } = currentContext();
+  return operation?.statementOn === runner && operation.isRunning;
 }
 
 /** Commands that the application sent as SQL, and the savepoints of TypeORM's nested transactions. */
@@ -136,8 +157,21 @@ async function start(runner: QueryRunner, startTransaction: Send): Promise<unkno
     previous.holdsRunner = false;
   }
   const scope = scopeOn(runner);
-  if (scope !== undefined) requireOpen(scope);
-  return startTransaction();
+  if (scope === undefined) return startTransaction();
+  requireOpen(scope);
+  return changeLevel(scope, 'savepoint', startTransaction);
+}
+
+/** Starts or ends a nested transaction of TypeORM. Its savepoint is followed even if its statement was not recognized. */
+async function changeLevel(scope: Scope, kind: 'savepoint' | 'release' | 'rollback-to', send: Send): Promise<unknown> {
+  const { runner, savepoints } = scope.transaction;
+  const [followed, depth] = [savepoints.followed, depthOf(runner)];
+  const result = await send();
+  const level = Math.min(depth, depthOf(runner));
+  // A transaction that a copy of version 0.6.0 or earlier has opened has no count.
+  const isMissed = followed !== undefined && followed === savepoints.followed && depth !== depthOf(runner);
+  if (isMissed && level > 0) savepoints.apply({ kind, name: `typeorm_${level}` }, scope.savepoint);
+  return result;
 }
 
 async function commit(runner: QueryRunner, commitTransaction: Send): Promise<unknown> {
@@ -147,17 +181,34 @@ async function commit(runner: QueryRunner, commitTransaction: Send): Promise<unk
   const open = requireOpen(scope);
   if (depthFor(scope) > 1) {
     await open.waitForWorkIn(savepoint);
-    return commitTransaction();
+    return changeLevel(scope, 'release', commitTransaction);
   }
+  const wasActive = runner.isTransactionActive;
+  // A transaction that a copy of version 0.6.0 or earlier has opened checks only the statement.
+  const proved: Send = () =>
+    transaction.proveCommit?.(commitTransaction, () => !runner.isTransactionActive) ?? commitTransaction();
   try {
-    return await scope.root.close('closing', () => transaction.order.asCommand(commitTransaction));
+    return await scope.root.close('closing', () => transaction.order.asCommand(wasActive ? proved : commitTransaction));
   } catch (error) {
-    // TypeORM still regards the transaction as active, so its owner rolls back as usual.
+    if (transaction.outcome === 'committed' && runner.isTransactionActive)
+      return await finishCommit(transaction, error);
+    // TypeORM must regard the transaction as active, so that its owner rolls back as usual.
+    if (wasActive && !transaction.isOver) Object.assign(runner, { isTransactionActive: true });
     transaction.abandon(error);
     throw error;
   } finally {
     transaction.holdsRunner = runner.isTransactionActive && transaction.outcome !== 'committed';
   }
+}
+
+/** The server has committed, but `query()` threw afterwards. A caller that got the error would repeat the transaction. */
+async function finishCommit({ runner, order }: TrackedTransaction, error: unknown): Promise<void> {
+  new Logger('Outbox').error(
+    `a transaction has committed, but code around its COMMIT then failed: ${describeError(error)}`,
+    Object(error).stack,
+  );
+  Object.assign(runner, { isTransactionActive: false, transactionDepth: 0 });
+  await order.asCommand(() => runner.broadcaster.broadcast('AfterTransactionCommit'));
 }
 
 async function rollBack(runner: QueryRunner, rollbackTransaction: Send): Promise<unknown> {
@@ -167,7 +218,7 @@ async function rollBack(runner: QueryRunner, rollbackTransaction: Send): Promise
   const depth = depthFor(scope);
   if (depth > 1 && !scope.transaction.isOver) {
     setDepth(runner, depth);
-    return rollbackTransaction();
+    return changeLevel(scope, 'rollback-to', rollbackTransaction);
   }
   return scope.transaction.rollBack(() => {
     if (runner.isTransactionActive) setDepth(runner, 1);
@@ -212,6 +263,7 @@ export async function sendStatement(
   const isWrite = !/^\s*select\b/i.test(sql);
   try {
     if (isPlainRead(sql)) return await transaction.order.sendStatement(send);
+    if (transaction.isRolledBackOnServer && transaction.runner.isTransactionActive) throw endedError();
     transaction.applicationWrites += 1;
     transaction.hasChangedSettings ||= names.length > 0;
     if (isWrite) countAtomicWrite();

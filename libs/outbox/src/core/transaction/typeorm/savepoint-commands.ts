@@ -1,4 +1,5 @@
 import type { QueryRunner } from 'typeorm';
+import { observerOf } from '../connection/connection-state.js';
 import { clientOf, hasState, IN_FAILED_TRANSACTION, libraryErrorBehind, setDepth } from '../connection/pg-client.js';
 import { LocalSettings } from '../scope/local-settings.js';
 import { Savepoint, type SavepointStack } from '../scope/savepoint-stack.js';
@@ -15,6 +16,8 @@ const NO_ACTIVE_TRANSACTION = '25P01';
 export class SavepointCommands {
   /** The number of calls that have joined the transaction. */
   count = 0;
+  /** The number of calls of `follow()`. */
+  followed = 0;
   readonly settings = new LocalSettings((sql, values) => this.sendNow(sql, values));
 
   constructor(
@@ -34,6 +37,7 @@ export class SavepointCommands {
       this.stack.push(savepoint);
       try {
         await this.send(`SAVEPOINT ${savepoint.name}`);
+        savepoint.serverWritesBefore = observerOf(this.runner)?.writes;
       } catch (error) {
         this.stack.release(savepoint);
         throw error;
@@ -64,6 +68,7 @@ export class SavepointCommands {
 
   /** Runs savepoint commands of the application or of TypeORM, on behalf of the scope with the savepoint `setBy`. */
   follow<T>(commands: readonly TransactionCommand[], setBy: Savepoint, send: () => Promise<T>): Promise<T> {
+    this.followed += 1;
     return this.order.step(async () => {
       if (setBy.undone !== undefined) throw rolledBackError();
       const [first] = commands;
@@ -80,7 +85,8 @@ export class SavepointCommands {
     });
   }
 
-  private apply(command: TransactionCommand, setBy: Savepoint): void {
+  /** Records a command in the stack. */
+  apply(command: TransactionCommand, setBy: Savepoint): void {
     const { stack } = this;
     if (command.kind === 'savepoint') stack.push(new Savepoint(command.name, stack.currentSavepointOf(setBy), setBy));
     if (command.kind === 'release') stack.release(stack.named(command.name));
@@ -99,13 +105,20 @@ export class SavepointCommands {
 
   /** A failed call that has only read needs no rollback, which would remove the writes of concurrent code. */
   private async releaseIfEmpty(savepoint: Savepoint): Promise<boolean> {
-    if (savepoint.hasWritten) return false;
+    if (savepoint.hasWritten || this.mayHaveUnseenWrites(savepoint)) return false;
     try {
       await this.releaseNow(savepoint);
       return true;
     } catch {
       return false; // a read has failed, and only the rollback makes the transaction usable again
     }
+  }
+
+  /** True if a write may have bypassed the runner's hooks, and no concurrent code accounts for it. */
+  private mayHaveUnseenWrites(savepoint: Savepoint): boolean {
+    const observer = observerOf(this.runner);
+    if (observer === undefined || this.stack.holdsOtherWork(savepoint)) return false;
+    return !observer.isReliable || observer.writes !== savepoint.serverWritesBefore;
   }
 
   private async rollBackTo(savepoint: Savepoint, cause: unknown): Promise<void> {

@@ -6,10 +6,50 @@ const STARTS_WITH_COMMAND = /^\s*(commit|end|rollback|abort|savepoint|release)\b
 const SAVEPOINT_COMMAND =
   /^\s*(savepoint|release|rollback(?:\s+(?:work|transaction))?\s+to)\s+(?:savepoint\s+)?(?:"((?:[^"]|"")+)"|([^\s;]+))/i;
 
-/** The transaction commands in a text that starts with one. Any other text has none. */
+const COMMENT_AT_START = /^\s*(--|\/\*)/;
+/** A quoted name, a string in any of its three forms, a line comment, or the start of a block comment. */
+const QUOTE_OR_COMMENT = /"[^"]*"|\be'(?:[^'\\]|\\.|'')*'|'[^']*'|(?<![\w$])(\$(?:[a-z_]\w*)?\$).*?\1|--[^\n]*|\/\*/gis;
+
+/** The SQL in the first argument of `query()`. TypeORM also passes `{ text, values }` on to node-postgres. */
+export function textOf(statement: unknown): string {
+  return typeof statement === 'string' ? statement : String(Object(statement).text);
+}
+
+/** The transaction commands in a text that starts with one, apart from comments. Any other text has none. */
 export function commandsIn(sql: string): TransactionCommand[] {
   if (sql === 'COMMIT') return [{ kind: 'commit' }];
-  return STARTS_WITH_COMMAND.test(sql) ? sql.split(';').flatMap(parseCommand) : [];
+  if (!STARTS_WITH_COMMAND.test(withoutLeadingComments(sql))) return [];
+  return withoutStringsAndComments(sql).split(';').flatMap(parseCommand);
+}
+
+function withoutLeadingComments(sql: string): string {
+  let rest = sql;
+  for (let match = COMMENT_AT_START.exec(rest); match !== null; match = COMMENT_AT_START.exec(rest)) {
+    rest = match[1] === '--' ? rest.replace(/^\s*--[^\n]*/, '') : rest.slice(endOfBlockComment(rest, match[0].length));
+  }
+  return rest;
+}
+
+function withoutStringsAndComments(sql: string): string {
+  const tokens = new RegExp(QUOTE_OR_COMMENT);
+  let kept = '';
+  let end = 0;
+  for (let match = tokens.exec(sql); match !== null; match = tokens.exec(sql)) {
+    kept += sql.slice(end, match.index) + (match[0].startsWith('"') ? match[0] : ' ');
+    if (match[0] === '/*') tokens.lastIndex = endOfBlockComment(sql, tokens.lastIndex);
+    end = tokens.lastIndex;
+  }
+  return kept + sql.slice(end);
+}
+
+/** Block comments nest in PostgreSQL. @param start the position behind the opening delimiter. */
+function endOfBlockComment(sql: string, start: number): number {
+  let depth = 1;
+  for (const match of sql.slice(start).matchAll(/\/\*|\*\//g)) {
+    depth += match[0] === '/*' ? 1 : -1;
+    if (depth === 0) return start + match.index + 2;
+  }
+  return sql.length;
 }
 
 function parseCommand(statement: string): TransactionCommand[] {
