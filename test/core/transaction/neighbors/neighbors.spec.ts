@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest';
+import { ALTERED_ROWS, UNPATCHABLE_MANAGERS, withoutRunnerMember } from './altered-packages.js';
+import { expectAtomicTransactions, expectListenerToWriteOnce, OPENERS } from './guarantees.js';
+import { type Neighbor, startShop } from './shop.js';
+import { WRAPPER_ROWS } from './wrappers.js';
+
+describe('rows commit with their events, and a retried listener writes once', () => {
+  it.each<[string, Neighbor]>([['no other code', {}], ...WRAPPER_ROWS, ...ALTERED_ROWS])(
+    'beside %s',
+    async (_, neighbor) => {
+      const shop = await startShop(neighbor);
+      await expectAtomicTransactions(shop);
+      await expectListenerToWriteOnce(shop);
+    },
+  );
+});
+
+describe('with a TypeORM that the library cannot patch', () => {
+  const refusal = {
+    name: 'ConfigurationError',
+    message: expect.stringMatching(/TypeORM \d+\.\d+\.\d+.*Install the last version of typeorm that worked/),
+  };
+
+  it.each(UNPATCHABLE_MANAGERS)("the application does not start if a manager's queryRunner %s", async (_, neighbor) => {
+    await expect(startShop(neighbor).then(() => 'started')).rejects.toMatchObject(refusal);
+  });
+
+  it.each(['databaseConnection', 'transactionDepth', 'releasePostgresConnection'])(
+    'a transaction names the package and stores nothing if its runner has no %s',
+    async (member) => {
+      const shop = await startShop(withoutRunnerMember(member));
+      for (const [name, open] of Object.entries(OPENERS)) {
+        await expect(open(shop, name, async () => undefined)).rejects.toMatchObject(refusal);
+      }
+      expect(await shop.stored()).toEqual({ rows: [], events: [] });
+    },
+  );
+});
