@@ -152,8 +152,7 @@ export const MISSED = `- **whole-job.** The Node process is the limit on two sha
   the accessor that each query runner's manager gets. The rest is not attributed.
 - **webhook-rate.** With batches, sending is the limit: the bare transport itself is only three to five times as fast as the module without them.
 - **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
-- **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row. Sending the
-  event with COMMIT saves a round trip, which matters only over a network.
+- **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row.
 - **long-outage.** The views of the failures and of a rare cause match a pattern in every error. The delivered events lie behind the whole backlog.
 - **ordering, with a retrying aggregate.** Each waiting delivery is updated once to remove it from the index that claims read.
 - **ordering, with few aggregates and four workers.** Their batches run one at a time, whereas the unordered baseline uses both cores.

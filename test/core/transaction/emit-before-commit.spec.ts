@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { EventNotStoredError } from 'nestjs-transactional-outbox';
 import type pg from 'pg';
 import { QueryFailedError } from 'typeorm';
@@ -45,6 +46,16 @@ describe('@EmitsEvent in a transaction that it opened', () => {
     });
     await place();
     expect(stored).toEqual([{ type: 'order.noted' }]);
+  });
+
+  it("stores a row that the changelog's query does not report, unlike a row without an event", async () => {
+    const changelog = readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
+    const [query = ''] = /select o\.id from orders[^;]+/.exec(changelog) ?? [];
+    await app.database.query('alter table orders add created_at timestamptz default now()');
+    await place();
+    const { id } = await app.orders.save({ id: randomUUID(), amountCents: 1 });
+    await place();
+    expect(await app.database.query(query.replaceAll('order.placed', 'order.noted'))).toEqual([{ id }]);
   });
 
   it('commits nothing if the event is rejected', async () => {
