@@ -2,10 +2,10 @@ import type { DataSource } from 'typeorm';
 import { onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';
 import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
-import { ConnectionState } from './connection-state.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
 import { type ConnectCallback, type Connection, Connector, type Obtained } from './pool-connector.js';
+import { type ClientClass, withTestedLogin } from './reserve-login.js';
 
 const RESERVE_SIZE = 4;
 /** How many places the loans of a rank and those below it can take. */
@@ -27,15 +27,27 @@ export interface Borrower {
   isAwaited(): boolean;
 }
 
+type Rank = keyof typeof PLACES;
+
 interface Loan {
   readonly borrower: Borrower;
   /** `further` if its transaction has borrowed already. */
-  readonly rank: keyof typeof PLACES;
+  readonly rank: Rank;
+  /** Aborts when the request has been served or has failed. */
+  readonly signal: AbortSignal;
   /** Set once it is lent. */
   client?: PgClient;
 }
 
+interface Queued {
+  readonly loan: Loan;
+  /** Lower for an older request, among all ranks. */
+  readonly order: number;
+  start(): void;
+}
+
 interface OwnPool extends PgPool {
+  Client?: ClientClass;
   end(): Promise<void>;
 }
 
@@ -66,7 +78,9 @@ export function isForwarded(client: PgClient): boolean {
  * these states:
  *
  *   waiting     Only the pool is asked. Once a borrower has waited for a second, later ones skip this state until the
- *               pool's queue is empty, so that a blocked pool does not cost a second for each statement.
+ *               pool's queue is empty, so that a blocked pool does not cost a second for each statement. If the
+ *               application prepares each connection, they also ask the reserve first: the pool cannot cancel a request,
+ *               and the connection that it provided later would have to be closed.
  *   queued      It waits for one of the four places. One is kept for a transaction that has borrowed already, or borrowers
  *               that need a third connection would block each other. Another is kept for the library's statements.
  *   connecting  It has a place. The connection counts only when it has answered a statement, because PgBouncer accepts a
@@ -78,9 +92,16 @@ export class Reserve {
   lentCount = 0;
   private readonly own: OwnPool;
   private readonly connector: Connector;
-  private readonly queue = new Map<Loan, () => void>();
+  private readonly queues: Record<Rank, Map<Loan, Queued>> = {
+    first: new Map(),
+    further: new Map(),
+    library: new Map(),
+  };
+  private queuedCount = 0;
   private readonly places = new Set<Loan>();
   private isPoolBlocked = false;
+  /** The latest loan was prepared, and no request has had to turn to the pool since. */
+  private lendsPrepared = false;
 
   static of(dataSource: DataSource, pool: PgPool): Reserve {
     return reserves.get(pool) ?? new Reserve(dataSource, pool);
@@ -91,7 +112,7 @@ export class Reserve {
     private readonly pool: PgPool,
   ) {
     reserves.set(pool, this);
-    this.own = openBeside(dataSource, pool);
+    this.own = openBeside(dataSource, pool, () => [...this.places].some((loan) => this.isNeeded(loan)));
     this.connector = new Connector(pool, databaseTimeoutMs(dataSource));
     pool.on('acquire', (client: PgClient) => {
       if (!isForwarded(client) && pool.waitingCount === 0) this.isPoolBlocked = false;
@@ -137,8 +158,7 @@ export class Reserve {
     const settled = new AbortController();
     const rank = borrower.isLibrary ? 'library' : this.hasLentTo(borrower) ? 'further' : 'first';
     return new Promise<Connection>((resolve, reject) => {
-      const offer = (obtained: Obtained | undefined): void => {
-        if (obtained === undefined) return;
+      const offer = (obtained: Obtained): void => {
         if (settled.signal.aborted) obtained.discard();
         else resolve(obtained.connection);
         settled.abort();
@@ -151,11 +171,16 @@ export class Reserve {
       const askPool = (): void => {
         if (hasAskedPool || settled.signal.aborted) return;
         hasAskedPool = true;
-        this.connector.connect(this.pool).then(offer, fail);
+        this.lendsPrepared = false;
+        this.connector.connect(this.pool, settled.signal).then(offer, fail);
       };
-      if (borrower.prefersReserve) void waitFor(this.waitMs, settled.signal).then(askPool);
+      const asksReserveFirst = borrower.prefersReserve || (this.isPoolBlocked && this.lendsPrepared);
+      if (asksReserveFirst) void waitFor(this.waitMs, settled.signal).then(askPool);
       else askPool();
-      this.borrow({ borrower, rank }, askPool, settled.signal).then(offer, fail);
+      this.borrow({ borrower, rank, signal: settled.signal }, askPool).then(
+        (obtained) => (obtained === undefined ? askPool() : offer(obtained)),
+        fail,
+      );
     });
   }
 
@@ -171,9 +196,14 @@ export class Reserve {
     );
   }
 
+  private isNeeded({ signal, borrower }: Loan): boolean {
+    return !signal.aborted && !this.pool.ending && borrower.isAwaited();
+  }
+
   /** Undefined if the connection is no longer needed. */
-  private async borrow(loan: Loan, onRefused: () => void, signal: AbortSignal): Promise<Obtained | undefined> {
-    const isNeeded = (): boolean => !signal.aborted && !this.pool.ending && loan.borrower.isAwaited();
+  private async borrow(loan: Loan, onRefused: () => void): Promise<Obtained | undefined> {
+    const { signal } = loan;
+    const isNeeded = (): boolean => this.isNeeded(loan);
     if (!loan.borrower.prefersReserve && !this.isPoolBlocked) {
       await waitFor(this.waitMs, signal);
       this.isPoolBlocked ||= isNeeded();
@@ -192,14 +222,17 @@ export class Reserve {
     return undefined;
   }
 
-  /** Resolves when the connection has answered. Once `signal` has aborted, it is closed unless it answers soon. */
+  /**
+   * Resolves when the connection has answered, which one that was idle may no longer do. The deadline starts when `signal`
+   * aborts, and is long if a listener's statement would fail with it.
+   */
   private async connectAndTest(signal: AbortSignal): Promise<Obtained> {
     const obtained = await this.connector.connect(this.own);
     const [client, release] = obtained.connection;
     try {
       const answer = Promise.resolve(client.query('select 1'));
       await untilAborted(answer, signal, () => undefined);
-      await withDeadline('PostgreSQL', WAIT_MS, answer);
+      await withDeadline('PostgreSQL', obtained.isPrepared ? databaseTimeoutMs(this.dataSource) : WAIT_MS, answer);
       return obtained;
     } catch (error) {
       release(error);
@@ -210,29 +243,36 @@ export class Reserve {
   private lend(loan: Loan, obtained: Obtained): Obtained {
     [loan.client] = obtained.connection;
     this.lentCount += 1;
+    this.lendsPrepared = obtained.isPrepared;
     return obtained;
   }
 
   private takePlace(loan: Loan): Promise<void> {
-    return new Promise((resolve) => {
-      this.queue.set(loan, resolve);
+    return new Promise((start) => {
+      this.queues[loan.rank].set(loan, { loan, order: this.queuedCount++, start });
       this.admit();
     });
   }
 
   private end(loan: Loan): void {
-    this.queue.delete(loan);
+    this.queues[loan.rank].delete(loan);
     if (this.places.delete(loan)) this.admit();
   }
 
   private admit(): void {
-    for (const [loan, start] of this.queue) {
-      if (this.places.size === RESERVE_SIZE) return;
-      if (!this.hasPlaceFor(loan)) continue;
-      this.queue.delete(loan);
-      this.places.add(loan);
-      start();
+    for (let next = this.nextToAdmit(); next !== undefined; next = this.nextToAdmit()) {
+      this.queues[next.loan.rank].delete(next.loan);
+      this.places.add(next.loan);
+      next.start();
     }
+  }
+
+  /** The oldest request that may have a place. That depends only on its rank, so the first of each rank is examined. */
+  private nextToAdmit(): Queued | undefined {
+    return Object.values(this.queues)
+      .flatMap((queue) => queue.values().next().value ?? [])
+      .sort((one, other) => one.order - other.order)
+      .find(({ loan }) => this.hasPlaceFor(loan));
   }
 
   private hasPlaceFor({ rank }: Loan): boolean {
@@ -241,16 +281,13 @@ export class Reserve {
   }
 }
 
-function openBeside(dataSource: DataSource, pool: PgPool): OwnPool {
+function openBeside(dataSource: DataSource, pool: PgPool, isLoginNeeded: () => boolean): OwnPool {
   const Pool = pool.constructor as new (options: object) => OwnPool; // the class that TypeORM has loaded
   const connectionTimeoutMillis = pool.options.connectionTimeoutMillis || databaseTimeoutMs(dataSource);
   const limits = { max: RESERVE_SIZE, min: 0, idleTimeoutMillis: 10_000, allowExitOnIdle: true };
   const own = new Pool({ ...copyPoolOptions(pool.options), connectionTimeoutMillis, ...limits });
-  own.on('connect', (client: PgClient) => {
-    reserveClients.add(client);
-    // Adds an error listener, without which an error during the test would end the process.
-    ConnectionState.of(client);
-  });
+  own.Client &&= withTestedLogin(own.Client, isLoginNeeded);
+  own.on('connect', (client: PgClient) => reserveClients.add(client));
   for (const event of FORWARDED_EVENTS) own.on(event, (...args: unknown[]) => pool.emit(event, ...args));
   const forget = onDestroy(dataSource, () => {
     forget();

@@ -1,0 +1,149 @@
+import { OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
+import type pg from 'pg';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Reserve } from '../../../../libs/outbox/src/core/transaction/connection/reserve-pool.js';
+import { withRestrictedRole } from '../../../support/restricted-role.js';
+import { startPoolApp } from '../reserve/pool-app.js';
+import {
+  auditOneByOne,
+  createTenantDatabase,
+  POOL_NEIGHBORS,
+  poolClass,
+  startBeside,
+  tenant,
+  withFullPool,
+} from './pools.js';
+
+/** The pool, the reserve, and replacements for the first requests, which were waiting in both. */
+const FEW_LOGINS = 20;
+
+describe.each(POOL_NEIGHBORS)('with a full pool and %s', (name, neighbor) => {
+  it('300 loans, one after another, need few logins and fail none of its statements', async () => {
+    const app = await startBeside(neighbor);
+    await withFullPool(app, () => auditOneByOne(app, 100));
+    await app.settle();
+    expect([await app.countAudits(), app.seen.failures]).toEqual([300, []]);
+    expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
+  });
+
+  it('300 loans that are requested at once fail none of its statements', async () => {
+    const app = await startBeside(neighbor);
+    await withFullPool(app, () => Promise.all(Array.from({ length: 100 }, () => app.audit())));
+    await app.settle();
+    expect([await app.countAudits(), app.seen.failures]).toEqual([300, []]);
+    // The requests of such a class cannot be told apart in the pool's queue.
+    if (!name.includes('awaits first, with')) expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
+    expect(app.connections.most).toBeLessThanOrEqual(7);
+  });
+
+  it('row-level security applies to a borrowed connection as to any other', async () => {
+    const database = await createTenantDatabase();
+    onTestFinished(() => database.drop());
+    await withRestrictedRole(
+      database,
+      () => '',
+      async (url) => {
+        const app = await startBeside(neighbor, { database, url });
+        const read = async () => (await app.dataSource.query('select from notes')).length;
+        const counts = [...(await withFullPool(app, read)), await read()];
+        await app.settle();
+        const failures = [...app.seen.failures];
+        await app.close();
+        expect([counts, failures]).toEqual([Array(4).fill(neighbor.setsTenant ? 1 : 2), []]);
+      },
+    );
+  });
+});
+
+it("a connection that a pool class has prepared for a served request reaches none of the application's requests", async () => {
+  const onlyForTenants = poolClass({ setsTenant: true });
+  const app = await startBeside({
+    ...onlyForTenants,
+    install: (pool, set) => onlyForTenants.install(pool, async (client, name) => name && set(client, name)),
+  });
+  const reads: Promise<pg.QueryResult>[] = [];
+  await withFullPool(app, () => {
+    const writes = tenant.run('acme', () => Array.from({ length: 10 }, () => app.audit()));
+    reads.push(app.pool.query("select current_setting('app.tenant', true) as tenant"));
+    return Promise.all(writes);
+  });
+  await app.settle();
+  reads.push(...reads.map(() => app.pool.query("select current_setting('app.tenant', true) as tenant")));
+  expect((await Promise.all(reads)).flatMap(({ rows }) => rows)).toEqual(Array(6).fill({ tenant: null }));
+});
+
+it.each([false, true])(
+  'a served request gets no timeout of the pool (class with a statement: %s)',
+  async (setsTenant) => {
+    const app = await startBeside(poolClass({ awaitsFirst: true, setsTenant }));
+    app.pool.options.connectionTimeoutMillis = 5000;
+    let calls = 0;
+    await withFullPool(app, () => (++calls === 1 ? app.dataSource.query('select pg_sleep(4.5)') : app.audit()));
+    expect(await app.countAudits()).toBe(2);
+  },
+);
+
+it('a request gets the next connection of the pool while the reserve is in use', async () => {
+  const app = await startBeside(poolClass({ setsTenant: true }));
+  const held = [await app.pool.connect(), await app.pool.connect()];
+  await app.call(async () => {
+    const runners = Array.from({ length: 3 }, () => app.dataSource.createQueryRunner());
+    for (const runner of runners) await runner.connect();
+    const write = outsideTransaction(app.audit);
+    for (const client of held) client.release();
+    await write;
+    for (const runner of runners) await runner.release();
+  });
+  expect(await app.countAudits()).toBe(1);
+});
+
+it('a new connection of the reserve has the class of the others, and passes the steps of pg-pool in order', async () => {
+  const app = await startPoolApp({ poolSize: 2 });
+  const held = await app.pool.connect();
+  const steps: unknown[] = [];
+  await app.call(async () => {
+    const verify = (_: unknown, done: () => void) => steps.push('verify') && done();
+    Object.assign(app.pool.options, { onConnect: () => steps.push('onConnect'), verify });
+    app.pool.once('connect', (client) => steps.push('connect', client.constructor));
+    app.pool.once('acquire', () => steps.push('acquire'));
+    await outsideTransaction(app.audit);
+  });
+  held.release();
+  expect(steps).toEqual(['onConnect', 'connect', held.constructor, 'acquire', 'verify']);
+});
+
+it("the application's code is served beside a steady stream of the library's statements", async () => {
+  const app = await startPoolApp({ poolSize: 2 });
+  const held = await app.pool.connect();
+  let isWritten = false;
+  const keepChecking = async () => {
+    while (!isWritten) await app.module.get(OutboxHealthService).check();
+  };
+  await app.call(async () => {
+    const checks = Array.from({ length: 12 }, keepChecking);
+    await outsideTransaction(() => auditOneByOne(app, 5));
+    isWritten = true;
+    await Promise.all(checks);
+  });
+  held.release();
+  expect(await app.countAudits()).toBe(5);
+});
+
+it('the reserve serves its oldest request first, and examines a few requests for each loan', async () => {
+  const app = await startPoolApp({ poolSize: 2 });
+  const held = await app.pool.connect();
+  const examined = vi.spyOn(Reserve.prototype as unknown as { hasPlaceFor(): boolean }, 'hasPlaceFor');
+  onTestFinished(() => examined.mockRestore());
+  const served: number[] = [];
+  const indexes = Array.from({ length: 300 }, (_, index) => index);
+  await app.call(() =>
+    // This runner keeps one of the two places, so the others are served one by one.
+    Promise.all([
+      app.onRunner((manager) => app.audit(manager).then(() => expect.poll(() => served.length).toBe(300))),
+      ...indexes.map((index) => app.onRunner((manager) => app.audit(manager).then(() => served.push(index)))),
+    ]),
+  );
+  held.release();
+  expect(served).toEqual(indexes);
+  expect(examined.mock.calls.length).toBeLessThan(10 * 300);
+});
