@@ -5,6 +5,7 @@ import type { ReceivedEvent } from '../event/envelope.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
 import { describeErrorInDetail, logLine } from '../support/log-text.js';
 import { monotonicMs } from '../support/timing.js';
+import { withoutUrlPaths } from '../support/url-paths.js';
 
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
 const MINUTE_MS = 60_000;
@@ -79,5 +80,7 @@ function isSimilar(one: Line, other: Line): boolean {
 
 function stackOf(error: unknown): string | undefined {
   if (!types.isNativeError(error)) return undefined;
-  return types.isNativeError(error.cause) ? `${error.stack}\nCaused by: ${error.cause.stack}` : error.stack;
+  return types.isNativeError(error.cause)
+    ? `${error.stack}\nCaused by: ${withoutUrlPaths(String(error.cause.stack))}`
+    : error.stack;
 }

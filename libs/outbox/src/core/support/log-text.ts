@@ -1,4 +1,6 @@
+import { types } from 'node:util';
 import { OutboxError } from './errors.js';
+import { withoutPaths, withoutUrlPaths } from './url-paths.js';
 
 /** A fixed phrase with fields, `phrase key=value …`, so that logs can be searched by phrase. Never a payload or secret. */
 export function logLine(phrase: string, fields: Readonly<Record<string, string | number | undefined>>): string {
@@ -16,8 +18,10 @@ export function shellWord(text: string): string {
 
 export const MAX_ERROR_CHARACTERS = 1000;
 const MAX_CAUSES = 3;
+const MAX_AGGREGATED = 3;
 /** No other members of a thrown value are read, because they may hold credentials, as a request's headers do. */
 const TEXT_KEYS = ['message', 'error', 'reason'];
+const CAUSED_BY = ': caused by ';
 const MAX_DETAILS = 20;
 const MAX_DETAIL_DEPTH = 3;
 
@@ -26,19 +30,47 @@ const MAX_DETAIL_DEPTH = 3;
  * (PostgreSQL refuses it with 22021), no lone surrogates, at most three causes deep. Never throws itself.
  */
 export function describeError(thrown: unknown): string {
-  return storableText(causesOf(thrown).map(describeOne).join(': caused by '));
+  const [own = '', ...causes] = causesOf(thrown).map(describeOne);
+  return storableText([own, ...causes.map(withoutUrlPaths)].join(CAUSED_BY));
 }
 
 /**
- * Like `describeError`, followed by the statuses, codes and messages that the text lacks, such as those of an HttpException.
- * They can quote the payload, so the caller must mask the result.
+ * Like `describeError`, followed by the statuses, codes and messages that the text lacks, such as those of an HttpException
+ * or an AggregateError. They have no path or query, but can quote the payload, so the caller must mask the result.
  */
 export function describeErrorInDetail(thrown: unknown): string {
   const text = describeError(thrown);
+  const details = [...new Set(missingDetailsOf(thrown, new Set([thrown])))].slice(0, MAX_DETAILS).map(withoutPaths);
+  return details.length === 0 ? text : storableText(`${text} (${details.join('; ')})`);
+}
+
+function describeWithCauses(thrown: unknown): string {
+  return causesOf(thrown).map(describeOne).join(CAUSED_BY);
+}
+
+function missingDetailsOf(thrown: unknown, described: Set<unknown>): string[] {
+  const text = describeWithCauses(thrown);
   const isNew = (detail: string): boolean =>
     !text.includes(detail) && !text.includes(`[${detail.replace(/^(status|code) /, '')}]`);
-  const details = [...new Set(causesOf(thrown).flatMap(detailsOf))].filter(isNew).slice(0, MAX_DETAILS);
-  return details.length === 0 ? text : storableText(`${text} (${details.join('; ')})`);
+  return causesOf(thrown).flatMap((one) => [...detailsOf(one).filter(isNew), ...aggregatedIn(one, described)]);
+}
+
+/** The first errors of an AggregateError, each with its details. */
+function aggregatedIn(thrown: unknown, described: Set<unknown>): string[] {
+  try {
+    // The name also covers other realms, as under Jest, and the copy that axios makes.
+    const isAggregate = thrown instanceof AggregateError || readProperty(thrown, 'name') === 'AggregateError';
+    const errors = isAggregate ? readProperty(thrown, 'errors') : undefined;
+    if (!Array.isArray(errors) || described.size > MAX_DETAILS) return [];
+    const texts = errors
+      .slice(0, MAX_AGGREGATED)
+      .flatMap((one) =>
+        described.has(one) ? [] : [describeWithCauses(one), ...missingDetailsOf(one, described.add(one))],
+      );
+    return errors.length > MAX_AGGREGATED ? [...texts, `and ${errors.length - MAX_AGGREGATED} more`] : texts;
+  } catch {
+    return []; // a proxy that throws
+  }
 }
 
 function causesOf(thrown: unknown): unknown[] {
@@ -72,10 +104,16 @@ function detailsOf(thrown: unknown): string[] {
     const response = readProperty(thrown, 'response');
     const parts = [response, readProperty(thrown, 'body'), readProperty(response, 'body')];
     const holders = [thrown, ...parts.filter((part) => typeof part === 'object' && !Array.isArray(part))];
-    return holders.flatMap((holder) => textsIn(holder, 0));
+    return holders.flatMap((holder) => textsIn(holder, 0)).filter((text) => text !== requestLineOf(response));
   } catch {
     return []; // a proxy that throws
   }
+}
+
+/** superagent describes the request in an error on the response. It says nothing that the status does not. */
+function requestLineOf(response: unknown): string | undefined {
+  const error = readProperty(response, 'error');
+  return types.isNativeError(error) && 'method' in error ? readText(error, 'message') : undefined;
 }
 
 function textsIn(value: unknown, depth: number): string[] {

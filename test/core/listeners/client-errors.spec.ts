@@ -1,0 +1,134 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { BadRequestException } from '@nestjs/common';
+import axios from 'axios';
+import got from 'got';
+import ky from 'ky';
+import { EventLogService, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
+import { drain } from 'nestjs-transactional-outbox/testing';
+import superagent from 'superagent';
+import { DataSource } from 'typeorm';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { useApplications } from './listener-app.js';
+import { automatic, recordingListener } from './recording-listener.js';
+
+const { start, logs } = useApplications();
+const headers = { authorization: 'Bearer HEADER_SECRET' };
+
+/** Responds with the status at the start of the path. Its 404 repeats the request, as that of Nest does. */
+const server = createServer(({ url = '', socket }, response) => {
+  const status = Number(url.split('/')[1]);
+  if (status === 0) return void socket.destroy();
+  response.writeHead(status, { 'content-type': 'application/json' });
+  response.end(JSON.stringify({ message: status === 404 ? `Cannot POST ${url}` : 'down for maintenance' }));
+});
+beforeAll(() => once(server.listen(0, '127.0.0.1'), 'listening'));
+afterAll(() => server.close().closeAllConnections());
+
+const urlFor = (status: number) =>
+  `http://127.0.0.1:${(server.address() as AddressInfo).port}/${status}/PATH_SECRET/send?key=QUERY_SECRET`;
+
+const CLIENTS: Record<string, (url: string) => PromiseLike<unknown>> = {
+  async fetch(url) {
+    const response = await fetch(url, { method: 'POST', headers });
+    throw Object.assign(new Error('request failed'), { response, body: await response.json() });
+  },
+  axios: (url) => axios.post(url, {}, { headers, proxy: false }),
+  superagent: (url) => superagent.post(url).set(headers),
+  got: (url) => got.post(url, { headers, responseType: 'json' }),
+  ky: (url) => ky.post(url, { headers }),
+};
+
+@OutboxEvent('note.added', { aggregate: 'note', aggregateId: 'id', sensitive: ['text'] })
+class NoteAdded {
+  id = 'first';
+  text = 'Ada lives at https://example.com/maps/7 in Baker Street';
+}
+
+/** Lets a listener reject with the error. `all` has the log, the delivery and the list of failures. */
+async function textsOf(error: unknown) {
+  const listener = recordingListener('mail', { backoff: () => 3_600_000 }, NoteAdded);
+  listener.work = () => Promise.reject(error);
+  const app = await start({ outbox: automatic(), providers: [listener.provider] });
+  await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(new NoteAdded()));
+  await drain(app);
+  const [delivery] = await app.get(DataSource).query('select * from outbox_delivery');
+  const examples = (await app.get(EventLogService).failures()).map(({ example }) => example);
+  return { stored: delivery.last_error, all: JSON.stringify([logs, delivery, examples]) };
+}
+
+const errorOf = async (request: PromiseLike<unknown>): Promise<Error> =>
+  request.then(
+    () => expect.unreachable(),
+    (error) => error,
+  );
+
+describe.each(Object.entries(CLIENTS))('the library adds no key to an error of %s', (_, post) => {
+  describe.each([
+    ['503', 503, /503/],
+    ['a 404 that repeats the URL', 404, /404/],
+    ['a closed connection', 0, /socket hang up|other side closed/],
+  ])('after %s', (_, status, explanation) => {
+    it.each<[string, (error: Error) => Promise<Error>]>([
+      ['thrown as it is', async (error) => error],
+      ['as a cause', async (cause) => new Error('cannot send', { cause })],
+      ['in an AggregateError', (error) => errorOf(Promise.any([Promise.reject(error)]))],
+    ])('%s', async (_, wrap) => {
+      const error = await wrap(await errorOf(post(urlFor(status))));
+      const { stored, all } = await textsOf(error);
+      expect(stored).toMatch(explanation);
+      // got and ky put the URL into their own message.
+      expect(all.replaceAll(error.message, '')).not.toContain('SECRET');
+    });
+  });
+});
+
+it.each([
+  [503, 'Error: Service Unavailable (status 503; down for maintenance)'],
+  [404, 'Error: Not Found (status 404; Cannot POST [path])'],
+])("superagent's %i has the status and the server's text", async (status, text) => {
+  expect((await textsOf(await errorOf(superagent.post(urlFor(status))))).stored).toBe(text);
+});
+
+it.each([
+  ['Route POST:/SECRET not found', 'Route POST:[path] not found'],
+  ['No static resource v1/SECRET/send.', 'No static resource [path]'],
+  ['The route botSECRET/send could not be found.', 'The route [path] could not be found.'],
+  ['unknown: send?key=SECRET', 'unknown: [path]'],
+  ['unknown: key=SECRET&to=1', 'unknown: [path]'],
+  ['unknown: %2Fv1%2FSECRET', 'unknown: [path]'],
+  ['see https://ada:SECRET@example.com/SECRET now', 'see https://example.com[path] now'],
+  ['see https://example.com?SECRET', 'see https://example.com[path]'],
+  ['expected application/json and/or text by 12/31/2026. Why? a / b', undefined],
+])('the text of a body has no path or query: %s', async (message, shown) => {
+  const { stored } = await textsOf(Object.assign(new Error('failed'), { body: { message } }));
+  expect(stored).toBe(`Error: failed (${shown ?? message})`);
+});
+
+it('a cause keeps the path of a file', async () => {
+  const { stored } = await textsOf(new Error('failed', { cause: new Error('cannot open /etc/mail.pem') }));
+  expect(stored).toBe('Error: failed: caused by Error: cannot open /etc/mail.pem');
+});
+
+it('a sensitive value that contains a URL is still masked as a whole', async () => {
+  const { text } = new NoteAdded();
+  const { all } = await textsOf(new BadRequestException([`"${text}" is long`], { cause: new Error(`${text} is new`) }));
+  expect(all).toContain('[sensitive]');
+  expect(all).not.toMatch(/Ada|Baker/);
+});
+
+describe('an AggregateError', () => {
+  it('has its first three errors', async () => {
+    const error = new AggregateError([new BadRequestException('a'), 'b', new TypeError('c'), new Error('d')], 'failed');
+    expect((await textsOf(error)).stored).toBe(
+      'AggregateError: failed (BadRequestException: a; status 400; Bad Request; thrown string: b; TypeError: c; and 1 more)',
+    );
+  });
+
+  it('may contain itself', async () => {
+    const error = new AggregateError([new Error('first')], 'failed');
+    error.errors.push(error);
+    expect((await textsOf(error)).stored).toBe('AggregateError: failed (Error: first)');
+  });
+});
