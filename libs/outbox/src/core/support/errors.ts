@@ -128,8 +128,17 @@ export class UnroutedEventError extends OutboxError {
  * whole transaction again. Otherwise see PostgreSQL's error in `cause`.
  */
 export class EventNotStoredError extends OutboxError {
+  /**
+   * PostgreSQL's error after a serialization failure (40001) or a deadlock (40P01), where retry helpers for TypeORM look
+   * for it. It is not enumerable.
+   */
+  declare readonly driverError?: Error & { readonly code: string };
+
   constructor(message: string, details: { readonly retryable: boolean; readonly cause: unknown }) {
     super(message, { code: 'OUTBOX_EVENT_NOT_STORED', ...details });
+    if (['40001', '40P01'].includes(Object(details.cause).code)) {
+      Object.defineProperty(this, 'driverError', { value: details.cause, configurable: true, writable: true });
+    }
   }
 }
 
