@@ -1,3 +1,4 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import { DeliveryError } from '../../core/support/errors.js';
 import { withDeadline } from '../../core/support/timing.js';
@@ -88,7 +89,7 @@ class ProducerGuard {
     // Send one batch at a time: a concurrent batch would take the sequence numbers of a batch being retried.
     const sending = this.#queue.then(send);
     // After an error, the caller gets a turn of the event loop to abort the waiting sends.
-    this.#queue = sending.catch(() => new Promise((resolve) => setImmediate(resolve)));
+    this.#queue = sending.catch(() => yieldToEventLoop());
     return sending;
   }
 

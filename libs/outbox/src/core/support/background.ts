@@ -1,4 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { describeError, logLine } from './log-text.js';
 import { LogThrottle } from './log-throttle.js';
 import { type Random, waitFor } from './timing.js';
@@ -152,7 +153,8 @@ function detach(
       return warnThrottled(`${unfinished} calls are unfinished, so further calls are dropped`);
     unfinished += 1;
     const end = calls.begin();
-    setImmediate(async () => {
+    // The shutdown waits for this call, and fake timers would stop the global function.
+    void yieldToEventLoop().then(async () => {
       try {
         await runDetached(() => hook(info));
       } catch (error) {

@@ -1,3 +1,4 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } from '../support/errors.js';
 import { hasSingleConnection } from './connection/check-out.js';
@@ -142,7 +143,7 @@ export class TransactionContext {
         return call;
       },
       // Wait before retrying, because TypeORM clears `isTransactionActive` a moment after the commit.
-      committed: () => new Promise(setImmediate).then(() => this.run(work, options)),
+      committed: () => yieldToEventLoop().then(() => this.run(work, options)),
     });
   }
 

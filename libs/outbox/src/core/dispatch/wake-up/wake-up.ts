@@ -1,3 +1,4 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { ApplicationPool } from '../../database/application-clients.js';
@@ -76,8 +77,8 @@ export class WakeUp {
 
   /** Resolves when everything that was committed before is announced. */
   async stop(): Promise<void> {
-    // Lets the callbacks of commits that have already finished run first.
-    await new Promise((resolve) => setImmediate(resolve));
+    // Lets the callbacks of commits that have already finished run first. Fake timers would stop the global function.
+    await yieldToEventLoop();
     this.unsubscribe();
     await this.notifier?.stop();
   }
