@@ -1,5 +1,6 @@
+import { setImmediate } from 'node:timers/promises';
 import { OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
-import type pg from 'pg';
+import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Reserve } from '../../../../libs/outbox/src/core/transaction/connection/reserve-pool.js';
 import { withRestrictedRole } from '../../../support/restricted-role.js';
@@ -17,7 +18,7 @@ import {
 /** The pool, the reserve, and replacements for the first requests, which were waiting in both. */
 const FEW_LOGINS = 20;
 
-describe.each(POOL_NEIGHBORS)('with a full pool and %s', (name, neighbor) => {
+describe.each(POOL_NEIGHBORS)('with a full pool and %s', (_, neighbor) => {
   it('300 loans, one after another, need few logins and fail none of its statements', async () => {
     const app = await startBeside(neighbor);
     await withFullPool(app, () => auditOneByOne(app, 100));
@@ -26,13 +27,22 @@ describe.each(POOL_NEIGHBORS)('with a full pool and %s', (name, neighbor) => {
     expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
   });
 
-  it('300 loans that are requested at once fail none of its statements', async () => {
+  it('300 loans that are requested at once, between other requests, do so too', async () => {
     const app = await startBeside(neighbor);
-    await withFullPool(app, () => Promise.all(Array.from({ length: 100 }, () => app.audit())));
+    const reads: Promise<unknown>[] = [];
+    await withFullPool(app, async () => {
+      const writes: Promise<unknown>[] = [];
+      while (writes.length < 100) {
+        writes.push(app.audit());
+        if (writes.length % 5 === 0) reads.push(app.pool.query('select pg_sleep(0.03)'));
+        await setImmediate();
+      }
+      await Promise.all(writes);
+    });
+    await Promise.all(reads);
     await app.settle();
     expect([await app.countAudits(), app.seen.failures]).toEqual([300, []]);
-    // The requests of such a class cannot be told apart in the pool's queue.
-    if (!name.includes('awaits first, with')) expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
+    expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
     expect(app.connections.most).toBeLessThanOrEqual(7);
   });
 
@@ -82,6 +92,54 @@ it.each([false, true])(
     expect(await app.countAudits()).toBe(2);
   },
 );
+
+it('each of many concurrent requests gets its own tenant from a pool class', async () => {
+  const app = await startBeside(poolClass({ setsTenant: true }));
+  const names = Array.from({ length: 300 }, (_, index) => `tenant${index}`);
+  const read = () => app.dataSource.query("select current_setting('app.tenant') as name, pg_sleep(0.02)");
+  let rows: { name: string }[][] = [];
+  await app.call(async () => {
+    rows = await outsideTransaction(() => Promise.all(names.map((name) => tenant.run(name, read))));
+  });
+  expect(rows.flat().map(({ name }) => name)).toEqual(names);
+  expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
+});
+
+it("a burst of requests keeps its share of the pool's queue if nothing prepares the connections", async () => {
+  const app = await startPoolApp({ poolSize: 2 });
+  const held = await app.pool.connect();
+  const waiting: number[] = [];
+  const write = () => app.audit().then(() => waiting.push(app.pool.waitingCount));
+  await app.call(async () => {
+    const writes = outsideTransaction(() => Array.from({ length: 100 }, write));
+    await setImmediate();
+    held.release();
+    await Promise.all(writes);
+  });
+  expect(Math.max(...waiting)).toBeGreaterThan(90);
+});
+
+class DelegatingClient extends pg.Client {
+  override connect(callback?: unknown): never {
+    const done = callback as ((error?: unknown) => void) | undefined;
+    return (done ? Promise.resolve(this.connect()).then(() => done(), done) : super.connect()) as never;
+  }
+}
+
+class ClientThatNeedsOnConnect extends pg.Client {
+  override query(...args: unknown[]): never {
+    Object(this).statistics.queries += 1;
+    return Reflect.apply(super.query, this, args) as never;
+  }
+}
+
+it.each([DelegatingClient, ClientThatNeedsOnConnect])('the reserve lends a connection of %o', async (Client) => {
+  const app = await startPoolApp({ poolSize: 2 });
+  const onConnect = (client: object) => Object.assign(client, { statistics: { queries: 0 } });
+  Object.assign(app.pool.options, { Client, onConnect });
+  await withFullPool(app, app.audit);
+  expect(await app.countAudits()).toBe(2);
+});
 
 it('a request gets the next connection of the pool while the reserve is in use', async () => {
   const app = await startBeside(poolClass({ setsTenant: true }));

@@ -1,6 +1,5 @@
 import { ConfigurationError } from '../support/errors.js';
 import { MAX_ERROR_CHARACTERS } from '../support/log-text.js';
-import { remaindersOf } from '../support/url-paths.js';
 import type { EventHeaders } from './envelope.js';
 import { isObject, parseLosslessJson, peekJson } from './json.js';
 import { type Origin, rememberOrigin } from './origin.js';
@@ -122,8 +121,7 @@ type Range = readonly [start: number, end: number];
 export function maskText(text: string, values: readonly string[]): string {
   const forms = values
     .filter((value) => value.length >= SHORTEST_MASKED_TEXT)
-    .flatMap((value) => [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value.toWellFormed())])
-    .flatMap((form) => [form, ...remaindersOf(form.slice(0, MAX_ERROR_CHARACTERS))]);
+    .flatMap((value) => [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value.toWellFormed())]);
   const ranges = [...new Set(forms)].flatMap((form) => [...occurrences(text, form), ...cutOccurrence(text, form)]);
   let masked = '';
   let position = 0;

@@ -13,8 +13,12 @@ export interface Obtained {
   readonly connection: Connection;
   /** The application has sent a statement on it during the checkout, or may be about to. */
   readonly isPrepared: boolean;
-  /** Gives the connection back unused. */
-  discard(): void;
+  /**
+   * Gives the connection back unused.
+   *
+   * @param rounds how many such connections may follow in its place. They share one pause, so as not to hold up the pool.
+   */
+  discard(rounds?: number): void;
 }
 
 /** How long a listener of the pool may pause between two statements on an unused connection. */
@@ -22,18 +26,11 @@ const LISTENER_PAUSE_MS = 500;
 
 /**
  * Requests connections that may turn out not to be needed. A listener of the pool or a patch of its class can set a tenant
- * at each checkout, which only a query runner would reset. An unused connection therefore ends in one of three ways:
- *
- *   released   Nothing was sent on it during its checkout.
- *   passed on  Something was sent, and the pool's next request will not use its connection either. A burst of such requests
- *              then costs one login.
- *   closed     In every other case, once it has gone quiet: the application may not handle the rejection of a statement.
+ * at each checkout, which only a query runner would reset. An unused connection is therefore closed if anything was sent
+ * on it during its checkout. It must go quiet first, because the application may not handle the rejection of a statement.
  */
 export class Connector {
   private readonly bytesAtCheckOut = new WeakMap<PgClient, number | undefined>();
-  private readonly passedOn = new WeakSet<PgClient>();
-  /** The requests that are no longer needed and have not been answered, by their entries in the pool's queue. */
-  private readonly unneeded = new Set<unknown>();
 
   /**
    * @param events emits `acquire` for every pool that is passed to `connect()`.
@@ -46,43 +43,29 @@ export class Connector {
     events.prependListener('acquire', (client: PgClient) => this.bytesAtCheckOut.set(client, bytesSentOn(client)));
   }
 
-  /** @param signal aborts when the connection is no longer needed. The caller must discard it then. */
-  async connect(pool: PgPool, signal?: AbortSignal): Promise<Obtained> {
-    const waitingBefore = pool.waitingCount;
-    const request = requestFrom(pool);
-    // A pool class that awaits something first has no entry yet.
-    const entry = (pool.waitingCount === waitingBefore + 1 && queueOf(pool).at(-1)) || request;
-    const noteUnneeded = (): void => void this.unneeded.add(entry);
-    signal?.addEventListener('abort', noteUnneeded);
-    const connection = await request.finally(() => {
-      signal?.removeEventListener('abort', noteUnneeded);
-      this.unneeded.delete(entry);
-    });
+  async connect(pool: PgPool): Promise<Obtained> {
+    const connection = await requestFrom(pool);
     const [client, release] = connection;
     // The pool does not listen for errors while the connection is checked out.
     ConnectionState.of(client);
     const isPrepared = !this.isClean(client);
-    return { connection, isPrepared, discard: () => (isPrepared ? void this.dispose(pool, connection) : release()) };
+    const discard = (rounds = 1): void =>
+      isPrepared ? void this.dispose(connection, LISTENER_PAUSE_MS / rounds) : release();
+    return { connection, isPrepared, discard };
   }
 
   /** A client that is not ready may have a statement that it has not sent yet. */
   private isClean(client: PgClient): boolean {
-    const hasSent = this.bytesAtCheckOut.get(client) !== bytesSentOn(client);
-    return client.readyForQuery !== false && !hasSent && !this.passedOn.has(client);
+    return client.readyForQuery !== false && this.bytesAtCheckOut.get(client) === bytesSentOn(client);
   }
 
-  private async dispose(pool: PgPool, [client, release]: Connection): Promise<void> {
+  private async dispose([client, release]: Connection, pauseMs: number): Promise<void> {
     const deadline = AbortSignal.timeout(this.timeoutMs);
     for (let bytes: number | undefined = -1; await becomesReady(client, deadline); ) {
       if (this.isClean(client)) return release();
-      if (this.unneeded.has(queueOf(pool)[0])) {
-        this.passedOn.add(client);
-        return release();
-      }
       if (bytes === bytesSentOn(client) || deadline.aborted) break;
       bytes = bytesSentOn(client);
-      // Many pauses in a row would hold up the application's requests.
-      await setTimeout(LISTENER_PAUSE_MS / Math.ceil((this.unneeded.size + 1) / Number(pool.options.max)));
+      await setTimeout(pauseMs);
     }
     release(new ConnectionError('the connection was prepared, but not used.'));
   }
@@ -100,12 +83,6 @@ async function becomesReady(client: PgClient, signal: AbortSignal): Promise<bool
   } catch {
     return false;
   }
-}
-
-/** The private queue of pg-pool, oldest first. It is only read. Without it, no connection is passed on. */
-function queueOf(pool: PgPool): readonly unknown[] {
-  const queue: unknown = Reflect.get(pool, '_pendingQueue');
-  return Array.isArray(queue) ? queue : [];
 }
 
 /** Passes a callback as TypeORM does, because an application's wrapper may expect one. */

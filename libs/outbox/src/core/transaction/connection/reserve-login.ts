@@ -1,13 +1,13 @@
 import { ConnectionError } from '../../support/errors.js';
 import { resolvesWithin } from '../../support/timing.js';
 import { ConnectionState } from './connection-state.js';
-import type { PgClient } from './pg-client.js';
+import { bytesSentOn, type PgClient } from './pg-client.js';
 
 const CHECK_INTERVAL_MS = 1000;
 
 interface PooledClient extends PgClient {
-  /** As pg-pool calls it. */
-  connect(callback: (error?: unknown) => void): void;
+  /** pg-pool passes a callback. */
+  connect(callback?: (error?: unknown) => void): unknown;
   end(): Promise<void>;
 }
 
@@ -21,10 +21,13 @@ export type ClientClass = new (options: object) => PooledClient;
  */
 export function withTestedLogin(Client: ClientClass, isNeeded: () => boolean): ClientClass {
   class TestedClient extends Client {
-    override connect(callback: (error?: unknown) => void): void {
+    override connect(callback?: (error?: unknown) => void): unknown {
+      if (callback === undefined) return super.connect();
       // Adds an error listener, without which an error during the test would end the process.
       ConnectionState.of(this);
-      super.connect((error) => (error ? callback(error) : void test(this, isNeeded).then(() => callback(), callback)));
+      return super.connect((error) =>
+        error ? callback(error) : void test(this, isNeeded).then(() => callback(), callback),
+      );
     }
   }
   // Other clients are created from this property, to inspect or cancel a statement. They must not wait for a session.
@@ -32,13 +35,18 @@ export function withTestedLogin(Client: ClientClass, isNeeded: () => boolean): C
   return TestedClient;
 }
 
+/** A client class may send nothing before the pool's hooks have set it up. Its connection is then only tested afterwards. */
 async function test(client: PooledClient, isNeeded: () => boolean): Promise<void> {
+  const bytes = bytesSentOn(client);
+  const isUnsent = (): boolean =>
+    bytes !== undefined && bytes === bytesSentOn(client) && !ConnectionState.of(client).isLost;
   try {
     const answer = Promise.resolve(client.query('select 1'));
-    while (!(await resolvesWithin(CHECK_INTERVAL_MS, answer))) {
+    while (!(await resolvesWithin(CHECK_INTERVAL_MS, answer)) && !isUnsent()) {
       if (!isNeeded()) throw new ConnectionError('the new connection did not respond while it was needed.');
     }
   } catch (error) {
+    if (isUnsent()) return;
     await client.end();
     throw error;
   }

@@ -8,8 +8,6 @@ export class Savepoint {
   needsIsolation = false;
   /** The savepoint is no longer needed, but cannot be released while a newer one is in use. */
   isFinished = false;
-  /** `TransactionObserver.writes` when the savepoint was set. */
-  serverWritesBefore: number | undefined;
   private rollback: { readonly cause: unknown } | undefined;
 
   constructor(
@@ -98,11 +96,6 @@ export class SavepointStack {
     let index = this.stack.indexOf(savepoint);
     while (index > 1 && this.stack[index - 1]?.isFinished && this.stack[index - 1]?.setBy === undefined) index -= 1;
     return this.stack[index];
-  }
-
-  /** True if a rollback to the savepoint would also undo work of concurrent code. */
-  holdsOtherWork(savepoint: Savepoint): boolean {
-    return [savepoint, ...this.above(savepoint)].some((one) => !savepoint.contains(one) || one.outsideWriters.size > 0);
   }
 
   push(savepoint: Savepoint): void {
