@@ -47,11 +47,11 @@ class NoteAdded {
 }
 
 /** Lets a listener reject with the error. `all` has the log, the delivery and the list of failures. */
-async function textsOf(error: unknown) {
+async function textsOf(error: unknown, event = new NoteAdded()) {
   const listener = recordingListener('mail', { backoff: () => 3_600_000 }, NoteAdded);
   listener.work = () => Promise.reject(error);
   const app = await start({ outbox: automatic(), providers: [listener.provider] });
-  await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(new NoteAdded()));
+  await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(event));
   await drain(app);
   const [delivery] = await app.get(DataSource).query('select * from outbox_delivery');
   const examples = (await app.get(EventLogService).failures()).map(({ example }) => example);
@@ -93,12 +93,16 @@ it.each([
 
 it.each([
   ['Route POST:/SECRET not found', 'Route POST:[path] not found'],
-  ['No static resource v1/SECRET/send.', 'No static resource [path]'],
-  ['The route botSECRET/send could not be found.', 'The route [path] could not be found.'],
+  ['404: No static resource v1/SECRET/send.', '404: No static resource [path].'],
+  ['404: The route botSECRET/send is unknown', '404: The route [path] is unknown'],
+  ['no access to /SECRET', 'no access to [path]'],
+  ['{"type":"https://example.com/SECRET","code":"late"}', '{"type":"https://example.com[path]","code":"late"}'],
+  ['body/items/0/zone must not be Europe/Kiev', undefined],
+  ['404, code messaging/unknown-token', undefined],
   ['unknown: send?key=SECRET', 'unknown: [path]'],
   ['unknown: key=SECRET&to=1', 'unknown: [path]'],
   ['unknown: %2Fv1%2FSECRET', 'unknown: [path]'],
-  ['see https://ada:SECRET@example.com/SECRET now', 'see https://example.com[path] now'],
+  ['see https://ada:SECRET@example.com/SECRET now', 'see https://[path] now'],
   ['see https://example.com?SECRET', 'see https://example.com[path]'],
   ['expected application/json and/or text by 12/31/2026. Why? a / b', undefined],
 ])('the text of a body has no path or query: %s', async (message, shown) => {
@@ -116,6 +120,27 @@ it('a sensitive value that contains a URL is still masked as a whole', async () 
   const { all } = await textsOf(new BadRequestException([`"${text}" is long`], { cause: new Error(`${text} is new`) }));
   expect(all).toContain('[sensitive]');
   expect(all).not.toMatch(/Ada|Baker/);
+});
+
+it.each([
+  ['12/3 Baker Street', '404: invalid address=%s'],
+  ['Ada Baker Lovelace', '404: name=%s,zone=Europe/London'],
+  ['Ada Baker Lovelace', 'https://example.com/users?name=%s failed'],
+  ['at /first/ Baker /second/ end', 'invalid: %s'],
+  ['Ada Baker '.repeat(200), `https://example.com/${'x'.repeat(100)} refused %s`],
+])('a sensitive value beside a removed path is masked (%#)', async (text, template) => {
+  const message = template.replace('%s', text);
+  const error = new BadRequestException([`${message}!`], { cause: new Error(message) });
+  const { all } = await textsOf(error, Object.assign(new NoteAdded(), { text }));
+  expect(all).toContain('[sensitive]');
+  expect(all).not.toContain('Baker');
+});
+
+it("superagent's description of the request has no key as a cause", async () => {
+  const cause = Object(await errorOf(superagent.post(urlFor(503).replace(/\?.*/, '')))).response.error;
+  const { stored, all } = await textsOf(new Error('failed', { cause }));
+  expect(stored).toContain('cannot POST [path] (503)');
+  expect(all).not.toContain('SECRET');
 });
 
 describe('an AggregateError', () => {

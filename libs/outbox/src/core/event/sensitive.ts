@@ -1,5 +1,6 @@
 import { ConfigurationError } from '../support/errors.js';
 import { MAX_ERROR_CHARACTERS } from '../support/log-text.js';
+import { REMOVED_PATH } from '../support/url-paths.js';
 import type { EventHeaders } from './envelope.js';
 import { isObject, parseLosslessJson, peekJson } from './json.js';
 import { type Origin, rememberOrigin } from './origin.js';
@@ -122,7 +123,7 @@ export function maskText(text: string, values: readonly string[]): string {
   const forms = values
     .filter((value) => value.length >= SHORTEST_MASKED_TEXT)
     .flatMap((value) => [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value.toWellFormed())]);
-  const ranges = [...new Set(forms)].flatMap((form) => [...occurrences(text, form), ...cutOccurrence(text, form)]);
+  const ranges = [...new Set(forms)].flatMap((form) => [...occurrences(text, form), ...cutOccurrences(text, form)]);
   let masked = '';
   let position = 0;
   for (const [start, end] of ranges.sort(([one], [other]) => one - other)) {
@@ -140,9 +141,28 @@ function occurrences(text: string, form: string): Range[] {
   return ranges;
 }
 
-/** Finds the start of a sensitive value at the end of an error text that the library has truncated. */
-function cutOccurrence(text: string, form: string): Range[] {
-  if (text.length < MAX_ERROR_CHARACTERS) return [];
+/** Finds what is left of a sensitive value where the library has truncated an error text, or removed a path from it. */
+function cutOccurrences(text: string, form: string): Range[] {
+  const pieces = text.split(REMOVED_PATH);
+  if (pieces.length === 1 && text.length < MAX_ERROR_CHARACTERS) return [];
+  let next = 0;
+  return pieces.flatMap((piece, index) => {
+    const offset = next;
+    next += piece.length + REMOVED_PATH.length;
+    const ranges = [...(index === 0 ? [] : restAtStart(piece, form)), ...beginningAtEnd(piece, form)];
+    return ranges.map(([start, end]): Range => [offset + start, offset + end]);
+  });
+}
+
+function restAtStart(text: string, form: string): Range[] {
+  if (text.length > SHORTEST_MASKED_TEXT && form.includes(text.slice(0, -1))) return [[0, text.length]];
+  for (let end = Math.min(text.length, form.length); end >= SHORTEST_MASKED_TEXT; end -= 1) {
+    if (form.endsWith(text.slice(0, end))) return [[0, end]];
+  }
+  return [];
+}
+
+function beginningAtEnd(text: string, form: string): Range[] {
   const beginning = form.slice(0, SHORTEST_MASKED_TEXT);
   for (let at = text.indexOf(beginning, text.length - form.length); at !== -1; at = text.indexOf(beginning, at + 1)) {
     // The last character may be a replaced half of a surrogate pair.

@@ -30,8 +30,7 @@ const MAX_DETAIL_DEPTH = 3;
  * (PostgreSQL refuses it with 22021), no lone surrogates, at most three causes deep. Never throws itself.
  */
 export function describeError(thrown: unknown): string {
-  const [own = '', ...causes] = causesOf(thrown).map(describeOne);
-  return storableText([own, ...causes.map(withoutUrlPaths)].join(CAUSED_BY));
+  return withoutPathsOfCauses(thrown, storableText(describeWithCauses(thrown)));
 }
 
 /**
@@ -39,9 +38,17 @@ export function describeError(thrown: unknown): string {
  * or an AggregateError. They have no path or query, but can quote the payload, so the caller must mask the result.
  */
 export function describeErrorInDetail(thrown: unknown): string {
-  const text = describeError(thrown);
-  const details = [...new Set(missingDetailsOf(thrown, new Set([thrown])))].slice(0, MAX_DETAILS).map(withoutPaths);
-  return details.length === 0 ? text : storableText(`${text} (${details.join('; ')})`);
+  const text = describeWithCauses(thrown);
+  const details = [...new Set(missingDetailsOf(thrown, new Set([thrown])))].slice(0, MAX_DETAILS);
+  // Truncate first, because masking finds the rest of a truncated value only at the end of a text.
+  const whole = storableText(details.length === 0 ? text : `${text} (${details.join('; ')})`);
+  const added = withoutPaths(whole.slice(text.length), { isNotFound: /\b40[45]\b/.test(whole) });
+  return withoutPathsOfCauses(thrown, whole.slice(0, text.length)) + added;
+}
+
+function withoutPathsOfCauses(thrown: unknown, text: string): string {
+  const { length } = describeOne(thrown);
+  return text.slice(0, length) + withoutUrlPaths(text.slice(length));
 }
 
 function describeWithCauses(thrown: unknown): string {

@@ -1,30 +1,41 @@
-// Many services take a key in the path or the query of a URL, and error texts repeat it.
+// Many services take a key in the path or the query of a URL, and error texts repeat it. These functions never make a text
+// longer, so one that has been truncated stays within its limit.
 
-const PLACEHOLDER = '[path]';
-const HTTP_URL = /\b(https?:\/\/)(?:[^\s/?#]*@)?([^\s/?#]*)(\S*)/gi;
-const ABSOLUTE_PATH = /^(\W*?|\W*\w+[:=]\W*?)\/\S+/;
-const PATH_OR_QUERY = /\S\/\S|%2f|[?&][^\s=]+=/i;
-/** A media type, a date or a fraction, and "and/or". */
-const HARMLESS = /^\W*((application|text|image|audio|video|multipart)\/[a-z.+-]+|\d{1,4}(\/\d{1,4}){1,2}|and\/or)\W*$/;
+export const REMOVED_PATH = '[path]';
 
-/** Keeps only the scheme and the host of each HTTP URL. */
+/** A word, without the punctuation that follows it. */
+const WORD = /[^\s"<>]*[^\s"<>.,;:')]/g;
+/** A host is not kept if it has a user and a password. */
+const ORIGIN = /^[^/?]*?\bhttps?:\/\/([^/?#@]*(?=[/?#]|$))?/i;
+const BEFORE_ABSOLUTE_PATH = /^[^\w/]*(\w+[:=][^\w/]*)?(?=\/)/;
+const METHOD = /\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) $/;
+const QUERY = /[?&][^?&=]+=|%2f/i;
+
+/** Removes what is certainly a part of a URL: all that follows a host, a path behind an HTTP method, and a query. */
 export function withoutUrlPaths(text: string): string {
-  return text.replace(
-    HTTP_URL,
-    (_, scheme: string, host: string, rest: string) => scheme + host + (rest && PLACEHOLDER),
-  );
-}
-
-/** Also replaces each word that may be a path or a query on its own, as in "Cannot POST /v1/key". */
-export function withoutPaths(text: string): string {
-  return text.replace(/\S+/g, (word) => {
-    if (/^[^/?]*\bhttps?:\/\//i.test(word)) return withoutUrlPaths(word);
-    if (ABSOLUTE_PATH.test(word)) return word.replace(ABSOLUTE_PATH, `$1${PLACEHOLDER}`);
-    return PATH_OR_QUERY.test(word) && !HARMLESS.test(word) ? PLACEHOLDER : word;
+  return shortenWords(text, (word, before) => {
+    const isPath = (METHOD.test(before) && word.startsWith('/')) || QUERY.test(word);
+    return ORIGIN.exec(word)?.[0] ?? (isPath ? '' : word);
   });
 }
 
-/** What the two functions above leave of a value. That must still be masked if the value is sensitive. */
-export function remaindersOf(value: string): string[] {
-  return [withoutUrlPaths(value), withoutPaths(value)].filter((remainder) => remainder !== PLACEHOLDER);
+/**
+ * Also removes absolute paths, for a text that a server may have written.
+ *
+ * @param options.isNotFound also removes other words with a slash, except codes, as in "No static resource v1/key".
+ */
+export function withoutPaths(text: string, { isNotFound }: { readonly isNotFound: boolean }): string {
+  return shortenWords(withoutUrlPaths(text), (word, before) => {
+    if (ORIGIN.test(word)) return word;
+    const isRelativePath = isNotFound && word.includes('/') && !before.endsWith('code ');
+    return BEFORE_ABSOLUTE_PATH.exec(word)?.[0] ?? (isRelativePath ? '' : word);
+  });
+}
+
+/** @param keep returns the start of the word that stays. It also gets the ten characters before the word. */
+function shortenWords(text: string, keep: (word: string, before: string) => string): string {
+  return text.replace(WORD, (word: string, at: number) => {
+    const shortened = keep(word, text.slice(Math.max(0, at - 10), at)) + REMOVED_PATH;
+    return shortened.length <= word.length ? shortened : word;
+  });
 }
