@@ -1,6 +1,7 @@
 import { type DynamicModule, Logger } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import {
+  afterCommit,
   ConfigurationError,
   EventNotStoredError,
   InboxModule,
@@ -93,6 +94,13 @@ describe.each([
     const app = await start(dataSource, OutboxTestingModule.forRoot({}));
     await sell(app);
     expect(await emittedEvents(app.get(RecordingOutbox))).toHaveLength(1);
+  });
+
+  it("afterCommit() works in the application's own transaction", async () => {
+    await start(dataSource, idle());
+    const callback = vi.fn();
+    await dataSource.transaction(async () => afterCommit(callback));
+    expect(callback).toHaveBeenCalledOnce();
   });
 
   if (name === 'pg-mem') {

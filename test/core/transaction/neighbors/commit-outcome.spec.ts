@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import { TransactionEndedError, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import type { EntityManager, QueryRunner } from 'typeorm';
@@ -97,13 +98,25 @@ describe.each<[string, Neighbor]>([
     expect(await shop.stored()).toEqual(NOTHING);
   });
 
-  it('a failed nested call leaves no row that it has written directly on the client', async () => {
+  it("a swallowed error leaves a test library's transaction open", async () => {
+    const texts: Record<string, string> = {
+      'START TRANSACTION': "BEGIN; insert into sale (name) values ('fixture'); SAVEPOINT test",
+      COMMIT: 'RELEASE test',
+      ROLLBACK: 'ROLLBACK TO test',
+    };
+    const shop = await startShop({ ...client, ...onRunners(({ sql, send }) => send(texts[sql])) });
+    await expect(OPENERS['dataSource.transaction()']?.(shop, 'lamp', swallowError)).rejects.toThrow();
+    expect(await shop.dataSource.query('select name from sale')).toEqual([{ name: 'fixture' }]);
+    await shop.dataSource.query('rollback');
+  });
+
+  it('a row that is written directly on the client survives a concurrent nested call that fails', async () => {
     const shop = await startShop(client);
-    await sell(shop, async ({ queryRunner }) => {
-      const connection = await queryRunner?.connect();
-      const insertAndFail = () =>
-        connection.query("insert into sale (name) values ('nested')").then(() => Promise.reject(new Error('declined')));
-      await expect(shop.service.make('nested', insertAndFail)).rejects.toThrow('declined');
+    await shop.service.make('lamp', async () => {
+      const connection = await shop.sales.manager.queryRunner?.connect();
+      const write = AsyncResource.bind(() => connection.query("insert into sale (name) values ('lamp')"));
+      const readAndFail = () => write().then(() => shop.sales.findOneByOrFail({ name: 'missing' }));
+      await expect(shop.service.make('nested', readAndFail)).rejects.toThrow('missing');
     });
     expect(await shop.stored()).toEqual(LAMP);
   });

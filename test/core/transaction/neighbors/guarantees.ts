@@ -1,7 +1,7 @@
 import { afterCommit } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 import { expect } from 'vitest';
-import { type Shop, saleMade } from './shop.js';
+import { type Neighbor, type Shop, saleMade } from './shop.js';
 
 type Step = (manager: EntityManager) => Promise<unknown>;
 
@@ -38,7 +38,11 @@ export const OPENERS: Record<string, (shop: Shop, name: string, step: Step) => P
 type Outcome = 'resolves' | 'rejects' | 'either';
 
 /** What a transaction does after it has written its row. The nested sales must never be stored. */
-function stepsOf({ service, sales, outbox }: Shop, committed: string[]): [string, Outcome, Step][] {
+function stepsOf(
+  { service, sales, outbox }: Shop,
+  committed: string[],
+  { hidesWrites }: Neighbor,
+): [string, Outcome, Step][] {
   const nested = (step: Step) =>
     service.make('nested', () => sales.save({ name: 'nested' }).then(() => step(sales.manager)));
   const catchNested = (step: Step) => () => nested(step).catch(() => undefined);
@@ -55,7 +59,7 @@ function stepsOf({ service, sales, outbox }: Shop, committed: string[]): [string
     ['throws', 'rejects', fail],
     ['swallows an SQL error', 'either', swallowError],
     ['is refused at COMMIT', 'rejects', refuseCommit],
-    ['catches a nested failure', 'resolves', catchNested(fail)],
+    ['catches a nested failure', hidesWrites ? 'rejects' : 'resolves', catchNested(fail)],
     ['catches a nested SQL error', 'either', catchNested((manager) => manager.query('select 1 / 0'))],
     ['rolls back a savepoint of TypeORM', 'resolves', rollBackNested],
     ['throws after a nested success', 'rejects', (manager) => nested(succeed).then(() => fail(manager))],
@@ -64,11 +68,11 @@ function stepsOf({ service, sales, outbox }: Shop, committed: string[]): [string
 }
 
 /** A transaction that has resolved has its row, its event and its callback. One that has failed has none of them. */
-export async function expectAtomicTransactions(shop: Shop): Promise<void> {
+export async function expectAtomicTransactions(shop: Shop, neighbor: Neighbor = {}): Promise<void> {
   const resolved: string[] = [];
   const committed: string[] = [];
   for (const [opener, open] of Object.entries(OPENERS)) {
-    for (const [does, outcome, step] of stepsOf(shop, committed)) {
+    for (const [does, outcome, step] of stepsOf(shop, committed, neighbor)) {
       const name = `${opener} ${does}`;
       const [result] = await Promise.allSettled([
         open(shop, name, (manager) => afterCommit(() => committed.push(name)).then(() => step(manager))),

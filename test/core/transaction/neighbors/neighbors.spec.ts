@@ -10,7 +10,7 @@ describe('rows commit with their events, and a retried listener writes once', ()
     'beside %s',
     async (_, neighbor) => {
       const shop = await startShop(neighbor);
-      await expectAtomicTransactions(shop);
+      await expectAtomicTransactions(shop, neighbor);
       await expectListenerToWriteOnce(shop);
     },
   );

@@ -17,6 +17,8 @@ import { createMigratedDatabase } from '../../../support/database.js';
 
 /** Code in the same process that changes how TypeORM or node-postgres behaves. */
 export interface Neighbor {
+  /** The library cannot tell what a nested call has written, and refuses to commit after its failure. */
+  readonly hidesWrites?: boolean;
   /** Replaces the installed packages. */
   readonly load?: () => Promise<{ readonly typeorm?: typeof installedTypeorm; readonly pg?: typeof pg }>;
   readonly beforeStart?: (dataSource: DataSource) => unknown;

@@ -172,6 +172,6 @@ export const WRAPPER_ROWS: [string, Neighbor][] = [
         wrapQuery(await runner.connect(), ({ sql, send }) => send(`/* ${randomUUID()} */ ${sql}`)),
     },
   ],
-  ["code that removes the wrappers of a runner's query()", restoring('query')],
+  ["code that removes the wrappers of a runner's query()", { ...restoring('query'), hidesWrites: true }],
   ["code that removes the wrappers of a runner's commitTransaction()", restoring('commitTransaction')],
 ];

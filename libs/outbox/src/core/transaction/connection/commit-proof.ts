@@ -9,7 +9,7 @@ import type { ObservedTransaction, TransactionObserver } from './transaction-obs
  * of a failed transaction with ROLLBACK, and a wrapper can change the statement, repeat it or swallow its error.
  */
 export interface CommitProof {
-  /** Call it before the commit. @throws TransactionNotCommittedError if the transaction has failed. */
+  /** Call it before the commit. */
   prepare?(): Promise<void>;
   /** Call it after a commit that resolved. @throws TransactionNotCommittedError */
   confirm(): Promise<void> | undefined;
@@ -18,7 +18,7 @@ export interface CommitProof {
 }
 
 /**
- * Undefined for SQLite, and for a runner that has lost its connection.
+ * Undefined for a runner that has lost its connection.
  *
  * @param options.isOwned the library has begun the transaction, so no other code would end it later.
  */
@@ -70,9 +70,13 @@ class ObservedProof implements CommitProof {
   }
 }
 
-/** Needs nothing but SQL, and costs two round trips. A transaction without an id has written nothing. */
+/**
+ * Needs nothing but SQL, and costs two round trips. A transaction without an id has written nothing. The functions have their
+ * old names, because `afterCommit()` also joins transactions on the application's other servers.
+ */
 class QueriedProof implements CommitProof {
   private id: unknown;
+  private hasFailed = false;
 
   constructor(
     private readonly client: PgClient,
@@ -81,16 +85,16 @@ class QueriedProof implements CommitProof {
 
   async prepare(): Promise<void> {
     try {
-      this.id ??= await this.select('pg_current_xact_id_if_assigned()::text');
+      this.id ??= await this.select('txid_current_if_assigned()::text');
+      this.hasFailed = false;
     } catch (error) {
       if (!hasState(error, IN_FAILED_TRANSACTION)) throw error;
-      // COMMIT would have done the same, so the caller may not roll back.
-      await this.client.query('ROLLBACK');
-      throw swallowedError();
+      this.hasFailed = true;
     }
   }
 
   async confirm(): Promise<void> {
+    if (this.hasFailed) throw swallowedError();
     if ((await this.readStatus()) === 'aborted') throw notCommittedError(undefined);
   }
 
@@ -100,7 +104,7 @@ class QueriedProof implements CommitProof {
 
   private async readStatus(): Promise<unknown> {
     // A connection that is lost after the commit must not make it look failed, because the caller would repeat it.
-    return this.id && this.select('pg_xact_status($1::xid8)', this.id).catch(() => undefined);
+    return this.id && this.select('txid_status($1::bigint)', this.id).catch(() => undefined);
   }
 
   private async select(expression: string, ...values: unknown[]): Promise<unknown> {

@@ -27,3 +27,8 @@ export function otherDriverError(pool: object, cause?: unknown): ConfigurationEr
     cause,
   );
 }
+
+/** False for other databases, and for pg-mem, which only imitates the SQL. */
+export function runsOnPostgres(dataSource: DataSource): boolean {
+  return dataSource.options.type === 'postgres' && poolOf(dataSource)?.constructor?.name !== 'MemPg';
+}

@@ -13,8 +13,6 @@ export interface ObservedTransaction {
   rollbacks: number;
 }
 
-const WITHOUT_WRITE = /^(SELECT|SHOW|SET|RESET|FETCH|SAVEPOINT)\b/;
-
 /**
  * Follows the transactions of a connection in the server's responses, which no wrapper of `query()` can change. Each
  * response has a tag for every command that succeeded, and ends with the transaction status. The states are:
@@ -29,8 +27,6 @@ export class TransactionObserver {
   status: string | undefined;
   /** Changes whenever a transaction may have begun or ended, so two equal numbers mean the same transaction. */
   epoch = 0;
-  /** The number of commands whose tag shows that they may have written. */
-  writes = 0;
   isOpen = false;
   private hasSeenTag = false;
   /** These two belong to the response that is arriving. */
@@ -58,7 +54,6 @@ export class TransactionObserver {
     else if (tag === 'COMMIT' || tag === 'PREPARE TRANSACTION') this.end('committed');
     else if (tag === 'RELEASE') this.current.releases += 1;
     else if (tag === 'ROLLBACK') this.current.rollbacks += 1;
-    else if (!WITHOUT_WRITE.test(tag)) this.writes += 1;
     this.previousTag = tag;
   }
 

@@ -99,6 +99,8 @@ async function release(runner: QueryRunner, releaseRunner: Send): Promise<unknow
 }
 
 function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], send: Send): Promise<unknown> {
+  const savepoints = rootOf(runner)?.transaction.savepoints;
+  if (savepoints !== undefined) savepoints.routed += 1;
   const sql = textOf(args[0]);
   const commands = commandsIn(sql);
   const scope = scopeOn(runner);

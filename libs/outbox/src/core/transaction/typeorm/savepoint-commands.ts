@@ -1,5 +1,5 @@
 import type { QueryRunner } from 'typeorm';
-import { observerOf } from '../connection/connection-state.js';
+import { ConfigurationError } from '../../support/errors.js';
 import { clientOf, hasState, IN_FAILED_TRANSACTION, libraryErrorBehind, setDepth } from '../connection/pg-client.js';
 import { LocalSettings } from '../scope/local-settings.js';
 import { Savepoint, type SavepointStack } from '../scope/savepoint-stack.js';
@@ -8,6 +8,8 @@ import { endedError, rolledBackError, swallowedError, unfinishedWorkError } from
 import type { TransactionCommand } from './transaction-commands.js';
 
 const NO_ACTIVE_TRANSACTION = '25P01';
+const WRAPPER_REMOVED =
+  "other code has removed the library's wrapper of the query runner's query(), so the writes of a failed call are unknown.";
 
 /**
  * Sends the savepoint commands of one transaction and keeps its stack up to date. A savepoint is on the stack from
@@ -18,6 +20,8 @@ export class SavepointCommands {
   count = 0;
   /** The number of calls of `follow()`. */
   followed = 0;
+  /** The number of statements that have passed the library's wrapper of the runner's `query()`. */
+  routed = 0;
   readonly settings = new LocalSettings((sql, values) => this.sendNow(sql, values));
 
   constructor(
@@ -37,7 +41,6 @@ export class SavepointCommands {
       this.stack.push(savepoint);
       try {
         await this.send(`SAVEPOINT ${savepoint.name}`);
-        savepoint.serverWritesBefore = observerOf(this.runner)?.writes;
       } catch (error) {
         this.stack.release(savepoint);
         throw error;
@@ -105,20 +108,15 @@ export class SavepointCommands {
 
   /** A failed call that has only read needs no rollback, which would remove the writes of concurrent code. */
   private async releaseIfEmpty(savepoint: Savepoint): Promise<boolean> {
-    if (savepoint.hasWritten || this.mayHaveUnseenWrites(savepoint)) return false;
+    if (savepoint.hasWritten) return false;
+    const { routed } = this;
     try {
       await this.releaseNow(savepoint);
+      if (this.routed === routed) this.stack.noteLoss(this.stack.root, new ConfigurationError(WRAPPER_REMOVED));
       return true;
     } catch {
       return false; // a read has failed, and only the rollback makes the transaction usable again
     }
-  }
-
-  /** True if a write may have bypassed the runner's hooks, and no concurrent code accounts for it. */
-  private mayHaveUnseenWrites(savepoint: Savepoint): boolean {
-    const observer = observerOf(this.runner);
-    if (observer === undefined || this.stack.holdsOtherWork(savepoint)) return false;
-    return !observer.isReliable || observer.writes !== savepoint.serverWritesBefore;
   }
 
   private async rollBackTo(savepoint: Savepoint, cause: unknown): Promise<void> {
