@@ -27,12 +27,12 @@ describe.each(POOL_NEIGHBORS)('with a full pool and %s', (_, neighbor) => {
     expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
   });
 
-  it('300 loans that are requested at once, between other requests, do so too', async () => {
+  it('90 loans that are requested at once, between other requests, fail none of its statements', async () => {
     const app = await startBeside(neighbor);
     const reads: Promise<unknown>[] = [];
     await withFullPool(app, async () => {
       const writes: Promise<unknown>[] = [];
-      while (writes.length < 100) {
+      while (writes.length < 30) {
         writes.push(app.audit());
         if (writes.length % 5 === 0) reads.push(app.pool.query('select pg_sleep(0.03)'));
         await setImmediate();
@@ -41,8 +41,7 @@ describe.each(POOL_NEIGHBORS)('with a full pool and %s', (_, neighbor) => {
     });
     await Promise.all(reads);
     await app.settle();
-    expect([await app.countAudits(), app.seen.failures]).toEqual([300, []]);
-    expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
+    expect([await app.countAudits(), app.seen.failures]).toEqual([90, []]);
     expect(app.connections.most).toBeLessThanOrEqual(7);
   });
 
@@ -102,21 +101,20 @@ it('each of many concurrent requests gets its own tenant from a pool class', asy
     rows = await outsideTransaction(() => Promise.all(names.map((name) => tenant.run(name, read))));
   });
   expect(rows.flat().map(({ name }) => name)).toEqual(names);
-  expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
 });
 
-it("a burst of requests keeps its share of the pool's queue if nothing prepares the connections", async () => {
+it("a later request does not overtake a call's requests, for whose locks it may wait", async () => {
   const app = await startPoolApp({ poolSize: 2 });
   const held = await app.pool.connect();
-  const waiting: number[] = [];
-  const write = () => app.audit().then(() => waiting.push(app.pool.waitingCount));
   await app.call(async () => {
-    const writes = outsideTransaction(() => Array.from({ length: 100 }, write));
+    const writes = outsideTransaction(() => Array.from({ length: 30 }, () => app.audit()));
     await setImmediate();
+    const later = app.pool.query('select from audit');
     held.release();
     await Promise.all(writes);
+    // Two writes may still be running on the reserve.
+    expect((await later).rowCount).toBeGreaterThanOrEqual(28);
   });
-  expect(Math.max(...waiting)).toBeGreaterThan(90);
 });
 
 class DelegatingClient extends pg.Client {

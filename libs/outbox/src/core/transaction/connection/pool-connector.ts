@@ -13,16 +13,13 @@ export interface Obtained {
   readonly connection: Connection;
   /** The application has sent a statement on it during the checkout, or may be about to. */
   readonly isPrepared: boolean;
-  /**
-   * Gives the connection back unused.
-   *
-   * @param rounds how many such connections may follow in its place. They share one pause, so as not to hold up the pool.
-   */
-  discard(rounds?: number): void;
+  /** Gives the connection back unused. */
+  discard(): void;
 }
 
 /** How long a listener of the pool may pause between two statements on an unused connection. */
-const LISTENER_PAUSE_MS = 500;
+const MAX_PAUSE_MS = 500;
+const CHECK_INTERVAL_MS = 20;
 
 /**
  * Requests connections that may turn out not to be needed. A listener of the pool or a patch of its class can set a tenant
@@ -31,6 +28,9 @@ const LISTENER_PAUSE_MS = 500;
  */
 export class Connector {
   private readonly bytesAtCheckOut = new WeakMap<PgClient, number | undefined>();
+  private closedCount = 0;
+  /** The longest pause after which a listener has sent another statement. */
+  private longestPauseMs = 0;
 
   /**
    * @param events emits `acquire` for every pool that is passed to `connect()`.
@@ -49,9 +49,7 @@ export class Connector {
     // The pool does not listen for errors while the connection is checked out.
     ConnectionState.of(client);
     const isPrepared = !this.isClean(client);
-    const discard = (rounds = 1): void =>
-      isPrepared ? void this.dispose(connection, LISTENER_PAUSE_MS / rounds) : release();
-    return { connection, isPrepared, discard };
+    return { connection, isPrepared, discard: () => (isPrepared ? void this.dispose(pool, connection) : release()) };
   }
 
   /** A client that is not ready may have a statement that it has not sent yet. */
@@ -59,15 +57,34 @@ export class Connector {
     return client.readyForQuery !== false && this.bytesAtCheckOut.get(client) === bytesSentOn(client);
   }
 
-  private async dispose([client, release]: Connection, pauseMs: number): Promise<void> {
+  private async dispose(pool: PgPool, [client, release]: Connection): Promise<void> {
     const deadline = AbortSignal.timeout(this.timeoutMs);
-    for (let bytes: number | undefined = -1; await becomesReady(client, deadline); ) {
+    while (await becomesReady(client, deadline)) {
       if (this.isClean(client)) return release();
-      if (bytes === bytesSentOn(client) || deadline.aborted) break;
-      bytes = bytesSentOn(client);
-      await setTimeout(pauseMs);
+      if (deadline.aborted || !(await this.sendsAgain(pool, client))) break;
     }
+    this.closedCount += 1;
     release(new ConnectionError('the connection was prepared, but not used.'));
+  }
+
+  private async sendsAgain(pool: PgPool, client: PgClient): Promise<boolean> {
+    const bytes = bytesSentOn(client);
+    for (let pauseMs = CHECK_INTERVAL_MS; pauseMs <= this.allowedPauseMs(pool); pauseMs += CHECK_INTERVAL_MS) {
+      await setTimeout(CHECK_INTERVAL_MS);
+      if (bytes === bytesSentOn(client)) continue;
+      this.longestPauseMs = Math.max(this.longestPauseMs, pauseMs);
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * The full time for each connection of a burst would hold up the requests behind it. While any are waiting, a listener
+   * therefore gets twice its longest pause, once it has been watched on the pool's connections and on their replacements.
+   */
+  private allowedPauseMs(pool: PgPool): number {
+    if (pool.waitingCount === 0 || this.closedCount <= Number(pool.options.max)) return MAX_PAUSE_MS;
+    return Math.min(MAX_PAUSE_MS, 2 * this.longestPauseMs + CHECK_INTERVAL_MS);
   }
 }
 

@@ -5,7 +5,6 @@ import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
 import { type ConnectCallback, type Connection, Connector, type Obtained } from './pool-connector.js';
-import { PoolRequests } from './pool-requests.js';
 import { type ClientClass, withTestedLogin } from './reserve-login.js';
 
 const RESERVE_SIZE = 4;
@@ -36,8 +35,6 @@ interface Loan {
   readonly rank: Rank;
   /** Aborts when the request has been served or has failed. */
   readonly signal: AbortSignal;
-  /** Set for a second after a deferred request has got its turn at the pool, which is then likely to serve it. */
-  turnAtPool?: Promise<void> | undefined;
   /** Set once it is lent. */
   client?: PgClient;
 }
@@ -83,7 +80,7 @@ export function isForwarded(client: PgClient): boolean {
  *   waiting     Only the pool is asked. Once a borrower has waited for a second, later ones skip this state until the
  *               pool's queue is empty, so that a blocked pool does not cost a second for each statement. If the
  *               application prepares each connection, they also ask the reserve first: the pool cannot cancel a request,
- *               and the connection that it provided later would have to be closed. `PoolRequests` does the same for a burst.
+ *               and the connection that it provided later would have to be closed.
  *   queued      It waits for one of the four places. One is kept for a transaction that has borrowed already, or borrowers
  *               that need a third connection would block each other. Another is kept for the library's statements.
  *   connecting  It has a place. The connection counts only when it has answered a statement, because PgBouncer accepts a
@@ -95,7 +92,6 @@ export class Reserve {
   lentCount = 0;
   private readonly own: OwnPool;
   private readonly connector: Connector;
-  private readonly requests: PoolRequests;
   private readonly queues: Record<Rank, Map<Loan, Queued>> = {
     first: new Map(),
     further: new Map(),
@@ -118,7 +114,6 @@ export class Reserve {
     reserves.set(pool, this);
     this.own = openBeside(dataSource, pool, () => [...this.places].some((loan) => this.isNeeded(loan)));
     this.connector = new Connector(pool, databaseTimeoutMs(dataSource));
-    this.requests = new PoolRequests(Number(pool.options.max));
     pool.on('acquire', (client: PgClient) => {
       if (!isForwarded(client) && pool.waitingCount === 0) this.isPoolBlocked = false;
     });
@@ -162,48 +157,30 @@ export class Reserve {
   private race(borrower: Borrower): Promise<Connection> {
     const settled = new AbortController();
     const rank = borrower.isLibrary ? 'library' : this.hasLentTo(borrower) ? 'further' : 'first';
-    const loan: Loan = { borrower, rank, signal: settled.signal };
     return new Promise<Connection>((resolve, reject) => {
-      const settle = (): void => {
-        this.requests.withdraw(loan);
-        settled.abort('settled');
-      };
       const offer = (obtained: Obtained): void => {
-        if (settled.signal.aborted) obtained.discard(this.requests.rounds);
+        if (settled.signal.aborted) obtained.discard();
         else resolve(obtained.connection);
-        settle();
-        // A connection that is not prepared can be given back at no cost.
-        if (!obtained.isPrepared) this.requests.sendAll();
+        settled.abort();
       };
       const fail = (error: unknown): void => {
-        if (settled.signal.aborted) return;
-        settle();
+        settled.abort();
         reject(error);
-        // The others must not wait for the pool's timeout one after another.
-        this.requests.sendAll();
       };
       let hasAskedPool = false;
       const askPool = (): void => {
         if (hasAskedPool || settled.signal.aborted) return;
         hasAskedPool = true;
         this.lendsPrepared = false;
-        void this.requests.count(this.connector.connect(this.pool).then(offer, fail));
+        this.connector.connect(this.pool).then(offer, fail);
       };
       const asksReserveFirst = borrower.prefersReserve || (this.isPoolBlocked && this.lendsPrepared);
-      if (asksReserveFirst) void waitFor(this.waitMs, settled.signal).then(() => this.askInTurn(loan, askPool));
-      else this.askInTurn(loan, askPool);
-      this.borrow(loan, askPool).then((obtained) => (obtained === undefined ? askPool() : offer(obtained)), fail);
-    });
-  }
-
-  private askInTurn(loan: Loan, askPool: () => void): void {
-    if (loan.signal.aborted) return;
-    this.requests.add(loan, (isOnItsOwn) => {
-      askPool();
-      if (!isOnItsOwn) return;
-      loan.turnAtPool = waitFor(this.waitMs, loan.signal).then(() => {
-        loan.turnAtPool = undefined;
-      });
+      if (asksReserveFirst) void waitFor(this.waitMs, settled.signal).then(askPool);
+      else askPool();
+      this.borrow({ borrower, rank, signal: settled.signal }, askPool).then(
+        (obtained) => (obtained === undefined ? askPool() : offer(obtained)),
+        fail,
+      );
     });
   }
 
@@ -224,7 +201,7 @@ export class Reserve {
   }
 
   /** Undefined if the connection is no longer needed. */
-  private async borrow(loan: Loan, askPool: () => void): Promise<Obtained | undefined> {
+  private async borrow(loan: Loan, onRefused: () => void): Promise<Obtained | undefined> {
     const { signal } = loan;
     const isNeeded = (): boolean => this.isNeeded(loan);
     if (!loan.borrower.prefersReserve && !this.isPoolBlocked) {
@@ -233,17 +210,11 @@ export class Reserve {
     }
     while (isNeeded()) {
       await untilAborted(this.takePlace(loan), signal, () => undefined);
-      if (loan.turnAtPool !== undefined) {
-        this.end(loan);
-        await loan.turnAtPool;
-        continue;
-      }
-      if (this.requests.withdraw(loan)) void waitFor(this.waitMs, signal).then(askPool);
       // The server may refuse a further connection, while the pool can still free one.
       const obtained = isNeeded() ? await this.connectAndTest(signal).catch(() => undefined) : undefined;
       if (obtained !== undefined && !this.pool.ending) return this.lend(loan, obtained);
       obtained?.discard();
-      askPool();
+      onRefused();
       // Keep the place during the pause, so that many borrowers do not flood the server with logins.
       if (isNeeded()) await waitFor(WAIT_MS, signal);
       this.end(loan);
