@@ -95,6 +95,10 @@ it.each([
   ['Route POST:/SECRET not found', 'Route POST:[path] not found'],
   ['404: No static resource v1/SECRET/send.', '404: No static resource [path].'],
   ['404: The route botSECRET/send is unknown', '404: The route [path] is unknown'],
+  ['upstream api.example.com/botSECRET/send failed', 'upstream api.example.com[path] failed'],
+  ['request.path=/v1/SECRET', 'request.path=[path]'],
+  ['Forbidden(/v1/SECRET)', 'Forbidden([path])'],
+  ['403: no access to v1/SECRET', '403: no access to [path]'],
   ['no access to /SECRET', 'no access to [path]'],
   ['{"type":"https://example.com/SECRET","code":"late"}', '{"type":"https://example.com[path]","code":"late"}'],
   ['body/items/0/zone must not be Europe/Kiev', undefined],
@@ -109,6 +113,13 @@ it.each([
   const { stored } = await textsOf(Object.assign(new Error('failed'), { body: { message } }));
   expect(stored).toBe(`Error: failed (${shown ?? message})`);
 });
+
+it.each(['Route POST:/v1/SECRET', 'POST "/v1/SECRET"', 'https:\\/\\/example.com\\/SECRET', 'wss://example.com/SECRET'])(
+  'a cause has no path of a URL: %s',
+  async (message) => {
+    expect((await textsOf(new Error('failed', { cause: new Error(message) }))).all).not.toContain('SECRET');
+  },
+);
 
 it('a cause keeps the path of a file', async () => {
   const { stored } = await textsOf(new Error('failed', { cause: new Error('cannot open /etc/mail.pem') }));

@@ -22,6 +22,8 @@ const MAX_AGGREGATED = 3;
 /** No other members of a thrown value are read, because they may hold credentials, as a request's headers do. */
 const TEXT_KEYS = ['message', 'error', 'reason'];
 const CAUSED_BY = ': caused by ';
+/** The statuses whose responses tend to repeat the path. */
+const REFUSED_PATH = /\b40[1345]\b/;
 const MAX_DETAILS = 20;
 const MAX_DETAIL_DEPTH = 3;
 
@@ -42,7 +44,7 @@ export function describeErrorInDetail(thrown: unknown): string {
   const details = [...new Set(missingDetailsOf(thrown, new Set([thrown])))].slice(0, MAX_DETAILS);
   // Truncate first, because masking finds the rest of a truncated value only at the end of a text.
   const whole = storableText(details.length === 0 ? text : `${text} (${details.join('; ')})`);
-  const added = withoutPaths(whole.slice(text.length), { isNotFound: /\b40[45]\b/.test(whole) });
+  const added = withoutPaths(whole.slice(text.length), { isRefusal: REFUSED_PATH.test(whole) });
   return withoutPathsOfCauses(thrown, whole.slice(0, text.length)) + added;
 }
 

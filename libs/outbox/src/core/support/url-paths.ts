@@ -6,28 +6,30 @@ export const REMOVED_PATH = '[path]';
 /** A word, without the punctuation that follows it. */
 const WORD = /[^\s"<>]*[^\s"<>.,;:')]/g;
 /** A host is not kept if it has a user and a password. */
-const ORIGIN = /^[^/?]*?\bhttps?:\/\/([^/?#@]*(?=[/?#]|$))?/i;
-const BEFORE_ABSOLUTE_PATH = /^[^\w/]*(\w+[:=][^\w/]*)?(?=\/)/;
-const METHOD = /\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) $/;
+const ORIGIN = /^[^/?]*?\b(?:http|ws)s?:(?:\\?\/){2}([^/?#@]*(?=[/?#]|$))?/i;
+/** The start of a word up to an absolute path, which follows a delimiter or the name of a host. */
+const BEFORE_ABSOLUTE_PATH = /^([^/]*([^\w/]|\.[a-z]{2,}|:\d+))?(?=\/)/i;
+const METHOD = /\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)[ :'"]+$/;
 const QUERY = /[?&][^?&=]+=|%2f/i;
 
 /** Removes what is certainly a part of a URL: all that follows a host, a path behind an HTTP method, and a query. */
 export function withoutUrlPaths(text: string): string {
   return shortenWords(text, (word, before) => {
-    const isPath = (METHOD.test(before) && word.startsWith('/')) || QUERY.test(word);
-    return ORIGIN.exec(word)?.[0] ?? (isPath ? '' : word);
+    const start = BEFORE_ABSOLUTE_PATH.exec(word)?.[0];
+    if (start !== undefined && METHOD.test(before + start)) return start;
+    return ORIGIN.exec(word)?.[0] ?? (QUERY.test(word) ? '' : word);
   });
 }
 
 /**
  * Also removes absolute paths, for a text that a server may have written.
  *
- * @param options.isNotFound also removes other words with a slash, except codes, as in "No static resource v1/key".
+ * @param options.isRefusal also removes other words with a slash, except codes, as in "No static resource v1/key".
  */
-export function withoutPaths(text: string, { isNotFound }: { readonly isNotFound: boolean }): string {
+export function withoutPaths(text: string, { isRefusal }: { readonly isRefusal: boolean }): string {
   return shortenWords(withoutUrlPaths(text), (word, before) => {
     if (ORIGIN.test(word)) return word;
-    const isRelativePath = isNotFound && word.includes('/') && !before.endsWith('code ');
+    const isRelativePath = isRefusal && word.includes('/') && !before.endsWith('code ');
     return BEFORE_ABSOLUTE_PATH.exec(word)?.[0] ?? (isRelativePath ? '' : word);
   });
 }
