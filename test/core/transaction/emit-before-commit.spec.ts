@@ -52,7 +52,6 @@ describe('@EmitsEvent in a transaction that it opened', () => {
     const changelog = readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
     const [query = ''] = /select o\.id from orders[^;]+/.exec(changelog) ?? [];
     await app.database.query('alter table orders add created_at timestamptz default now()');
-    await place();
     const { id } = await app.orders.save({ id: randomUUID(), amountCents: 1 });
     await place();
     expect(await app.database.query(query.replaceAll('order.placed', 'order.noted'))).toEqual([{ id }]);
