@@ -21,7 +21,8 @@ const FEW_LOGINS = 20;
 describe.each(POOL_NEIGHBORS)('with a full pool and %s', (_, neighbor) => {
   it('300 loans, one after another, need few logins and fail none of its statements', async () => {
     const app = await startBeside(neighbor);
-    await withFullPool(app, () => auditOneByOne(app, 100));
+    let calls = 0;
+    await withFullPool(app, () => auditOneByOne(app, ++calls === 1 ? 300 : 0));
     await app.settle();
     expect([await app.countAudits(), app.seen.failures]).toEqual([300, []]);
     expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
@@ -139,15 +140,18 @@ it.each([DelegatingClient, ClientThatNeedsOnConnect])('the reserve lends a conne
   expect(await app.countAudits()).toBe(2);
 });
 
-it('a request gets the next connection of the pool while the reserve is in use', async () => {
+it('a request keeps its turn in the pool while the reserve is in use', async () => {
   const app = await startBeside(poolClass({ setsTenant: true }));
   const held = [await app.pool.connect(), await app.pool.connect()];
   await app.call(async () => {
     const runners = Array.from({ length: 3 }, () => app.dataSource.createQueryRunner());
     for (const runner of runners) await runner.connect();
     const write = outsideTransaction(app.audit);
+    await setImmediate();
+    const later = held.map(() => app.pool.connect());
     for (const client of held) client.release();
     await write;
+    for (const client of later) (await client).release();
     for (const runner of runners) await runner.release();
   });
   expect(await app.countAudits()).toBe(1);

@@ -79,8 +79,8 @@ export function isForwarded(client: PgClient): boolean {
  *
  *   waiting     Only the pool is asked. Once a borrower has waited for a second, later ones skip this state until the
  *               pool's queue is empty, so that a blocked pool does not cost a second for each statement. If the
- *               application prepares each connection, they also ask the reserve first: the pool cannot cancel a request,
- *               and the connection that it provided later would have to be closed.
+ *               application prepares each connection, they also ask the reserve first while it has a place: the pool
+ *               cannot cancel a request, and the connection that it provided later would have to be closed.
  *   queued      It waits for one of the four places. One is kept for a transaction that has borrowed already, or borrowers
  *               that need a third connection would block each other. Another is kept for the library's statements.
  *   connecting  It has a place. The connection counts only when it has answered a statement, because PgBouncer accepts a
@@ -174,7 +174,9 @@ export class Reserve {
         this.lendsPrepared = false;
         this.connector.connect(this.pool).then(offer, fail);
       };
-      const asksReserveFirst = borrower.prefersReserve || (this.isPoolBlocked && this.lendsPrepared);
+      // Without a place, it must keep its turn in the pool: later requests may wait for its transaction's locks.
+      const asksReserveFirst =
+        borrower.prefersReserve || (this.isPoolBlocked && this.lendsPrepared && this.hasPlaceFor(rank));
       if (asksReserveFirst) void waitFor(this.waitMs, settled.signal).then(askPool);
       else askPool();
       this.borrow({ borrower, rank, signal: settled.signal }, askPool).then(
@@ -272,10 +274,10 @@ export class Reserve {
     return Object.values(this.queues)
       .flatMap((queue) => queue.values().next().value ?? [])
       .sort((one, other) => one.order - other.order)
-      .find(({ loan }) => this.hasPlaceFor(loan));
+      .find(({ loan }) => this.hasPlaceFor(loan.rank));
   }
 
-  private hasPlaceFor({ rank }: Loan): boolean {
+  private hasPlaceFor(rank: Rank): boolean {
     const limits = Object.values(PLACES).filter((limit) => limit >= PLACES[rank]);
     return limits.every((limit) => [...this.places].filter((loan) => PLACES[loan.rank] <= limit).length < limit);
   }
