@@ -207,3 +207,15 @@
     - file: test/core/transaction/differences-from-typeorm.spec.ts
       test: a statement on a second connection > succeeds again after a pool-exhaustion timeout, even if other queries keep the pool's queue non-empty
       failure: instead of rejecting
+
+- kind: internal
+  reason: >-
+    An event is no longer sent together with COMMIT, which could lose it. That takes one more round trip. The first event after a
+    switch to wal-only is now left to the relay, like all later ones, and the test runs no relay.
+  tests:
+    - file: test/core/transaction/emit-with-commit.spec.ts
+      test: "@EmitsEvent in a transaction that it opened > takes no more round trips than the transaction without an event"
+      failure: to be called 4 times, but got 5 times
+    - file: test/core/transaction/emit-with-commit.spec.ts
+      test: "@EmitsEvent in a transaction that it opened > delivers an event that is emitted right after a switch to wal-only"
+      failure: "to match object { delivered: 1 }"

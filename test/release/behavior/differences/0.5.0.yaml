@@ -58,3 +58,15 @@
     - file: test/core/transaction/query-cache.spec.ts
       test: a query cache in memory > does not fail a committed call if it cannot store an entry
       failure: (undefined and string) is invalid for this assertion
+
+- kind: internal
+  reason: >-
+    An event is no longer sent together with COMMIT, which could lose it. That takes one more round trip. The first event after a
+    switch to wal-only is now left to the relay, like all later ones, and the test runs no relay.
+  tests:
+    - file: test/core/transaction/emit-with-commit.spec.ts
+      test: "@EmitsEvent in a transaction that it opened > takes no more round trips than the transaction without an event"
+      failure: to be called 4 times, but got 5 times
+    - file: test/core/transaction/emit-with-commit.spec.ts
+      test: "@EmitsEvent in a transaction that it opened > delivers an event that is emitted right after a switch to wal-only"
+      failure: "to match object { delivered: 1 }"

@@ -1,0 +1,22 @@
+# Tests of version 0.6.0 that are expected to fail. See docs/contributing/releasing.md.
+# The kinds and reasons are model-labelled.
+
+- kind: internal
+  reason: >-
+    The pages for contributors link to the library's sources, which the package does not contain.
+  tests:
+    - file: test/docs/snippets.spec.ts
+      test: the snippets and links of the documentation > every link leads to a page or a file that exists
+      failure: links to ../../libs/outbox/src/
+
+- kind: internal
+  reason: >-
+    An event is no longer sent together with COMMIT, which could lose it. That takes one more round trip. The first event after a
+    switch to wal-only is now left to the relay, like all later ones, and the test runs no relay.
+  tests:
+    - file: test/core/transaction/emit-with-commit.spec.ts
+      test: "@EmitsEvent in a transaction that it opened > takes no more round trips than the transaction without an event"
+      failure: to be called 4 times, but got 5 times
+    - file: test/core/transaction/emit-with-commit.spec.ts
+      test: "@EmitsEvent in a transaction that it opened > delivers an event that is emitted right after a switch to wal-only"
+      failure: "to match object { delivered: 1 }"
