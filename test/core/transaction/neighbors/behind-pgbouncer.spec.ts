@@ -60,3 +60,16 @@ it.skipIf(mayLackPgBouncer)("a listener's statement on a reused connection may w
   await app.settle();
   expect(app.seen.failures).toEqual([]);
 });
+
+it.skipIf(mayLackPgBouncer)('no listener hears of a connection for which PgBouncer has no session', async () => {
+  const app = await startBehind('session', POOL_SIZE, {
+    setsTenant: true,
+    install: (pool, setTenant) => pool.on('connect', (client) => setTenant(client)),
+  });
+  await Promise.all(
+    app.fill(app.call, (manager, index) =>
+      index > 0 ? manager.query(OUTLAST_THE_WAIT) : outsideTransaction(app.audit),
+    ),
+  );
+  expect(app.seen).toMatchObject({ logins: POOL_SIZE, failures: [] });
+});
