@@ -83,8 +83,13 @@ function adminOf(url: string): pg.Pool {
 }
 
 function poolOf(connectionString: string, max: number): pg.Pool {
-  const pool = new pg.Pool({ connectionString, max, allowExitOnIdle: true });
-  // An idle connection reports here that its session was ended, as drop() and chaos tests do on purpose.
-  pool.on('error', () => undefined);
-  return pool;
+  return createPool({ connectionString, max, allowExitOnIdle: true });
+}
+
+/**
+ * A pool whose idle sessions may be ended, as `drop()` and the chaos tests do. That can also happen after `pool.end()`,
+ * which resolves before the connections have closed.
+ */
+export function createPool(options: pg.PoolConfig): pg.Pool {
+  return new pg.Pool(options).on('error', () => undefined);
 }

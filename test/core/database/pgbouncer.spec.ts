@@ -9,7 +9,7 @@ import { DataSourceClient } from '../../../libs/outbox/src/core/database/applica
 import { detectPooler } from '../../../libs/outbox/src/core/database/detect-pooler.js';
 import { WakeUpListener } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-listener.js';
 import { codeBlocks } from '../../docs/pages.js';
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { createMigratedDatabase, createPool, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../../support/outbox-app.js';
@@ -67,7 +67,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     const url = settings === undefined ? database.url : bouncer.through(database.url);
     const client = new pg.Client(url);
     await client.connect();
-    const lender = new pg.Pool({ connectionString: url });
+    const lender = createPool({ connectionString: url });
     const lent = await lender.connect();
     expect([await detectPooler(client), await detectPooler(lent)]).toEqual([isPooled, isPooled]);
     lent.release();

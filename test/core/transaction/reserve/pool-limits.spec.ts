@@ -5,7 +5,7 @@ import pg from 'pg';
 import type { DataSource, EntityManager } from 'typeorm';
 import { PostgresDriver } from 'typeorm/driver/postgres/PostgresDriver.js';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createMigratedDatabase } from '../../../support/database.js';
+import { createMigratedDatabase, createPool } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
 import { gate } from '../../../support/gate.js';
 import { noted } from '../../../support/outbox-app.js';
@@ -179,7 +179,7 @@ describe('a second connection comes from the copy of the driver that the applica
   }
 
   async function withOwnPool(app: PoolApp): Promise<PostgresDriver> {
-    const master = new pg.Pool({ connectionString: app.database.url, options: '-c app.tenant=acme' });
+    const master = createPool({ connectionString: app.database.url, options: '-c app.tenant=acme' });
     onTestFinished(() => master.end());
     return Object.create(app.dataSource.driver, { master: { value: master } });
   }
@@ -227,7 +227,7 @@ describe('the driver keeps the pool that the application has given it', () => {
     const app = await startPoolApp({ poolSize: 3, prepare });
     onTestFinished(() => app.pool.end());
     await besideSlowTransactions(app, () => {
-      next = new pg.Pool({ connectionString: app.database.url });
+      next = createPool({ connectionString: app.database.url });
       return outsideTransaction(app.audit);
     });
     expect(poolOf(app.dataSource)).toBe(next);
