@@ -114,16 +114,41 @@ it.each([
   expect(stored).toBe(`Error: failed (${shown ?? message})`);
 });
 
-it.each(['Route POST:/v1/SECRET', 'POST "/v1/SECRET"', 'https:\\/\\/example.com\\/SECRET', 'wss://example.com/SECRET'])(
-  'a cause has no path of a URL: %s',
-  async (message) => {
-    expect((await textsOf(new Error('failed', { cause: new Error(message) }))).all).not.toContain('SECRET');
+it.each([
+  'Route POST:/v1/SECRET',
+  'POST "/v1/SECRET"',
+  'https:\\/\\/example.com\\/SECRET',
+  'wss://example.com/SECRET',
+  'amqp://ada:SECRET@example.com',
+  'mongodb+srv://ada:SECRET@example.com/shop',
+  'redis://:SECRET@example.com:6379',
+  'postgres://ada:SECRET/1@example.com/shop',
+  'sftp://example.com/SECRET',
+  'refused\n  at https://example.com/SECRET',
+])('a cause has no path of a URL: %s', async (message) => {
+  expect((await textsOf(new Error('failed', { cause: new Error(message) }))).all).not.toContain('SECRET');
+});
+
+it.each(['/etc/mail.pem', 'file:///etc/mail.pem', 'amqp://example.com:5672'])(
+  'a cause keeps a file or a host: %s',
+  async (name) => {
+    const { stored } = await textsOf(new Error('failed', { cause: new Error(`cannot open ${name}`) }));
+    expect(stored).toBe(`Error: failed: caused by Error: cannot open ${name}`);
   },
 );
 
-it('a cause keeps the path of a file', async () => {
-  const { stored } = await textsOf(new Error('failed', { cause: new Error('cannot open /etc/mail.pem') }));
-  expect(stored).toBe('Error: failed: caused by Error: cannot open /etc/mail.pem');
+it.each([
+  'at send (file:///app/mail.js:3:7)',
+  'at async file:///app/mail.js?version=2:3:7',
+  'at Mail.send (webpack://shop/src/mail.ts:3:7)',
+])('the log keeps the stack frames of a cause: %s', async (frame) => {
+  const cause = Object.assign(new Error('refused'), { stack: `Error: refused\n    ${frame}` });
+  expect((await textsOf(new Error('failed', { cause }))).all).toContain(frame);
+});
+
+it('a cause that quotes a large file of empty fields is logged', async () => {
+  const cause = new Error(`${','.repeat(300_000)} from https://example.com/SECRET`);
+  expect((await textsOf(new Error('failed', { cause }))).all).toContain(', from https://example.com[path]');
 });
 
 it('a sensitive value that contains a URL is still masked as a whole', async () => {

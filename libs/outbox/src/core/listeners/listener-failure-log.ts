@@ -12,6 +12,8 @@ const MINUTE_MS = 60_000;
 const LINES_PER_MINUTE = 10;
 /** One error can have many texts, as with a name in it. They must leave lines for other errors. */
 const SIMILAR_LINES_PER_MINUTE = 3;
+/** A line of a stack that is not a frame. The URL in a frame names a source file. */
+const MESSAGE_LINE = /^(?! +at .*:\d+:\d+\)?$).+/gm;
 
 interface Line {
   readonly atMs: number;
@@ -81,6 +83,6 @@ function isSimilar(one: Line, other: Line): boolean {
 function stackOf(error: unknown): string | undefined {
   if (!types.isNativeError(error)) return undefined;
   return types.isNativeError(error.cause)
-    ? `${error.stack}\nCaused by: ${withoutUrlPaths(String(error.cause.stack))}`
+    ? `${error.stack}\nCaused by: ${String(error.cause.stack).replace(MESSAGE_LINE, withoutUrlPaths)}`
     : error.stack;
 }

@@ -3,10 +3,10 @@
 
 export const REMOVED_PATH = '[path]';
 
-/** A word, without the punctuation that follows it. */
-const WORD = /[^\s"<>]*[^\s"<>.,;:')]/g;
-/** A host is not kept if it has a user and a password. */
-const ORIGIN = /^[^/?]*?\b(?:http|ws)s?:(?:\\?\/){2}([^/?#@]*(?=[/?#]|$))?/i;
+/** A word, without the punctuation that follows it. The lookbehind keeps the time linear on a long run of punctuation. */
+const WORD = /(?<![^\s"<>])[^\s"<>]*[^\s"<>.,;:')]/g;
+/** The start of a word up to the host of a URL that is not a file's. A host that may follow a password is left out. */
+const ORIGIN = /^[^/?]*?\w(?<!\bfile):(?:\\?\/){2}((?![^/:]*:.*@)[^/?#@]*(?=[/?#]|$))?/i;
 /** The start of a word up to an absolute path, which follows a delimiter or the name of a host. */
 const BEFORE_ABSOLUTE_PATH = /^([^/]*([^\w/]|\.[a-z]{2,}|:\d+))?(?=\/)/i;
 const METHOD = /\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)[ :'"]+$/;
