@@ -9,6 +9,7 @@ import {
   auditOneByOne,
   createTenantDatabase,
   POOL_NEIGHBORS,
+  POOL_SIZE,
   poolClass,
   startBeside,
   tenant,
@@ -155,6 +156,39 @@ it('a request keeps its turn in the pool while the reserve is in use', async () 
     for (const runner of runners) await runner.release();
   });
   expect(await app.countAudits()).toBe(1);
+});
+
+it.each([0, 1])('a request keeps its turn in the pool if the reserve needs a login for it (%i idle)', async (idle) => {
+  const database = await createTenantDatabase();
+  onTestFinished(() => database.drop());
+  await withRestrictedRole(
+    database,
+    (role) => `alter role ${role} connection limit ${POOL_SIZE + 1}`,
+    async (url) => {
+      const app = await startBeside(poolClass({ setsTenant: true }), { database, url });
+      const held = [await app.pool.connect(), await app.pool.connect()];
+      const served: string[] = [];
+      await app
+        .call(async () => {
+          if (idle > 0) await outsideTransaction(app.audit);
+          // This runner takes the last connection that the server allows.
+          const [runner, waiter] = [app.dataSource.createQueryRunner(), app.dataSource.createQueryRunner()];
+          const connected = runner.connect();
+          if (idle === 0) await connected;
+          const first = waiter
+            .connect()
+            .then(() => served.push('first'))
+            .finally(() => waiter.release());
+          await setImmediate();
+          const later = app.pool.query('select 1').then(() => served.push('later'));
+          held.pop()?.release();
+          await Promise.all([connected, first, later]).finally(() => runner.release());
+        })
+        .finally(() => held.pop()?.release());
+      await app.close();
+      expect(served).toEqual(['first', 'later']);
+    },
+  );
 });
 
 it('a new connection of the reserve has the class of the others, and passes the steps of pg-pool in order', async () => {

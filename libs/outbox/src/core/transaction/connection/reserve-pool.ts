@@ -79,7 +79,7 @@ export function isForwarded(client: PgClient): boolean {
  *
  *   waiting     Only the pool is asked. Once a borrower has waited for a second, later ones skip this state until the
  *               pool's queue is empty, so that a blocked pool does not cost a second for each statement. If the
- *               application prepares each connection, they also ask the reserve first while it has a place: the pool
+ *               application prepares each connection, they also ask the reserve first if it can lend at once: the pool
  *               cannot cancel a request, and the connection that it provided later would have to be closed.
  *   queued      It waits for one of the four places. One is kept for a transaction that has borrowed already, or borrowers
  *               that need a third connection would block each other. Another is kept for the library's statements.
@@ -174,9 +174,9 @@ export class Reserve {
         this.lendsPrepared = false;
         this.connector.connect(this.pool).then(offer, fail);
       };
-      // Without a place, it must keep its turn in the pool: later requests may wait for its transaction's locks.
+      // A request that has to wait must keep its turn in the pool: later ones may wait for its transaction's locks.
       const asksReserveFirst =
-        borrower.prefersReserve || (this.isPoolBlocked && this.lendsPrepared && this.hasPlaceFor(rank));
+        borrower.prefersReserve || (this.isPoolBlocked && this.lendsPrepared && this.canLendAtOnce(rank));
       if (asksReserveFirst) void waitFor(this.waitMs, settled.signal).then(askPool);
       else askPool();
       this.borrow({ borrower, rank, signal: settled.signal }, askPool).then(
@@ -184,6 +184,11 @@ export class Reserve {
         fail,
       );
     });
+  }
+
+  /** It has a place, and an open connection that no other loan will take. The server could refuse a new one. */
+  private canLendAtOnce(rank: Rank): boolean {
+    return this.hasPlaceFor(rank) && this.own.totalCount > this.places.size;
   }
 
   /** A short deadline must leave time for the second request. */
