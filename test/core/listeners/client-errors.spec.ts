@@ -102,6 +102,9 @@ it.each([
   ['no access to /SECRET', 'no access to [path]'],
   ['{"type":"https://example.com/SECRET","code":"late"}', '{"type":"https://example.com[path]","code":"late"}'],
   ['body/items/0/zone must not be Europe/Kiev', undefined],
+  ['/items/0/quantity must be >= 1', undefined],
+  ['zip must match /^[0-9]{5}$/ regular expression', undefined],
+  ['GET http://users:8080/users/ada@example.com', 'GET http://users:8080[path]'],
   ['404, code messaging/unknown-token', undefined],
   ['unknown: send?key=SECRET', 'unknown: [path]'],
   ['unknown: key=SECRET&to=1', 'unknown: [path]'],
@@ -123,19 +126,26 @@ it.each([
   'mongodb+srv://ada:SECRET@example.com/shop',
   'redis://:SECRET@example.com:6379',
   'postgres://ada:SECRET/1@example.com/shop',
-  'sftp://example.com/SECRET',
+  'nats://SECRET@example.com',
+  'postgres://ada:SECRET',
+  'https://ada:SECRET/1@example.com',
+  'type=application/json,url=https://example.com/SECRET',
   'refused\n  at https://example.com/SECRET',
 ])('a cause has no path of a URL: %s', async (message) => {
   expect((await textsOf(new Error('failed', { cause: new Error(message) }))).all).not.toContain('SECRET');
 });
 
-it.each(['/etc/mail.pem', 'file:///etc/mail.pem', 'amqp://example.com:5672'])(
-  'a cause keeps a file or a host: %s',
-  async (name) => {
-    const { stored } = await textsOf(new Error('failed', { cause: new Error(`cannot open ${name}`) }));
-    expect(stored).toBe(`Error: failed: caused by Error: cannot open ${name}`);
-  },
-);
+it.each([
+  '/etc/mail.pem',
+  'file:///etc/mail.pem',
+  's3://invoices/2026/may.pdf',
+  'redis://[::1]:6379',
+  'http://[::1]:8080',
+  'amqp://example.com:5672',
+])('a cause keeps a file or a host: %s', async (name) => {
+  const { stored } = await textsOf(new Error('failed', { cause: new Error(`cannot open ${name}`) }));
+  expect(stored).toBe(`Error: failed: caused by Error: cannot open ${name}`);
+});
 
 it.each([
   'at send (file:///app/mail.js:3:7)',
@@ -144,6 +154,27 @@ it.each([
 ])('the log keeps the stack frames of a cause: %s', async (frame) => {
   const cause = Object.assign(new Error('refused'), { stack: `Error: refused\n    ${frame}` });
   expect((await textsOf(new Error('failed', { cause }))).all).toContain(frame);
+});
+
+it("fetch's error has no path as a cause if the base URL is not set", async () => {
+  const { all } = await textsOf(new Error('failed', { cause: await errorOf(fetch('undefined/botSECRET/send')) }));
+  expect(all).toContain('Failed to parse URL from [path]');
+  expect(all).not.toContain('SECRET');
+});
+
+it('a cause has no path behind a base URL that is sensitive', async () => {
+  const event = Object.assign(new NoteAdded(), { text: 'https://ada.example.com' });
+  const { all } = await textsOf(new Error('failed', { cause: new Error(`${event.text}/SECRET is gone`) }), event);
+  expect(all).not.toMatch(/SECRET|ada\.example/);
+});
+
+it('the stack of a cause is masked before its paths are removed', async () => {
+  const event = Object.assign(new NoteAdded(), { text: 'comment' });
+  const { all } = await textsOf(
+    new Error('failed', { cause: new Error('https://example.com/SECRET: comment') }),
+    event,
+  );
+  expect(all).toContain('Caused by: Error: https://example.com[path]: [sensitive]');
 });
 
 it('a cause that quotes a large file of empty fields is logged', async () => {

@@ -123,7 +123,9 @@ export function maskText(text: string, values: readonly string[]): string {
   const forms = values
     .filter((value) => value.length >= SHORTEST_MASKED_TEXT)
     .flatMap((value) => [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value.toWellFormed())]);
-  const ranges = [...new Set(forms)].flatMap((form) => [...occurrences(text, form), ...cutOccurrences(text, form)]);
+  const mayBeCut = text.length >= MAX_ERROR_CHARACTERS || text.includes(REMOVED_PATH);
+  const pieces = mayBeCut ? text.split(REMOVED_PATH) : [];
+  const ranges = [...new Set(forms)].flatMap((form) => [...occurrences(text, form), ...cutOccurrences(pieces, form)]);
   let masked = '';
   let position = 0;
   for (const [start, end] of ranges.sort(([one], [other]) => one - other)) {
@@ -142,9 +144,7 @@ function occurrences(text: string, form: string): Range[] {
 }
 
 /** Finds what is left of a sensitive value where the library has truncated an error text, or removed a path from it. */
-function cutOccurrences(text: string, form: string): Range[] {
-  const pieces = text.split(REMOVED_PATH);
-  if (pieces.length === 1 && text.length < MAX_ERROR_CHARACTERS) return [];
+function cutOccurrences(pieces: readonly string[], form: string): Range[] {
   let next = 0;
   return pieces.flatMap((piece, index) => {
     const offset = next;
@@ -155,6 +155,7 @@ function cutOccurrences(text: string, form: string): Range[] {
 }
 
 function restAtStart(text: string, form: string): Range[] {
+  if (!form.includes(text.slice(0, SHORTEST_MASKED_TEXT))) return [];
   if (text.length > SHORTEST_MASKED_TEXT && form.includes(text.slice(0, -1))) return [[0, text.length]];
   for (let end = Math.min(text.length, form.length); end >= SHORTEST_MASKED_TEXT; end -= 1) {
     if (form.endsWith(text.slice(0, end))) return [[0, end]];

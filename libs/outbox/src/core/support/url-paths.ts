@@ -5,39 +5,52 @@ export const REMOVED_PATH = '[path]';
 
 /** A word, without the punctuation that follows it. The lookbehind keeps the time linear on a long run of punctuation. */
 const WORD = /(?<![^\s"<>])[^\s"<>]*[^\s"<>.,;:')]/g;
-/** The start of a word up to the host of a URL that is not a file's. A host that may follow a password is left out. */
-const ORIGIN = /^[^/?]*?\w(?<!\bfile):(?:\\?\/){2}((?![^/:]*:.*@)[^/?#@]*(?=[/?#]|$))?/i;
+/** The start of a word up to the host of a web URL. A host is not kept if it has a user or a password. */
+const ORIGIN = /^[^/?]*?\b(?:http|ws)s?:(?:\\?\/){2}((\[[\da-f:]+\]|[^/?#@:]*)(:\d+[^\w/?#@]*)?(?=[/?#]|$))?/i;
 /** The start of a word up to an absolute path, which follows a delimiter or the name of a host. */
 const BEFORE_ABSOLUTE_PATH = /^([^/]*([^\w/]|\.[a-z]{2,}|:\d+))?(?=\/)/i;
-const METHOD = /\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)[ :'"]+$/;
-const QUERY = /[?&][^?&=]+=|%2f/i;
+const METHOD_OR_MASKED_HOST = /(\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)[ :'"]+|\[sensitive\])$/;
+/** A query, an encoded path, or a web URL in the middle of a word. */
+const PART_OF_URL = /[?&][^?&=]+=|%2f|(http|ws)s?:\/\//i;
+/** In a URL of any scheme: a user, or a password whose `@` may have been cut off. */
+const CREDENTIALS = /:\/\/([^/@]*@|[^/:[]*:(?!\d+\b))/;
+/** What `fetch` says before an address that has no scheme. */
+const BEFORE_INVALID_URL = 'URL from ';
+const CONTEXT_CHARACTERS = 12;
 
-/** Removes what is certainly a part of a URL: all that follows a host, a path behind an HTTP method, and a query. */
+/**
+ * Removes what is certainly a part of a URL: all that follows a web host, a path behind an HTTP method, a query, and
+ * credentials. The path of another scheme stays, because it names a file or a database.
+ */
 export function withoutUrlPaths(text: string): string {
   return shortenWords(text, (word, before) => {
     const start = BEFORE_ABSOLUTE_PATH.exec(word)?.[0];
-    if (start !== undefined && METHOD.test(before + start)) return start;
-    return ORIGIN.exec(word)?.[0] ?? (QUERY.test(word) ? '' : word);
+    if (start !== undefined && METHOD_OR_MASKED_HOST.test(before + start)) return start;
+    const isInvalidUrl = before.endsWith(BEFORE_INVALID_URL) && word.includes('/');
+    return ORIGIN.exec(word)?.[0] ?? (isInvalidUrl || PART_OF_URL.test(word) || CREDENTIALS.test(word) ? '' : word);
   });
 }
 
 /**
- * Also removes absolute paths, for a text that a server may have written.
+ * Also removes absolute paths, for a text that a server may have written. The field and the pattern of a validation
+ * message stay, as in "/items/0 must be an object".
  *
  * @param options.isRefusal also removes other words with a slash, except codes, as in "No static resource v1/key".
  */
 export function withoutPaths(text: string, { isRefusal }: { readonly isRefusal: boolean }): string {
-  return shortenWords(withoutUrlPaths(text), (word, before) => {
-    if (ORIGIN.test(word)) return word;
+  return shortenWords(withoutUrlPaths(text), (word, before, after) => {
+    if (ORIGIN.test(word) || after.startsWith(' must ') || before.endsWith('must match ')) return word;
     const isRelativePath = isRefusal && word.includes('/') && !before.endsWith('code ');
     return BEFORE_ABSOLUTE_PATH.exec(word)?.[0] ?? (isRelativePath ? '' : word);
   });
 }
 
-/** @param keep returns the start of the word that stays. It also gets the ten characters before the word. */
-function shortenWords(text: string, keep: (word: string, before: string) => string): string {
+/** @param keep returns the start of the word that stays. It also gets a few characters on each side of the word. */
+function shortenWords(text: string, keep: (word: string, before: string, after: string) => string): string {
   return text.replace(WORD, (word: string, at: number) => {
-    const shortened = keep(word, text.slice(Math.max(0, at - 10), at)) + REMOVED_PATH;
+    const before = text.slice(Math.max(0, at - CONTEXT_CHARACTERS), at);
+    const after = text.slice(at + word.length, at + word.length + CONTEXT_CHARACTERS);
+    const shortened = keep(word, before, after) + REMOVED_PATH;
     return shortened.length <= word.length ? shortened : word;
   });
 }
