@@ -44,6 +44,7 @@ describe('the summary line of a test run', () => {
       it.skip('four', () => {}); it.todo('five');`,
     ]);
     expect(lines.at(-1)).toBe('2 passed, 1 failed, 2 skipped');
+    expect(lines.at(-2)).toContain('Failed: 0.fixture.ts > three: expected 1 to be 2');
     expect(exitCode).toBe(1);
   });
 
@@ -66,6 +67,9 @@ describe('the summary line of a test run', () => {
       `it('fails', () => expect(1).toBe(2));`,
     ]);
     expect(lines.at(-1)).toBe('3 passed, 6 failed, 1 skipped');
+    expect(lines.slice(-7)).toEqual(
+      expect.arrayContaining(['Failed: unhandled error: late', 'Failed: 0.fixture.ts: broken']),
+    );
     expect(exitCode).toBe(1);
   });
 
