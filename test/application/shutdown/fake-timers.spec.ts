@@ -1,8 +1,10 @@
+import { OutboxService } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Mail, sell, useApplications } from '../../core/listeners/listener-app.js';
 import { automatic } from '../../core/listeners/recording-listener.js';
+import { gate } from '../../support/gate.js';
 
 const { start } = useApplications();
 afterEach(() => void vi.useRealTimers());
@@ -22,6 +24,20 @@ describe.each(['before', 'after'])("with Vitest's default fake timers, installed
       await app.close();
       expect(app.get(DataSource).isInitialized).toBe(false);
     });
+  });
+
+  it('a transaction that is requested during the commit of another one runs', async () => {
+    const app = await startWith({ dispatcher: { schedule: false } });
+    const outbox = app.get(OutboxService);
+    const committing = gate();
+    let later: Promise<string> | undefined;
+    app
+      .get(DataSource)
+      .subscribers.push({ beforeQuery: ({ query }) => void (query === 'COMMIT' && committing.open()) });
+    await outbox.transaction(async () => {
+      later = committing.opened.then(() => outbox.transaction(async () => 'done'));
+    });
+    expect(await later).toBe('done');
   });
 
   it('the application closes after a delivery, and calls its hook', async () => {

@@ -7,7 +7,7 @@ import {
   KafkaJSTopicMetadataNotLoaded,
 } from 'kafkajs';
 import { type KafkaProducer, KafkaTransport } from 'nestjs-transactional-outbox/kafka';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { createErrorFromCode, createRetry, errorCodes } from '../../support/kafkajs-internals.js';
 
@@ -126,6 +126,18 @@ describe('the error handling of KafkaTransport', () => {
     expect(outcomes.map(({ kind }) => kind)).toEqual(['retry', 'retry']);
     expect(batches).toHaveLength(1);
   });
+});
+
+it('a shared producer sends again after an error while a test has fake timers', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const sendBatch = vi.fn().mockRejectedValue(connectionError('ECONNRESET'));
+  const producer = { connect: async () => undefined, disconnect: async () => undefined, sendBatch };
+  const transport = new KafkaTransport({ kafka: () => producer });
+  await publishOne(transport);
+  await publishOne(transport);
+  await transport.close();
+  expect(sendBatch).toHaveBeenCalledTimes(2);
 });
 
 /** What becomes of an event when the producer throws this. */

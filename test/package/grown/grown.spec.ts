@@ -84,6 +84,13 @@ describe('adding the library to a grown application', { timeout: 600_000 }, () =
     expect(await script('test:e2e', '--json')).toContain('"numPassedTests":2,');
   });
 
+  it('its tests also pass with the fake timers of the testing guide', async () => {
+    await replace(application, 'test/users.e2e-spec.ts', {
+      'beforeAll(': "jest.useFakeTimers({ doNotFake: ['nextTick'] });\nbeforeAll(",
+    });
+    expect(await script('test:e2e', '--json')).toContain('"numPassedTests":2,');
+  });
+
   it("starts after the command that init printed, and mails in the request's language", async () => {
     env = { ...env, NODE_ENV: 'production', PORT: String(await findFreePort()) };
     await script('build');

@@ -18,14 +18,20 @@ interface PoolNeighbor {
   install(pool: pg.Pool, setTenant: SetTenant): unknown;
 }
 
+/** Has an entry for each call of a listener that has not finished its statements. */
+const busyListeners = new Set<{ pool: pg.Pool }>();
+
 const listener = (event: 'connect' | 'acquire', statements: number): PoolNeighbor => ({
   setsTenant: statements > 0,
   install: (pool, setTenant) =>
     pool.on(event, async (client: pg.PoolClient) => {
+      const call = { pool };
+      busyListeners.add(call);
       for (let sent = 0; sent < statements; sent += 1) {
         if (sent > 0) await setTimeout(20);
         await setTenant(client);
       }
+      busyListeners.delete(call);
     }),
 });
 
@@ -92,8 +98,7 @@ export async function startBeside(neighbor: PoolNeighbor, server: { database?: T
   neighbor.install(pool, (client, name) => setTenant(client, name).catch((error) => seen.failures.push(String(error))));
   async function settle(): Promise<void> {
     await eventually(() => expect([seen.checkedOut, pool.waitingCount]).toEqual([0, 0]));
-    await setTimeout(20); // ends after the timers of the listeners
-    await app.database.query('select 1');
+    await eventually(() => expect([...busyListeners].some((call) => call.pool === pool)).toBe(false));
   }
   return { ...app, seen, settle };
 }
