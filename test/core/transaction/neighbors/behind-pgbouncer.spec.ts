@@ -3,7 +3,16 @@ import pg from 'pg';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { mayLackPgBouncer, startPgBouncer } from '../../../support/pgbouncer.js';
 import { OUTLAST_THE_WAIT } from '../reserve/pool-app.js';
-import { auditOneByOne, createTenantDatabase, POOL_NEIGHBORS, POOL_SIZE, startBeside, withFullPool } from './pools.js';
+import {
+  auditOneByOne,
+  countQueuedAfterLoan,
+  createTenantDatabase,
+  POOL_NEIGHBORS,
+  POOL_SIZE,
+  poolClass,
+  startBeside,
+  withFullPool,
+} from './pools.js';
 
 async function startBehind(mode: string, sessions: number, neighbor: Parameters<typeof startBeside>[0]) {
   const database = await createTenantDatabase();
@@ -73,3 +82,11 @@ it.skipIf(mayLackPgBouncer)('no listener hears of a connection for which PgBounc
   );
   expect(app.seen).toMatchObject({ logins: POOL_SIZE, failures: [] });
 });
+
+it.skipIf(mayLackPgBouncer)(
+  'a request keeps its turn in the pool, because an idle connection of the reserve has no session',
+  async () => {
+    const app = await startBehind('transaction', POOL_SIZE + 1, poolClass({ setsTenant: true }));
+    expect(await countQueuedAfterLoan(app, () => outsideTransaction(app.audit))).toBe(1);
+  },
+);

@@ -7,9 +7,9 @@ import { withRestrictedRole } from '../../../support/restricted-role.js';
 import { startPoolApp } from '../reserve/pool-app.js';
 import {
   auditOneByOne,
+  countQueuedAfterLoan,
   createTenantDatabase,
   POOL_NEIGHBORS,
-  POOL_SIZE,
   poolClass,
   startBeside,
   tenant,
@@ -158,38 +158,21 @@ it('a request keeps its turn in the pool while the reserve is in use', async () 
   expect(await app.countAudits()).toBe(1);
 });
 
-it.each([0, 1])('a request keeps its turn in the pool if the reserve needs a login for it (%i idle)', async (idle) => {
-  const database = await createTenantDatabase();
-  onTestFinished(() => database.drop());
-  await withRestrictedRole(
-    database,
-    (role) => `alter role ${role} connection limit ${POOL_SIZE + 1}`,
-    async (url) => {
-      const app = await startBeside(poolClass({ setsTenant: true }), { database, url });
-      const held = [await app.pool.connect(), await app.pool.connect()];
-      const served: string[] = [];
-      await app
-        .call(async () => {
-          if (idle > 0) await outsideTransaction(app.audit);
-          // This runner takes the last connection that the server allows.
-          const [runner, waiter] = [app.dataSource.createQueryRunner(), app.dataSource.createQueryRunner()];
-          const connected = runner.connect();
-          if (idle === 0) await connected;
-          const first = waiter
-            .connect()
-            .then(() => served.push('first'))
-            .finally(() => waiter.release());
-          await setImmediate();
-          const later = app.pool.query('select 1').then(() => served.push('later'));
-          held.pop()?.release();
-          await Promise.all([connected, first, later]).finally(() => runner.release());
-        })
-        .finally(() => held.pop()?.release());
-      await app.close();
-      expect(served).toEqual(['first', 'later']);
-    },
-  );
-});
+it.each([false, true])(
+  'a request keeps its turn in the pool if it needs a login, which could be refused (same tick: %s)',
+  async (isSameTick) => {
+    const app = await startBeside(poolClass({ setsTenant: true }));
+    const queued = await countQueuedAfterLoan(app, () =>
+      app.onRunner(async (manager) => {
+        // This runner takes the only open connection of the reserve.
+        const first = app.audit(manager);
+        if (!isSameTick) await first;
+        await Promise.all([first, app.onRunner(app.audit)]);
+      }),
+    );
+    expect(queued).toBe(1);
+  },
+);
 
 it('a new connection of the reserve has the class of the others, and passes the steps of pg-pool in order', async () => {
   const app = await startPoolApp({ poolSize: 2 });

@@ -116,6 +116,24 @@ export async function withFullPool(app: PoolApp, work: () => Promise<unknown>): 
   );
 }
 
+/**
+ * Runs `work` in a call that has borrowed once while the pool stays full, and counts its requests in the pool's queue. One
+ * that is not there can be overtaken by requests that wait for the call's locks.
+ */
+export async function countQueuedAfterLoan(app: PoolApp, work: () => Promise<unknown>): Promise<unknown> {
+  const held = [await app.pool.connect(), await app.pool.connect()];
+  try {
+    return await app.call(async () => {
+      await outsideTransaction(app.audit);
+      const before = app.pool.waitingCount;
+      await work();
+      return app.pool.waitingCount - before;
+    });
+  } finally {
+    for (const client of held) client.release();
+  }
+}
+
 export async function auditOneByOne(app: PoolApp, count: number): Promise<void> {
   for (let written = 0; written < count; written += 1) await app.audit();
 }

@@ -42,8 +42,8 @@ export class ListenerFailureLog {
   report(phrase: string, { handler, event, attempt, error }: FailedCall, mask: (text: string) => string): void {
     if (LOGGED_BY_THE_INBOX.some((known) => error instanceof known)) return;
     const text = mask(describeErrorInDetail(error));
-    const [stack, causeStack] = stacksOf(error);
-    const place = [stack, causeStack].join('\n').match(/^ +at .*/m)?.[0];
+    const stack = stackOf(error);
+    const place = stack?.match(/^ +at .*/m)?.[0];
     if (!this.admit({ atMs: monotonicMs(), place, phrase, words: withoutVariables(text).split(/\s+/) })) {
       this.suppressed += 1;
       return;
@@ -60,9 +60,7 @@ export class ListenerFailureLog {
       suppressed: this.suppressed || undefined,
     };
     this.suppressed = 0;
-    // Mask first: a stack is not truncated, and masking would search beside each removed path.
-    const cause = causeStack ? `\nCaused by: ${mask(causeStack).replace(MESSAGE_LINE, withoutUrlPaths)}` : '';
-    this.logger.error(logLine(phrase, fields), stack && mask(stack) + cause);
+    this.logger.error(logLine(phrase, fields), stack && mask(stack));
   }
 
   private admit(line: Line): boolean {
@@ -82,8 +80,9 @@ function isSimilar(one: Line, other: Line): boolean {
   return 2 * other.words.filter((word) => words.has(word)).length > Math.max(one.words.length, other.words.length);
 }
 
-/** The stacks of an error and of its cause. */
-function stacksOf(error: unknown): [own?: string, cause?: string] {
-  if (!types.isNativeError(error)) return [];
-  return types.isNativeError(error.cause) ? [String(error.stack), String(error.cause.stack)] : [error.stack];
+function stackOf(error: unknown): string | undefined {
+  if (!types.isNativeError(error)) return undefined;
+  return types.isNativeError(error.cause)
+    ? `${error.stack}\nCaused by: ${String(error.cause.stack).replace(MESSAGE_LINE, withoutUrlPaths)}`
+    : error.stack;
 }

@@ -1,4 +1,5 @@
 import type { DataSource } from 'typeorm';
+import { detectPooler, type PostgresConnection } from '../../database/detect-pooler.js';
 import { onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';
 import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
@@ -100,6 +101,7 @@ export class Reserve {
   private queuedCount = 0;
   private readonly places = new Set<Loan>();
   private isPoolBlocked = false;
+  private isBehindPooler = false;
   /** The latest loan was prepared, and no request has had to turn to the pool since. */
   private lendsPrepared = false;
 
@@ -186,9 +188,12 @@ export class Reserve {
     });
   }
 
-  /** It has a place, and an open connection that no other loan will take. The server could refuse a new one. */
+  /**
+   * It has a place, and a session that no other loan will take. The server could refuse a new connection, and an open one
+   * to a pooler may have no session.
+   */
   private canLendAtOnce(rank: Rank): boolean {
-    return this.hasPlaceFor(rank) && this.own.totalCount > this.places.size;
+    return this.hasPlaceFor(rank) && this.own.totalCount > this.places.size && !this.isBehindPooler;
   }
 
   /** A short deadline must leave time for the second request. */
@@ -237,9 +242,10 @@ export class Reserve {
     const obtained = await this.connector.connect(this.own);
     const [client, release] = obtained.connection;
     try {
-      const answer = Promise.resolve(client.query('select 1'));
+      const answer = detectPooler(client as PostgresConnection); // without a callback, query() returns a promise
       await untilAborted(answer, signal, () => undefined);
-      await withDeadline('PostgreSQL', obtained.isPrepared ? databaseTimeoutMs(this.dataSource) : WAIT_MS, answer);
+      const timeoutMs = obtained.isPrepared ? databaseTimeoutMs(this.dataSource) : WAIT_MS;
+      this.isBehindPooler = await withDeadline('PostgreSQL', timeoutMs, answer);
       return obtained;
     } catch (error) {
       release(error);
