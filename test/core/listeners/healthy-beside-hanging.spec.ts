@@ -25,7 +25,9 @@ it.each([
     const hanging = Array.from({ length: poolSize - 1 }, (_, index) => recordingListener(`import-${index}`, options));
     const healthy = recordingListener('welcome', {}, UserRegistered);
     const providers = [...hanging, healthy].map(({ provider }) => provider);
-    const app = await start({ outbox: automatic(), typeOrm: { poolSize }, providers });
+    const outbox = automatic();
+    const acquireSlot = vi.spyOn(outbox.listeners.transport, 'acquireSlot');
+    const app = await start({ outbox, typeOrm: { poolSize }, providers });
     const query = (sql: string, ...values: unknown[]) => app.get(DataSource).query(sql, values);
     const finishes = hanging.map((listener) => listener.block());
     await sell(app);
@@ -38,9 +40,7 @@ it.each([
       await eventually(() => expect(hanging.filter(({ running }) => running === 0)).toEqual([]));
       await app.get(OutboxService).transaction(() => app.get(OutboxService).emit(new UserRegistered()));
       dispatches.push(app.get(OutboxDispatcher).dispatchOnce());
-      await eventually(async () =>
-        expect(await query('select from outbox_delivery where lease_until is null')).toEqual([]),
-      );
+      await eventually(() => expect(acquireSlot).toHaveBeenCalledWith('welcome', expect.anything()));
       expect(healthy.calls).toEqual([]);
       vi.advanceTimersByTime(seconds * 1000);
       await eventually(() => expect(healthy.calls).toMatchObject([{ number: 1 }]));
