@@ -105,6 +105,7 @@ it.each([
   ['/items/0/quantity must be >= 1', undefined],
   ['zip must match /^[0-9]{5}$/ regular expression', undefined],
   ['GET http://users:8080/users/ada@example.com', 'GET http://users:8080[path]'],
+  ['405: requests to /SECRET must use POST', '405: requests to [path] must use POST'],
   ['404, code messaging/unknown-token', undefined],
   ['unknown: send?key=SECRET', 'unknown: [path]'],
   ['unknown: key=SECRET&to=1', 'unknown: [path]'],
@@ -162,20 +163,14 @@ it("fetch's error has no path as a cause if the base URL is not set", async () =
   expect(all).not.toContain('SECRET');
 });
 
-it('a cause has no path behind a base URL that is sensitive', async () => {
-  const event = Object.assign(new NoteAdded(), { text: 'https://ada.example.com' });
-  const { all } = await textsOf(new Error('failed', { cause: new Error(`${event.text}/SECRET is gone`) }), event);
-  expect(all).not.toMatch(/SECRET|ada\.example/);
-});
-
-it('the stack of a cause is masked before its paths are removed', async () => {
-  const event = Object.assign(new NoteAdded(), { text: 'comment' });
-  const { all } = await textsOf(
-    new Error('failed', { cause: new Error('https://example.com/SECRET: comment') }),
-    event,
-  );
-  expect(all).toContain('Caused by: Error: https://example.com[path]: [sensitive]');
-});
+it.each(['https://ada.example.com', 'https://ada.example.com/', 'https'])(
+  'a cause has no path of a URL whose start is sensitive: %s',
+  async (text) => {
+    const cause = new Error('https://ada.example.com/SECRET is gone');
+    const { all } = await textsOf(new Error('failed', { cause }), Object.assign(new NoteAdded(), { text }));
+    expect(all).not.toMatch(/SECRET|https/);
+  },
+);
 
 it('a cause that quotes a large file of empty fields is logged', async () => {
   const cause = new Error(`${','.repeat(300_000)} from https://example.com/SECRET`);

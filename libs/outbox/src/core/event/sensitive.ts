@@ -145,31 +145,36 @@ function occurrences(text: string, form: string): Range[] {
 
 /** Finds what is left of a sensitive value where the library has truncated an error text, or removed a path from it. */
 function cutOccurrences(pieces: readonly string[], form: string): Range[] {
-  let next = 0;
-  return pieces.flatMap((piece, index) => {
-    const offset = next;
-    next += piece.length + REMOVED_PATH.length;
-    const ranges = [...(index === 0 ? [] : restAtStart(piece, form)), ...beginningAtEnd(piece, form)];
-    return ranges.map(([start, end]): Range => [offset + start, offset + end]);
-  });
-}
-
-function restAtStart(text: string, form: string): Range[] {
-  if (!form.includes(text.slice(0, SHORTEST_MASKED_TEXT))) return [];
-  if (text.length > SHORTEST_MASKED_TEXT && form.includes(text.slice(0, -1))) return [[0, text.length]];
-  for (let end = Math.min(text.length, form.length); end >= SHORTEST_MASKED_TEXT; end -= 1) {
-    if (form.endsWith(text.slice(0, end))) return [[0, end]];
+  const ranges: Range[] = [];
+  let offset = 0;
+  for (const piece of pieces) {
+    const end = offset === 0 ? 0 : lengthOfRest(piece, form);
+    if (end > 0) ranges.push([offset, offset + end]);
+    const start = indexOfBeginning(piece, form);
+    if (start !== -1) ranges.push([offset + start, offset + piece.length]);
+    offset += piece.length + REMOVED_PATH.length;
   }
-  return [];
+  return ranges;
 }
 
-function beginningAtEnd(text: string, form: string): Range[] {
+/** How many characters at the start of the text are a later part of the value. */
+function lengthOfRest(text: string, form: string): number {
+  if (!form.includes(text.slice(0, SHORTEST_MASKED_TEXT))) return 0;
+  if (text.length > SHORTEST_MASKED_TEXT && form.includes(text.slice(0, -1))) return text.length;
+  for (let end = Math.min(text.length, form.length); end >= SHORTEST_MASKED_TEXT; end -= 1) {
+    if (form.endsWith(text.slice(0, end))) return end;
+  }
+  return 0;
+}
+
+/** Where the value begins if the text ends within it, or -1. */
+function indexOfBeginning(text: string, form: string): number {
   const beginning = form.slice(0, SHORTEST_MASKED_TEXT);
   for (let at = text.indexOf(beginning, text.length - form.length); at !== -1; at = text.indexOf(beginning, at + 1)) {
     // The last character may be a replaced half of a surrogate pair.
-    if (form.startsWith(text.slice(at, -1))) return [[at, text.length]];
+    if (form.startsWith(text.slice(at, -1))) return at;
   }
-  return [];
+  return -1;
 }
 
 /**

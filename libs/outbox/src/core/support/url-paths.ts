@@ -9,7 +9,7 @@ const WORD = /(?<![^\s"<>])[^\s"<>]*[^\s"<>.,;:')]/g;
 const ORIGIN = /^[^/?]*?\b(?:http|ws)s?:(?:\\?\/){2}((\[[\da-f:]+\]|[^/?#@:]*)(:\d+[^\w/?#@]*)?(?=[/?#]|$))?/i;
 /** The start of a word up to an absolute path, which follows a delimiter or the name of a host. */
 const BEFORE_ABSOLUTE_PATH = /^([^/]*([^\w/]|\.[a-z]{2,}|:\d+))?(?=\/)/i;
-const METHOD_OR_MASKED_HOST = /(\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)[ :'"]+|\[sensitive\])$/;
+const METHOD = /\b(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)[ :'"]+$/;
 /** A query, an encoded path, or a web URL in the middle of a word. */
 const PART_OF_URL = /[?&][^?&=]+=|%2f|(http|ws)s?:\/\//i;
 /** In a URL of any scheme: a user, or a password whose `@` may have been cut off. */
@@ -25,7 +25,7 @@ const CONTEXT_CHARACTERS = 12;
 export function withoutUrlPaths(text: string): string {
   return shortenWords(text, (word, before) => {
     const start = BEFORE_ABSOLUTE_PATH.exec(word)?.[0];
-    if (start !== undefined && METHOD_OR_MASKED_HOST.test(before + start)) return start;
+    if (start !== undefined && METHOD.test(before + start)) return start;
     const isInvalidUrl = before.endsWith(BEFORE_INVALID_URL) && word.includes('/');
     return ORIGIN.exec(word)?.[0] ?? (isInvalidUrl || PART_OF_URL.test(word) || CREDENTIALS.test(word) ? '' : word);
   });
@@ -39,7 +39,8 @@ export function withoutUrlPaths(text: string): string {
  */
 export function withoutPaths(text: string, { isRefusal }: { readonly isRefusal: boolean }): string {
   return shortenWords(withoutUrlPaths(text), (word, before, after) => {
-    if (ORIGIN.test(word) || after.startsWith(' must ') || before.endsWith('must match ')) return word;
+    const isValidation = !isRefusal && (after.startsWith(' must ') || before.endsWith('must match '));
+    if (isValidation || ORIGIN.test(word)) return word;
     const isRelativePath = isRefusal && word.includes('/') && !before.endsWith('code ');
     return BEFORE_ABSOLUTE_PATH.exec(word)?.[0] ?? (isRelativePath ? '' : word);
   });
