@@ -1,11 +1,11 @@
 import type { DataSource } from 'typeorm';
+import { detectPooler, type PostgresConnection } from '../support/detect-pooler.js';
 import { ConfigurationError } from '../support/errors.js';
 import { destroyedError, onDestroy } from '../support/on-destroy.js';
 import { copyPoolOptions } from '../support/pool-options.js';
 import { DEFAULT_TYPES } from '../transaction/connection/default-types.js';
 import { otherDriverError } from '../transaction/connection/other-drivers.js';
 import { poolOf } from '../transaction/connection/pg-client.js';
-import { detectPooler, type PostgresConnection } from './detect-pooler.js';
 import { type FieldsAndRows, isNativeClient, parseTextRows } from './pg-native.js';
 import type { SqlClient, SqlRow, SqlSteps, Step, StepResult, TextRow } from './sql.js';
 

@@ -1,10 +1,10 @@
 import type { DataSource } from 'typeorm';
 import { DataSourceClient } from '../../core/database/application-clients.js';
-import { detectPooler } from '../../core/database/detect-pooler.js';
 import { SqlRow } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
+import { detectPooler } from '../../core/support/detect-pooler.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
 import { withConnection } from '../../core/transaction/owned-transaction.js';
 import { NAME_SLOT_SQL } from '../../wal/control/replication-slot.sql.js';

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { DataSource } from 'typeorm';
-import { detectPooler, type PostgresConnection } from '../../database/detect-pooler.js';
 import type { SqlClient } from '../../database/sql.js';
 import { quoteIdentifier } from '../../database/table-names.js';
 import { notifyDestinations, probeChannel } from '../../database/wake-up-channel.js';
+import { detectPooler, type PostgresConnection } from '../../support/detect-pooler.js';
 import { ConnectionError } from '../../support/errors.js';
 import { destroyedError, onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';

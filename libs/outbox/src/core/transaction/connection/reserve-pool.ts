@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { detectPooler, type PostgresConnection } from '../../database/detect-pooler.js';
+import { detectPooler, type PostgresConnection } from '../../support/detect-pooler.js';
 import { onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';
 import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
