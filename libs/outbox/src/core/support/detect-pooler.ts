@@ -2,7 +2,8 @@
 export interface PostgresConnection {
   /** The process id that the server or pooler reported in the handshake. */
   readonly processID?: number | null;
-  query(text: string): Promise<{ readonly rows: readonly Readonly<Record<string, unknown>>[] }>;
+  /** The result has no `rows` if the application's wrapper has added a statement. That counts as a pooler. */
+  query(text: string): Promise<{ readonly rows?: readonly Readonly<Record<string, unknown>>[] }>;
 }
 
 /**
@@ -14,5 +15,5 @@ export interface PostgresConnection {
  */
 export async function detectPooler(connection: PostgresConnection): Promise<boolean> {
   const { rows } = await connection.query('select pg_backend_pid()::text as pid');
-  return typeof connection.processID === 'number' && connection.processID !== Number(rows[0]?.pid);
+  return typeof connection.processID === 'number' && connection.processID !== Number(rows?.[0]?.pid);
 }
