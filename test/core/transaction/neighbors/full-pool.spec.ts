@@ -66,6 +66,18 @@ describe.each(POOL_NEIGHBORS)('with a full pool and %s', (_, neighbor) => {
   });
 });
 
+it('a role that may not call pg_backend_pid() can borrow', async () => {
+  const database = await createTenantDatabase();
+  onTestFinished(() => database.drop());
+  const deny = () => 'revoke execute on function pg_backend_pid() from public';
+  await withRestrictedRole(database, deny, async (url) => {
+    const app = await startPoolApp({ database, url, poolSize: 2 });
+    const results = await withFullPool(app, () => app.dataSource.query('select 1 as one'));
+    await app.close();
+    expect(results).toEqual([[{ one: 1 }], [{ one: 1 }]]);
+  });
+});
+
 it("a connection that a pool class has prepared for a served request reaches none of the application's requests", async () => {
   const onlyForTenants = poolClass({ setsTenant: true });
   const app = await startBeside({

@@ -5,6 +5,7 @@ import { copyPoolOptions } from '../../support/pool-options.js';
 import { untilAborted, waitFor, withDeadline } from '../../support/timing.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import type { PgClient, PgPool } from './pg-client.js';
+import { hasState } from './pg-client.js';
 import { type ConnectCallback, type Connection, Connector, type Obtained } from './pool-connector.js';
 import { type ClientClass, withTestedLogin } from './reserve-login.js';
 
@@ -242,7 +243,11 @@ export class Reserve {
     const obtained = await this.connector.connect(this.own);
     const [client, release] = obtained.connection;
     try {
-      const answer = detectPooler(client as PostgresConnection); // without a callback, query() returns a promise
+      // Without a callback, query() returns a promise. A denial is an answer too, but cannot rule out a pooler.
+      const answer = detectPooler(client as PostgresConnection).catch((error: unknown) => {
+        if (hasState(error, '42501')) return true;
+        throw error;
+      });
       await untilAborted(answer, signal, () => undefined);
       const timeoutMs = obtained.isPrepared ? databaseTimeoutMs(this.dataSource) : WAIT_MS;
       this.isBehindPooler = await withDeadline('PostgreSQL', timeoutMs, answer);
