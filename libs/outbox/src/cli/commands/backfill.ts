@@ -9,6 +9,7 @@ import { findUnacceptedTypes } from '../configuration/accepted-types.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
 import { requireKnownDestination, withFilter } from '../selection.js';
+import { warnAboutShortfall } from '../shortfall.js';
 import {
   Failure,
   formatTime,
@@ -55,6 +56,7 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
   await requireKnownDestination(destination, session);
   const filter = { destination, types, emittedAfter, emittedBefore };
   const preview = await backfills.preview(filter);
+  const older = await backfills.countOlder(filter);
   const unaccepted = findUnacceptedTypes(session, destination, [...new Set(types)]);
   const discarded = preview.discarded === undefined ? undefined : await backfills.findDiscarded(filter);
   // Standard error shows these with --yes and --json too.
@@ -66,13 +68,16 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
       discarded === undefined
         ? `${destination} has had every stored event of that type and period, or there is none`
         : `${destination} lacks only discarded events of that type and period`;
-    throw new Failure(`no event matches: ${cause}. ${reachOf(preview)} Nothing was changed.`);
+    throw new Failure(`no event matches: ${cause}. ${reachOf(preview, older)} Nothing was changed.`);
   }
   const total = allowOutOfOrder ? preview.count : preview.count - preview.outOfOrder;
   if (total === 0) throw new Failure(`${leftOut(preview)} Nothing was changed.`);
   const summary = `Send ${pluralize(total, 'event')} to ${destination}.`;
-  const details = [describePreview(destination, preview, options), ...(unaccepted ? [] : [CHECK_TYPES])].join('\n');
-  return runConfirmed({ summary, details, data: { preview } }, options, terminal, async () => {
+  const details = [describePreview(destination, preview, older, options), ...(unaccepted ? [] : [CHECK_TYPES])].join(
+    '\n',
+  );
+  const data = { preview, ...(older > 0 && { older }) };
+  return runConfirmed({ summary, details, data }, options, terminal, async () => {
     const progress = progressReporter(terminal, options);
     const result = await backfills.backfill(filter, change, {
       allowOutOfOrder,
@@ -81,6 +86,8 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
       onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
     });
     progress.end();
+    const accountedFor = result.queued + result.outOfOrder + result.unsettled;
+    warnAboutShortfall(terminal, preview.count - accountedFor);
     await explainHolds(call, { destination });
     return report({ ...result, isStopped: terminal.signal.aborted }, preview);
   });
@@ -89,6 +96,7 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
 function describePreview(
   destination: string,
   preview: BackfillPreview,
+  older: number,
   { allowOutOfOrder }: BackfillCommandOptions,
 ): string {
   const selected = table(
@@ -106,9 +114,10 @@ function describePreview(
   return [
     `${selected}\n`,
     ...(preview.types === undefined ? [] : [`${typeTable(preview.types)}\n`]),
-    reachOf(preview),
+    reachOf(preview, older),
     `A route's "when" is not applied: the destination gets every selected event.`,
     'A renamed listener repeats the work that it did under its old name.',
+    'A name that was retired gets the scheduled events that it lost then, if they have become due.',
     ...(preview.outOfOrder > 0 ? [order] : []),
   ].join('\n');
 }
@@ -120,8 +129,10 @@ function typeTable(types: NonNullable<BackfillPreview['types']>): string {
   ]);
 }
 
-function reachOf({ logStartsAt }: BackfillPreview): string {
-  return logStartsAt ? `The event log reaches back to ${formatTime(logStartsAt)}.` : 'The event log is empty.';
+function reachOf({ logStartsAt }: BackfillPreview, older: number): string {
+  const reach = logStartsAt ? `The event log reaches back to ${formatTime(logStartsAt)}.` : 'The event log is empty.';
+  if (older === 0) return reach;
+  return `${reach} --emitted-after leaves out ${pluralize(older, 'older event')} that the destination never had. If it needs older events, change that time now: a later backfill leaves out ordered events that are older than those of this one.`;
 }
 
 function leftOut(preview: BackfillPreview): string {

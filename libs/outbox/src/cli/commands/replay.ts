@@ -16,6 +16,7 @@ import {
   withFilter,
   withSelection,
 } from '../selection.js';
+import { warnAboutShortfall } from '../shortfall.js';
 import {
   Failure,
   formatTime,
@@ -72,6 +73,7 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
       onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
     });
     progress.end();
+    warnAboutShortfall(terminal, total - queued);
     await explainHolds({ session, options, terminal }, given);
     const isStopped = terminal.signal.aborted;
     return {

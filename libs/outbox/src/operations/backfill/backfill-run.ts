@@ -27,6 +27,8 @@ export interface BackfillStore {
 
 interface RunSettings {
   readonly selection: Selection;
+  /** The aggregate types of the selected ordered events. */
+  readonly orderedTypes: readonly string[];
   /** The id of the audit entry. */
   readonly operation: number;
   /** Zero for no limit. */
@@ -73,7 +75,8 @@ export class BackfillRun {
   }
 
   async queueAll(): Promise<void> {
-    const { signal } = this.settings;
+    const { orderedTypes, signal } = this.settings;
+    await this.hold.add(orderedTypes);
     await this.queueUnordered();
     for (let pass = 1; !signal.aborted; pass += 1) {
       await this.passOverOrdered();
@@ -107,6 +110,8 @@ export class BackfillRun {
         this.result.outOfOrder += page.filter(({ state }) => state === 'overtaken').length;
         this.result.unsettled += page.filter(({ state }) => state === 'unread').length;
       }
+      // An event that committed after the count can have a further type.
+      await this.hold.add(wanted.map(({ aggregateType }) => aggregateType));
       for await (const batch of this.paced(wanted)) await this.queueOrdered(batch, mark);
       if (page.length < ORDERED_PAGE) return;
       last = page.at(-1);
@@ -133,7 +138,6 @@ export class BackfillRun {
   }
 
   private async queueOrdered(batch: readonly OrderedEvent[], mark: PageMark): Promise<void> {
-    await this.hold.extend(batch);
     const events = batch
       .map((event) => ({ ...event, key: orderingKey(event.aggregateType, event.aggregateId) }))
       .filter(({ key }) => key !== this.heldKey);
@@ -157,6 +161,7 @@ export class BackfillRun {
     order?: PageMark & { readonly orderingKeys: readonly string[]; readonly aggregates: string },
   ): Promise<ReadonlySet<string>> {
     const { selection, operation, onBatch } = this.settings;
+    await this.hold.renew();
     const unordered = { orderingKeys: [], aggregates: '[]', recentId: null, queuedByOthers: null };
     const values = sql.QUEUE_BACKFILLED.values({
       destination: selection.destination,

@@ -40,6 +40,7 @@ export interface BackfillPreview {
 }
 
 interface PreviewRow extends Omit<BackfillPreview, 'types' | 'outOfOrderExamples'> {
+  readonly orderedTypes: readonly string[];
   readonly discarded: number;
   /** A JSON object. */
   readonly byType: string;
@@ -104,7 +105,7 @@ export class BackfillService {
    */
   async preview(filter: BackfillFilter): Promise<BackfillPreview> {
     const checked = await this.check('preview', filter);
-    const { byType, examples, discarded, ...counts } = await this.count(selectionOf(checked));
+    const { byType, examples, discarded, orderedTypes: _, ...counts } = await this.count(selectionOf(checked));
     const countOf = new Map<string, number>(Object.entries(JSON.parse(byType)));
     const types = [...new Set(checked.types)].map((type) => ({ type, count: countOf.get(type) ?? 0 }));
     return {
@@ -113,6 +114,14 @@ export class BackfillService {
       ...(examples !== undefined && { outOfOrderExamples: JSON.parse(examples) }),
       ...(discarded > 0 && { discarded }),
     };
+  }
+
+  /** @internal How many events of these types from before `emittedAfter` the destination never had. */
+  async countOlder({ destination, types, emittedAfter }: BackfillFilter): Promise<number> {
+    if (emittedAfter === undefined) return 0;
+    const { reader, names } = this.store;
+    const values = sql.PREVIEW_BACKFILL.values(selectionOf({ destination, types, emittedBefore: emittedAfter }));
+    return Number((await reader.query(sql.countLackingSql(names), values)).rows[0]?.count);
   }
 
   /** @internal What a replay of the `discarded` events of a preview must select; undefined if there is none. */
@@ -135,7 +144,7 @@ export class BackfillService {
     if (typeof allowOutOfOrder !== 'boolean') throw refusal('backfill', 'needs "allowOutOfOrder" as true or false');
     const checked = await this.check('backfill', filter);
     const selection = await this.untilNow(checked);
-    const { count, outOfOrder } = await this.count(selection);
+    const { count, outOfOrder, orderedTypes } = await this.count(selection);
     const total = allowOutOfOrder ? count : count - outOfOrder;
     if (total === 0) return { queued: 0, outOfOrder, unsettled: 0 };
 
@@ -146,7 +155,15 @@ export class BackfillService {
       onProgress?.(queued, Math.max(queued, total));
     };
     const operation = Number(rows[0]?.id);
-    const run = new BackfillRun(this.store, { selection, operation, perSecond, allowOutOfOrder, onBatch, signal });
+    const run = new BackfillRun(this.store, {
+      selection,
+      orderedTypes,
+      operation,
+      perSecond,
+      allowOutOfOrder,
+      onBatch,
+      signal,
+    });
     await run.queueAll();
     return run.result;
   }

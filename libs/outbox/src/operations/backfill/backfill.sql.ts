@@ -84,7 +84,10 @@ function newestGiven(names: OutboxNames, destination: string): string {
 )`;
 }
 
-/** One row: the `BackfillPreview`, with its counts by type and its aggregates as JSON. Reads the whole log and locks nothing. */
+/**
+ * One row: the `BackfillPreview`, with its counts by type and its aggregates as JSON, and the aggregate types of the selected
+ * ordered events. Reads the whole log and locks nothing.
+ */
 export function previewBackfillSql(names: OutboxNames): string {
   const p = PREVIEW_BACKFILL.placeholders;
   return `with lacking as materialized (
@@ -101,10 +104,18 @@ select coalesce(sum(count), 0)::float8 as count, min(oldest) as oldest, max(newe
   (select min(created_at) from ${names.event}) as log_starts_at,
   (select coalesce(sum(count), 0) from overtaken)::float8 as out_of_order,
   (select count(*) from lacking where is_discarded)::float8 as discarded,
+  array(select distinct aggregatetype::text from selected where sequence is not null) as ordered_types,
   coalesce(json_object_agg(type, count), '{}')::text as by_type,
   (select json_agg(json_build_object('aggregateType', aggregatetype, 'aggregateId', aggregateid))
     from (select aggregatetype, aggregateid from overtaken order by 1, 2 limit ${MOST_EXAMPLES}) examples)::text as examples
 from (select type, count(*) as count, min(created_at) as oldest, max(created_at) as newest from selected group by type) types`;
+}
+
+/** One row: the `count` of the matching events that the destination never had. Reads the log and locks nothing. */
+export function countLackingSql(names: OutboxNames): string {
+  const p = PREVIEW_BACKFILL.placeholders;
+  return `select count(*)::float8 as count from ${names.event} e
+where ${isMatching(p)} and not ${wasGiven(names, 'e', p.destination)}`;
 }
 
 /**

@@ -137,10 +137,11 @@ export class ReplayService {
     const operation = Number(rows[0]?.id);
     const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
     const hold = new RetentionHold(this.client, this.names, operation);
+    if (selected.length > size) await hold.add(selected.flatMap((one) => (one.isOrdered ? one.aggregateType : [])));
     let queued = 0;
     for (let from = 0; from < selected.length && !signal.aborted; from += size) {
       const step = selected.slice(from, from + size);
-      if (selected.length > size) await hold.extend(step.filter(({ isOrdered }) => isOrdered));
+      await hold.renew();
       queued += await this.queueBatch(operation, change.by, step);
       for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
       onProgress?.(queued, selected.length);

@@ -26,19 +26,26 @@ export class RetentionHold {
     private readonly operation: number,
   ) {}
 
-  /** Call it before each batch, with its ordered events. */
-  async extend(events: readonly { readonly aggregateType: string }[]): Promise<void> {
+  /** Call it before the first batch, with the aggregate types of all selected ordered events. */
+  async add(aggregateTypes: readonly string[]): Promise<void> {
     const heldBefore = this.types.size;
-    for (const { aggregateType } of events) this.types.add(aggregateType);
-    const isDue = heldBefore > 0 && monotonicMs() - this.renewedAtMs >= RENEWAL_MS;
-    if (this.types.size === heldBefore && !isDue) return;
-    this.renewedAtMs = monotonicMs();
-    await this.write(holdSql(this.names), [this.operation, [...this.types]]);
+    for (const type of aggregateTypes) this.types.add(type);
+    if (this.types.size > heldBefore) await this.store();
+  }
+
+  /** Call it before each batch. */
+  async renew(): Promise<void> {
+    if (this.types.size > 0 && monotonicMs() - this.renewedAtMs >= RENEWAL_MS) await this.store();
   }
 
   /** Call it when everything is queued. */
   async release(): Promise<void> {
     if (this.types.size > 0) await this.write(releaseSql(this.names), [this.operation]);
+  }
+
+  private store(): Promise<void> {
+    this.renewedAtMs = monotonicMs();
+    return this.write(holdSql(this.names), [this.operation, [...this.types]]);
   }
 
   /** A role that may update only the count of an audit entry can still replay and backfill, without a hold. */
