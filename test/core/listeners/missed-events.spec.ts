@@ -4,6 +4,7 @@ import type { TestingModule } from '@nestjs/testing';
 import {
   AggregateId,
   BackfillService,
+  DestinationService,
   OutboxEvent,
   OutboxHealthService,
   type OutboxRootOptions,
@@ -19,6 +20,9 @@ import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.
 import { LogScanClient } from '../../../libs/outbox/src/operations/backfill/log-scan-client.js';
 import { sampleEventsSql, sampleScheduledSql } from '../../../libs/outbox/src/operations/backfill/missed-events.sql.js';
 import { lowestIdAt } from '../../../libs/outbox/src/operations/partitions/log-layout.js';
+import { outboxHere } from '../../cli/outbox-cli.js';
+import { shellWords } from '../../cli/shell.js';
+import { byHand } from '../../support/by-hand.js';
 import { eventually } from '../../support/eventually.js';
 import { KEY } from '../../webhooks/webhook-app.js';
 import { ItemSold, type Setup, sell, useApplications } from './listener-app.js';
@@ -107,8 +111,8 @@ describe('a listener that the emitting process does not know', () => {
     await untilPaused();
     await sell(shop, 3);
     expect(await check()).toEqual([
-      expect.stringContaining(
-        'listener is missing events destination="index" types="item.sold" atLeast=3. These events were stored without it, by a process that does not know it, or they were scheduled before it was added. First fix the emitting process: list all listener classes, including this one, in its "listeners.classes". Then preview what the listener has missed: `npx outbox backfill index --type item.sold --type item.returned --dry-run`. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
+      expect.stringMatching(
+        /^listener is missing events destination="index" types="item.sold" atLeast=3\. .*"listeners.classes".*`npx outbox backfill index --type item.sold --type item.returned --emitted-after \S+Z --dry-run`/,
       ),
     ]);
     await sell(shop);
@@ -120,6 +124,64 @@ describe('a listener that the emitting process does not know', () => {
       .get(BackfillService)
       .backfill({ destination: 'index', types: ['item.sold', 'item.returned'] }, { by: 'test', reason: 'missed' });
     await eventually(() => expect(index.calls).toHaveLength(5));
+  });
+
+  it('gets a command that sends what was emitted since its start, and whose preview counts the older events', async () => {
+    const { app, index, check, query, untilPaused } = await startIndex();
+    await query(`insert into outbox_event (id, aggregatetype, aggregateid, type, payload, destinations, created_at)
+      select ('0190' || lpad(to_hex(n), 28, '0'))::uuid, 'item', 'lamp', 'item.sold', '{"sku": "lamp"}',
+        case when n <= 200 then '{mail}' else '{index}' end::text[], now() - case n when 0 then interval '25 minutes' else n * interval '2 hours' end
+      from generate_series(0, 210) n`);
+    const shop = await startShop();
+    await untilPaused();
+    await sell(shop, 3);
+    const [warning] = await check();
+    expect(warning).toMatch(
+      /Earlier events may be missing too. Before the first run .* last time that other code did this work, or remove --emitted-after/,
+    );
+
+    const command = shellWords(/`npx outbox (.*?) --dry-run`/.exec(String(warning))?.[1] ?? '') ?? [];
+    const { url } = app.get(DataSource).options as { url: string };
+    const run = (...flags: string[]) => outboxHere([...command, ...flags], { env: { DATABASE_URL: url } });
+    expect((await run('--dry-run')).out).toMatch(/leaves out 200 older events .*Dry run: Send 4 events/s);
+    expect(JSON.parse((await run('--dry-run', '--json')).out)).toMatchObject({ preview: { count: 4 }, older: 200 });
+    expect(await run('--reason', 'missed', '--yes')).toMatchObject({ code: 0, out: '4 queued.\n' });
+    await eventually(() => expect(index.calls).toHaveLength(4));
+    expect(await run('--dry-run')).toMatchObject({ code: 1, err: expect.stringContaining('200 older events') });
+  });
+
+  it.each([
+    ['omits a type that it filters', 'index', /--type item.sold --emitted-after.*The command omits item.returned/],
+    ['keeps a type that another listener filters', 'other', /^(?!.*omits).*--type item.returned/],
+  ])('gets a command that %s', async (_, filtering, expected) => {
+    const { store, check } = await startIndex(
+      {
+        destinations: { [filtering]: { transport: new InProcessTransport() } },
+        routes: [{ events: [ItemReturned], to: [filtering], when: () => false }],
+      },
+      { providers: ['index', 'other'].map((name) => recordingListener(name, {}, ItemReturned).provider) },
+    );
+    await store([]);
+    const [warning] = await check();
+    expect(warning).toMatch(expected);
+    expect(warning?.includes('--type item.returned')).toBe(filtering === 'other');
+  });
+
+  it('is told not to backfill the scheduled events that its retirement has dropped', async () => {
+    const mail = recordingListener('mail');
+    const { app, check, query, untilPaused } = await startIndex({}, { providers: [mail.provider] });
+    await untilPaused();
+    const outbox = app.get(OutboxService);
+    await outbox.transaction(() =>
+      outbox.emit(Object.assign(new ItemSold(), { sku: 'lamp' }), { delayMs: 60 * MINUTE_MS }),
+    );
+    await app.get(DestinationService).retire('index', byHand);
+    // The id of a scheduled event has its due time.
+    await query('update outbox_event_scheduled set due_at = now(), id = $1', v7());
+    await eventually(() => expect(mail.calls).toHaveLength(1));
+    expect(await check()).toEqual([
+      expect.stringContaining('before its name was retired. Do not backfill events that `outbox retire` took from it.'),
+    ]);
   });
 
   it('is reported for a single event, after checks that found none', async () => {

@@ -4,12 +4,12 @@ import { isListener } from '../../core/config/resolve-destination.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { Recurrence, type Signal } from '../../core/support/background.js';
-import { logLine, shellWord } from '../../core/support/log-text.js';
+import { logLine } from '../../core/support/log-text.js';
 import type { ShutdownOrder } from '../../core/support/shutdown.js';
 import { systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
 import { lowestIdAt } from '../partitions/log-layout.js';
-import { WEBHOOK_DESTINATIONS } from './backfill.sql.js';
 import { LogScanClient } from './log-scan-client.js';
+import { missedEventAdvice } from './missed-event-advice.js';
 import { sampleEventsSql, sampleScheduledSql } from './missed-events.sql.js';
 
 /** The time between two checks, and the time that a rolling deployment gets to end. */
@@ -49,6 +49,7 @@ export class MissedEventWatch implements OnApplicationBootstrap {
   private readonly logger = new Logger('OutboxListeners');
   private readonly recurrence: Recurrence;
   private expectations: readonly Expectation[] = [];
+  private startedAtMs = 0;
   private fromMs = 0;
 
   constructor(
@@ -66,7 +67,8 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     const { dispatcher, startUpChecks } = this.parts.options;
     if (!dispatcher.enabled || dispatcher.schedule === false || startUpChecks === 'off') return;
     this.expectations = expectationsOf(this.parts.options);
-    this.fromMs = wallClockMs() + TEN_MINUTES_MS;
+    this.startedAtMs = wallClockMs();
+    this.fromMs = this.startedAtMs + TEN_MINUTES_MS;
     if (this.expectations.length > 0) this.recurrence.start();
   }
 
@@ -112,7 +114,7 @@ export class MissedEventWatch implements OnApplicationBootstrap {
       types: missing.map(({ type }) => type).join(', '),
       atLeast: missing.reduce((sum, { missed }) => sum + missed, 0),
     });
-    this.logger.warn(`${line}. ${adviceFor(listener, this.parts.options.routes.typesTo(listener))}`);
+    this.logger.warn(`${line}. ${missedEventAdvice(listener, this.parts.options, new Date(this.startedAtMs))}`);
   }
 }
 
@@ -141,15 +143,4 @@ function isMet(stored: readonly Sampled[], expectation: Expectation): boolean {
 
 function countMissed(stored: readonly Sampled[], expectation: Expectation): number {
   return stored.reduce((sum, events) => sum + (lacksListener(events, expectation) ? events.count : 0), 0);
-}
-
-/** The command has every type and no period, because a partial backfill shuts out the older ordered events. */
-function adviceFor(listener: string, types: readonly string[]): string {
-  const causes =
-    'These events were stored without it, by a process that does not know it, or they were scheduled before it was added.';
-  if (WEBHOOK_DESTINATIONS.includes(listener)) {
-    return `${causes} Customers get no webhooks for them. Import WebhooksModule, with these events, in the emitting process.`;
-  }
-  const command = `npx outbox backfill ${shellWord(listener)} ${types.map((type) => `--type ${shellWord(type)}`).join(' ')} --dry-run`;
-  return `${causes} First fix the emitting process: list all listener classes, including this one, in its "listeners.classes". Then preview what the listener has missed: \`${command}\`. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".`;
 }
