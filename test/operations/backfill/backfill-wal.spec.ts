@@ -1,6 +1,7 @@
 import { BackfillService, DestinationService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../../cli/outbox-cli.js';
 import { byHand } from '../../support/by-hand.js';
 import { type LogicalServer, startLogicalServer } from '../../support/logical-server.js';
 import { emitSteps, OrderNoted, OrderStep, startOutboxApp } from '../../support/outbox-app.js';
@@ -28,6 +29,9 @@ it('a backfill does not overtake an event that is unread in the WAL, and a retir
   await emitSteps(emitter, 'a', 1, 2);
   expect(await emitter.module.get(BackfillService).backfill(filter, byHand)).toMatchObject({ queued: 0, unsettled: 1 });
   expect(await emitter.module.get(DestinationService).retire('late', byHand)).toMatchObject({ remaining: 1 });
+  await database.query("insert into outbox_destination (destination) values ('late') on conflict do nothing");
+  const { out } = await outboxHere(['retire', 'late', '--dry-run', '--url', database.url]);
+  expect(out).toContain('it still has 1 event unread in the WAL.');
   await emitter.module.close();
 
   const app = await startWalApp({ database, outbox: { destinations, routes } });

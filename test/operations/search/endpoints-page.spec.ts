@@ -71,6 +71,18 @@ describe.skipIf(mayLackChromium)('failing endpoints in Chromium', { timeout: 120
     expect(app.shipping.accepted.map(({ envelope }) => envelope.id)).toEqual([app.ids.globexRetrying]);
   });
 
+  it('counts the failed events that are in flight or postponed, as the command does', async () => {
+    await app.database.query(`delete from outbox_delivery where status = 1;
+      update outbox_delivery set lease_owner = 'other', lease_until = now() + interval '1 hour' where not is_postponed`);
+    await open('failures');
+    await page.getByText('Failed events that are being retried now: 2').waitFor();
+    await page.getByText('Failed events that wait for a failing or busy endpoint: 1').waitFor();
+    expect(await page.getByText('No failures').count()).toBe(0);
+    expect((await app.cli('failures')).out).toContain(
+      '2 failed events.\nWaiting for a failing or busy endpoint: 1 failed event.',
+    );
+  });
+
   it("distinguishes failing endpoints, unclassified failures and an outage in the destination's row", async () => {
     await addFailingReceiver(app.database, { name: 'acme', failures: 1, delivery: 'postponed' });
     await open('');

@@ -1,11 +1,11 @@
 import type { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js';
-import type { FailureGroup } from '../../operations/search/event-views.js';
+import type { FailureGroup, UngroupedFailures } from '../../operations/search/event-views.js';
 import { withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { withFilter } from '../selection.js';
 import { type ConnectionOptions, findComponents } from '../session.js';
-import { formatTime, printable } from '../terminal.js';
+import { formatTime, pluralize, printable } from '../terminal.js';
 import { receiverText } from './format-events.js';
 
 const COMMANDS = { retrying: ['events', 'retry'], dead: ['dead-letters', 'redrive'], parked: ['inbox', 'redrive'] };
@@ -25,6 +25,7 @@ async function listFailures({
     ...(hasOutbox ? await (await session.outbox()).events.failures({ endpoint, limit: limit + 1 }) : []),
     ...(hasInbox && endpoint === undefined ? await (await session.inbox()).failed.groups() : []),
   ];
+  const ungrouped = hasOutbox ? await (await session.outbox()).events.countUngroupedFailures(endpoint) : undefined;
   const groups = found.sort((one, other) => other.count - one.count).slice(0, limit);
   const hasMore = found.length > limit;
   const texts = groups.map((group) => groupText(group, options));
@@ -33,7 +34,16 @@ async function listFailures({
       'Redriving parked messages needs "app" in the configuration. The dashboard can redrive them without it.',
     );
   if (hasMore) texts.push('There are more groups. Raise --limit to list them.');
-  return { data: { groups, hasMore }, text: texts.join('\n\n') || 'No failures.' };
+  if (ungrouped !== undefined) texts.push(ungroupedText(ungrouped, options));
+  return { data: { groups, hasMore, ungrouped }, text: texts.join('\n\n') || 'No failures.' };
+}
+
+function ungroupedText({ inFlight, postponed }: UngroupedFailures, connection: ConnectionOptions): string {
+  return [
+    ...(inFlight > 0 ? [`Being retried now: ${pluralize(inFlight, 'failed event')}.`] : []),
+    ...(postponed > 0 ? [`Waiting for a failing or busy endpoint: ${pluralize(postponed, 'failed event')}.`] : []),
+    `For the last error of each destination, run \`${commandLine(['status'], {}, connection)}\`.`,
+  ].join('\n');
 }
 
 function groupText(group: FailureGroup | ParkedGroup, connection: ConnectionOptions): string {

@@ -32,7 +32,7 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
       `Warning: this discards ${pluralize(dropped, 'message')} for customers' endpoints. ${CUSTOMERS_LOSE_MESSAGES}`,
     );
   }
-  const summary = `Retire ${name}, and discard ${inWords(preview)}. In all, ${name} loses ${pluralize(dropped, 'event')}.`;
+  const summary = `Retire ${name}, and discard ${inWords(preview)}. In all, ${name} loses ${pluralize(dropped, 'event')}${describeUnfinished(preview)}.`;
   return runConfirmed(
     { summary, details: describePreview(name, preview), data: { preview, dropped } },
     options,
@@ -49,6 +49,15 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
       };
     },
   );
+}
+
+/** An operator who waits for an empty queue may read only the last sentence. */
+function describeUnfinished({ inFlight, unread }: RetirementPreview): string {
+  const parts = [
+    ...(inFlight > 0 ? [`${pluralize(inFlight, 'event')} in flight`] : []),
+    ...(unread > 0 ? [`${pluralize(unread, 'event')} unread in the WAL`] : []),
+  ];
+  return parts.length === 0 ? '' : `, but it is not finished: it still has ${parts.join(' and ')}`;
 }
 
 function inWords({ pending, dead, scheduled }: Pick<RetirementPreview, 'pending' | 'dead' | 'scheduled'>): string {

@@ -31,6 +31,7 @@ export class EventController extends ApiController {
     this.replies.json(response, {
       groups: [...(await events.withTenants(groups.slice(0, MOST_GROUPS))), ...parked.slice(0, MOST_GROUPS)],
       hasMore: Math.max(groups.length, parked.length) > MOST_GROUPS,
+      ungrouped: await events.countUngroupedFailures(endpoint),
     });
   }
 

@@ -9,7 +9,7 @@ import { count } from './format.js';
 import { nothing, table } from './table.js';
 
 /** @import { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js' */
-/** @import { FailureGroup } from '../../operations/search/event-views.js' */
+/** @import { FailureGroup, UngroupedFailures } from '../../operations/search/event-views.js' */
 /** @typedef {import('./event-parts.js').Json<FailureGroup | ParkedGroup>} Group */
 
 /** Retrying events, dead letters and parked messages, grouped by cause. */
@@ -33,19 +33,24 @@ export class Failures {
 
   async refresh() {
     const filter = this.#form.read();
-    /** @type {{ groups: Group[], hasMore: boolean }} */
-    const { groups, hasMore } = await get('events/failures', filter);
+    /** @type {{ groups: Group[], hasMore: boolean, ungrouped?: UngroupedFailures }} */
+    const { groups, hasMore, ungrouped } = await get('events/failures', filter);
     const scope = filter.endpoint === undefined ? '' : ' for this endpoint';
     const columns = ['State', 'Receiver', 'Cause', { title: 'Events', isNumber: true }, 'Oldest', 'Actions'];
+    const noGroups = ungrouped ? '' : nothing('No failures', `Nothing is retrying, dead or parked${scope}.`);
     this.#list.replaceChildren(
       groups.length === 0
-        ? nothing('No failures', `Nothing is retrying, dead or parked${scope}.`)
+        ? noGroups
         : table(
             'Failures by cause',
             columns,
             groups.map((group) => this.#row(group)),
           ),
       hasMore ? el('p', { class: 'minor' }, 'Only the largest groups are shown.') : '',
+      ungrouped?.inFlight ? el('p', {}, `Failed events that are being retried now: ${count(ungrouped.inFlight)}`) : '',
+      ungrouped?.postponed
+        ? el('p', {}, `Failed events that wait for a failing or busy endpoint: ${count(ungrouped.postponed)}`)
+        : '',
     );
   }
 

@@ -36,6 +36,14 @@ from errors group by status, destination, endpoint, pattern
 order by sum(count) desc, min(oldest), destination, endpoint, pattern limit $2`;
 }
 
+/** One row: the `UngroupedFailures` for endpoint $1, or null for all. Reads the whole queue and locks nothing. */
+export function countUngroupedFailuresSql(names: OutboxNames): string {
+  return `select count(*) filter (where not ${IS_FREE})::int as in_flight,
+  count(*) filter (where ${IS_FREE} and d.is_postponed)::int as postponed
+from ${names.delivery} d
+where d.status = ${PENDING} and d.last_error is not null and ($1::text is null or d.endpoint = $1)`;
+}
+
 /** Counts what `retryNowSql` would change. Locks nothing. */
 export function countRetryingSql(names: OutboxNames): string {
   return `select count(*)::int as total ${retrying(names)}`;

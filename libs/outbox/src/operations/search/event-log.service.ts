@@ -32,6 +32,7 @@ import {
   type PendingFilter,
   type RetryFilter,
   type TimelineStep,
+  UngroupedFailures,
 } from './event-views.js';
 import {
   FIND_HOLDS,
@@ -177,6 +178,12 @@ export class EventLogService {
   ): Promise<readonly FailureGroup[]> {
     const limit = wholeNumber('limit', options.limit, 100, 1, 100_000);
     return queryRows(this.client, sql.groupFailuresSql(this.names), [options.destination, limit, options.endpoint]);
+  }
+
+  /** @internal The failed deliveries that `failures()` does not list; undefined if there is none. */
+  async countUngroupedFailures(endpoint: string | undefined): Promise<UngroupedFailures | undefined> {
+    const rows = await queryRows<UngroupedFailures>(this.client, sql.countUngroupedFailuresSql(this.names), [endpoint]);
+    return rows.find(({ inFlight, postponed }) => inFlight + postponed > 0);
   }
 
   /** How many deliveries `retryNow` would change. */

@@ -187,3 +187,11 @@ export interface DiscardedPending extends Pick<PendingCount, 'unlabeled'> {
   /** Selected, but skipped because a dispatcher held them. They may still be delivered. */
   readonly inFlight: number;
 }
+
+/** Deliveries that have failed, but belong to no `FailureGroup` at the moment. */
+export interface UngroupedFailures {
+  /** Their next attempt is running. */
+  readonly inFlight: number;
+  /** Their next attempt waits for their endpoint. */
+  readonly postponed: number;
+}
