@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import { InboxModule, InboxService, PartitionService, RetentionService } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
@@ -115,14 +116,21 @@ describe('automatic retention', () => {
     );
   });
 
-  it('warns at startup if deliveredForMs is less than the longest delivery time, and shows the calculation', async () => {
-    const app = await start({ retention: { deliveredForMs: DAY_MS } });
+  it('warns once at startup about the destinations that can defer an event for longer than deliveredForMs', async () => {
+    const transport = new MemoryTransport();
+    const destinations = { memory: { transport }, mail: { transport }, quick: { transport, maxDeferAgeMs: DAY_MS } };
+    const app = await start({ destinations, retention: { deliveredForMs: DAY_MS } });
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
     expect(said).toEqual([
       expect.stringContaining(
-        'warn: "retention.deliveredForMs" (86400000) is less than the longest delivery time for "memory" (608100000 = "maxDeferAgeMs" 604800000 + 11 retries × "retryCapMs" 300000)',
+        'warn: "retention.deliveredForMs" (86400000) is less than the time for which "memory", "mail" can defer an event ("maxDeferAgeMs", up to 604800000)',
       ),
     ]);
+  });
+
+  it('does not warn about seven days with the default retries', async () => {
+    await start({ retention: { deliveredForMs: WEEK_MS } });
+    expect(said).toEqual([]);
   });
 
   it.each([

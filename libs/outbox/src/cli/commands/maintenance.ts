@@ -1,7 +1,9 @@
+import { unknownTypeWarning } from '../../core/config/resolve-retention.js';
 import { durationInWords } from '../../operations/doctor/in-words.js';
 import type { Repaired, TableRecovery } from '../../operations/recovery/table-recovery.js';
 import { durationMs, wholeNumber, withChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { findAggregateTypes } from '../configuration/accepted-types.js';
 import { type ChangeOptions, runConfirmed } from '../confirm.js';
 import { findComponents, type Session } from '../session.js';
 import { Failure, type ProgressOptions, pluralize, progressReporter, UsageError } from '../terminal.js';
@@ -35,7 +37,12 @@ async function run({ session, options, terminal }: Invocation<RetentionCommandOp
   if (olderThanMs === Infinity && shorter.length === 0) {
     throw new UsageError('no retention period. Pass --older-than 30d, or configure "retention".');
   }
-  if (shorter.length > 0) for (const warning of configured?.warnings ?? []) terminal.log(`Warning: ${warning}`);
+  const knownTypes = findAggregateTypes(session);
+  const warnings = [
+    ...(options.olderThan === undefined ? (configured?.periodWarnings ?? []) : []),
+    ...(knownTypes === undefined ? [] : shorter.flatMap(([type]) => unknownTypeWarning(type, knownTypes))),
+  ];
+  for (const warning of warnings) terminal.log(`Warning: ${warning}`);
   const { retention } = await session.outbox();
   const summary = [
     ...(olderThanMs === Infinity ? [] : [describeRemoval('events', olderThanMs)]),

@@ -202,7 +202,10 @@ export interface DispatcherOptions {
   readonly instanceName?: string;
 }
 
-/** Automatic pruning of the outbox tables. It runs in one dispatcher process at a time. */
+/**
+ * Automatic pruning of the outbox tables. One dispatcher process at a time applies `deliveredForMs`. With `aggregateTypes`,
+ * each dispatcher process also reads the whole event log in each run.
+ */
 export interface OutboxRetentionOptions {
   /**
    * Age in ms, by the database's clock, at which fully delivered events are pruned; 1,000 to ten years. It limits how

@@ -7,7 +7,9 @@ import type { ResolvedDestination } from './resolve-destination.js';
 import type { Routing } from './resolve-routing.js';
 
 export interface ResolvedRetention extends Required<OutboxRetentionOptions> {
-  /** Logged at startup. */
+  /** The warnings about the general period. */
+  readonly periodWarnings: readonly string[];
+  /** All warnings. They are logged at startup. */
   readonly warnings: readonly string[];
 }
 
@@ -38,6 +40,7 @@ export function resolveRetention(
   routing: Pick<Routing, 'destinations' | 'aggregateTypes' | 'hasUnknownListeners'>,
 ): ResolvedRetention | undefined {
   if (options === undefined) return undefined;
+  refuseNullRetention(options);
   const isEndless = keepsOtherEvents(options.deliveredForMs, options.aggregateTypes);
   if (options.deliveredForMs === undefined && !isEndless) {
     throw new ConfigurationError(
@@ -51,13 +54,23 @@ export function resolveRetention(
       }
     : resolveNumbers(RETENTION_NUMBERS, options, 'retention.');
   const periods = resolveShorterPeriods(options.aggregateTypes, numbers.deliveredForMs, 'retention.');
-  const warnings = [
-    ...[...routing.destinations.values()].flatMap((destination) => warningOf(destination, numbers.deliveredForMs)),
-    ...(routing.hasUnknownListeners ? [] : [...periods.keys()]).flatMap((type) =>
-      unknownTypeWarning(type, routing.aggregateTypes),
-    ),
+  const periodWarnings = [
+    ...missingPeriodWarning('retention.deliveredForMs', options.deliveredForMs, numbers.deliveredForMs),
+    ...shortPeriodWarning([...routing.destinations.values()], numbers.deliveredForMs),
   ];
-  return { ...numbers, aggregateTypes: options.aggregateTypes ?? {}, warnings };
+  const typeWarnings = (routing.hasUnknownListeners ? [] : [...periods.keys()]).flatMap((type) =>
+    unknownTypeWarning(type, routing.aggregateTypes),
+  );
+  const warnings = [...periodWarnings, ...typeWarnings];
+  return { ...numbers, aggregateTypes: options.aggregateTypes ?? {}, periodWarnings, warnings };
+}
+
+/** @throws ConfigurationError for `retention: null`, which options from JSON can have. */
+export function refuseNullRetention(retention: object | null | undefined): void {
+  if (retention !== null) return;
+  throw new ConfigurationError(
+    '"retention" is null. Pass an object of settings, or omit the option to delete nothing.',
+  );
 }
 
 /** Whether there is no general period. The types require `Infinity` for that, but JavaScript can also leave it out. */
@@ -93,7 +106,8 @@ export function resolveShorterPeriods(given: AggregateTypes, generalMs: number, 
   );
 }
 
-function unknownTypeWarning(type: string, known: ReadonlySet<string>): string[] {
+/** A warning if the aggregate type is not among those of the known event classes. */
+export function unknownTypeWarning(type: string, known: ReadonlySet<string>): string[] {
   if (known.has(type)) return [];
   const list = [...known].map((name) => JSON.stringify(name)).join(', ') || 'none';
   return [
@@ -101,14 +115,25 @@ function unknownTypeWarning(type: string, known: ReadonlySet<string>): string[] 
   ];
 }
 
-/** Retention counts from the emit, so an event whose delivery takes longer is pruned as soon as it is delivered. */
-function warningOf(
-  { name, maxAttempts, retryCapMs, maxDeferAgeMs }: ResolvedDestination,
-  deliveredForMs: number,
-): string[] {
-  const longestMs = maxDeferAgeMs + (maxAttempts - 1) * retryCapMs;
-  if (deliveredForMs >= longestMs) return [];
+/** A warning that states the period in effect, if the option of that name is `null` or missing. */
+export function missingPeriodWarning(name: string, givenMs: number | null | undefined, effectiveMs: number): string[] {
+  if (givenMs !== null && givenMs !== undefined) return [];
+  const effect =
+    effectiveMs === Infinity
+      ? 'delivered events are kept forever, except those of "aggregateTypes"'
+      : `delivered events are deleted after ${effectiveMs / DAY_MS} days`;
   return [
-    `"retention.deliveredForMs" (${deliveredForMs}) is less than the longest delivery time for "${name}" (${longestMs} = "maxDeferAgeMs" ${maxDeferAgeMs} + ${maxAttempts - 1} retries × "retryCapMs" ${retryCapMs}). A late event would be pruned as soon as it is delivered, and could not be inspected or replayed.`,
+    `"${name}" is ${givenMs === null ? 'null' : 'missing'}, so ${effect}. Set it to a number of milliseconds, or to Infinity to keep them. Set Infinity in code, because JSON turns it into null.`,
+  ];
+}
+
+/** The period of a deferred event counts from its emit. Retries do not matter: after a failed attempt, it counts from the delivery. */
+function shortPeriodWarning(destinations: readonly ResolvedDestination[], deliveredForMs: number): string[] {
+  const late = destinations.filter(({ maxDeferAgeMs }) => maxDeferAgeMs > deliveredForMs);
+  if (late.length === 0) return [];
+  const names = late.map(({ name }) => `"${name}"`).join(', ');
+  const longestMs = Math.max(...late.map(({ maxDeferAgeMs }) => maxDeferAgeMs));
+  return [
+    `"retention.deliveredForMs" (${deliveredForMs}) is less than the time for which ${names} can defer an event ("maxDeferAgeMs", up to ${longestMs}). Such an event can be pruned as soon as it is delivered, and then cannot be inspected or replayed. Undelivered events are never pruned.`,
   ];
 }

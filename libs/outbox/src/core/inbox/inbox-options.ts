@@ -1,7 +1,7 @@
 import type { InjectionToken } from '@nestjs/common';
 import { type MigrateMode, resolveHooks } from '../config/module-options.js';
 import { namesOf, oneOf, optionalFunction, resolveDatabaseTimeout, resolveNumbers } from '../config/option-checks.js';
-import { PRUNING_NUMBERS } from '../config/resolve-retention.js';
+import { PRUNING_NUMBERS, refuseNullRetention } from '../config/resolve-retention.js';
 import type { AroundHandler } from '../event/around-handler.js';
 import { type InboxSchemaOptions, resolveInboxNames } from '../schema/inbox-schema.js';
 import { ConfigurationError } from '../support/errors.js';
@@ -187,6 +187,7 @@ export function resolveInboxOptions(options: InboxModuleOptions) {
     );
   }
   if (typeof globalEnhancers !== 'boolean') throw new ConfigurationError('"globalEnhancers" must be true or false.');
+  refuseNullRetention(retention);
   return {
     tables,
     migrate,

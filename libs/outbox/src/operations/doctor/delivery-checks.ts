@@ -1,4 +1,5 @@
 import { type ResolvedDestination, retryScheduleMs } from '../../core/config/resolve-destination.js';
+import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import { groupBy } from '../../core/support/group-by.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { retireCommand } from '../destinations/retirement.js';
@@ -9,13 +10,23 @@ import { durationInWords, namesInWords } from './in-words.js';
 const LEAST_MARGIN_MS = 1000;
 const MEAN_JITTER = 0.5;
 
+/** The settings of each destination. Outside the application, those of the `listeners` option stand for its listeners. */
+function knownSettings({
+  destinations,
+  hasUnknownListeners,
+  listenerDefaults,
+}: ResolvedOptions): ResolvedDestination[] {
+  return [...destinations.values(), ...(hasUnknownListeners && listenerDefaults ? [listenerDefaults] : [])];
+}
+
 /** Checks only the margin: option validation already requires the lease to exceed the publish timeout. */
 export const leaseCheck: Check = {
   name: 'lease',
   runsAtStartup: true,
   inspect({ outbox }) {
     if (outbox?.options === undefined) return undefined;
-    const destinations = [...outbox.options.destinations.values()].filter(({ timeoutMs }) => timeoutMs === undefined);
+    const known = knownSettings(outbox.options);
+    const destinations = known.filter(({ timeoutMs }) => timeoutMs === undefined);
     const tight = destinations.filter(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs < LEAST_MARGIN_MS);
     if (tight.length > 0) {
       return warning(
@@ -24,7 +35,7 @@ export const leaseCheck: Check = {
       );
     }
     const margins = destinations.map(({ leaseMs, publishTimeoutMs }) => leaseMs - publishTimeoutMs);
-    if (outbox.options.destinations.size === 0) return ok('no destinations are configured');
+    if (known.length === 0) return ok('no destinations are configured');
     if (margins.length === 0) return ok('each lease is renewed until "timeoutMs"');
     return ok(`each lease exceeds its publish timeout by ${durationInWords(Math.min(...margins))} or more`);
   },
@@ -36,8 +47,7 @@ export const retryScheduleCheck: Check = {
   runsAtStartup: true,
   inspect({ outbox }) {
     if (outbox?.options === undefined) return undefined;
-    const { destinations, hasUnknownListeners, listenerDefaults } = outbox.options;
-    const known = [...destinations.values(), ...(hasUnknownListeners && listenerDefaults ? [listenerDefaults] : [])];
+    const known = knownSettings(outbox.options);
     const short = known.filter((destination) => !destination.isChosen.maxAttempts && mayEndWithinDay(destination));
     if (short.length === 0) return ok('each schedule lasts a day or more, or has its own "maxAttempts"');
     const lengths = [...groupBy(short, scheduleInWords)].map(
@@ -66,11 +76,15 @@ export const servedRoutesCheck: Check = {
   runsAtStartup: false,
   async inspect({ database, outbox }) {
     if (outbox?.options === undefined) return undefined;
-    const { destinations, routes } = outbox.options;
+    const { destinations, routes, hasUnknownListeners } = outbox.options;
     const served = new Set((await database.destinations(outbox.names)).map(({ destination }) => destination));
     const unserved = [...destinations.keys()].filter((name) => !served.has(name) && routes.typesTo(name).length > 0);
-    if (unserved.length === 0)
-      return ok(`each of the ${destinations.size} destinations has been served by a dispatcher`);
+    if (unserved.length === 0) {
+      const found = `each of the ${destinations.size} destinations has been served by a dispatcher`;
+      if (!hasUnknownListeners) return ok(found);
+      const unchecked = 'listeners are not checked, because the application discovers them';
+      return ok(destinations.size === 0 ? unchecked : `${found}; other ${unchecked}`);
+    }
     const queued = new Set(await database.queuedDestinations(outbox.names));
     const waiting = unserved.filter((name) => queued.has(name));
     const advice = 'Start a process with "dispatcher.enabled" and this configuration.';

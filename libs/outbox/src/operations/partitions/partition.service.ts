@@ -142,8 +142,9 @@ export class PartitionService {
       if (report.postponed.length > 0) break;
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
-    if (options.deliveredForMs === undefined || options.deliveredForMs === Infinity) return report;
-    const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
+    const givenMs = options.deliveredForMs ?? Infinity;
+    if (givenMs === Infinity) return report;
+    const deliveredForMs = ageMs('deliveredForMs', givenMs);
     for (const partition of layout.partitions) {
       if (!report.shouldContinue(signal)) break;
       const { to } = partition;

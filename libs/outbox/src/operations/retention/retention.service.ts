@@ -1,5 +1,6 @@
+import { Logger } from '@nestjs/common';
 import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
-import { keepsOtherEvents, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
+import { keepsOtherEvents, missingPeriodWarning, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
@@ -73,7 +74,7 @@ export interface RetentionReport extends PrunedRows {
 
 /**
  * Removes old events that were delivered to all their destinations. It never removes undelivered events or dead
- * letters. Concurrent calls are safe: one process does the work and the others return.
+ * letters. Concurrent calls are safe: one process applies the general period, and each call applies `aggregateTypes`.
  */
 export class RetentionService {
   constructor(
@@ -91,7 +92,8 @@ export class RetentionService {
    * @throws the database's error, including a lock timeout. Earlier batches remain committed.
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
-    const run = new RetentionRun(this.client, this.names, this.turns, requestOf(options.olderThanMs, options), signal);
+    const request = requestOf('olderThanMs', options.olderThanMs, options);
+    const run = new RetentionRun(this.client, this.names, this.turns, request, signal);
     await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
       if (!run.hasGeneralPeriod) return;
       await run.removeDeliveries();
@@ -108,7 +110,8 @@ export class RetentionService {
    * @param signal stops after the current batch.
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
-    const run = new RetentionRun(this.client, this.names, this.turns, requestOf(policy.deliveredForMs, policy), signal);
+    const request = requestOf('deliveredForMs', policy.deliveredForMs, policy);
+    const run = new RetentionRun(this.client, this.names, this.turns, request, signal);
     const partitions = await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
       // Completed deliveries go first, because they prevent the partition of their events from being dropped.
       if (run.hasGeneralPeriod) await run.removeDeliveries();
@@ -123,8 +126,13 @@ export class RetentionService {
   }
 }
 
-function requestOf(age: number, { aggregateTypes, batchSize, lockTimeoutMs: given }: RunOptions): RunRequest {
+function requestOf(
+  ageName: string,
+  age: number,
+  { aggregateTypes, batchSize, lockTimeoutMs: given }: RunOptions,
+): RunRequest {
   const olderThanMs = keepsOtherEvents(age, aggregateTypes) ? Infinity : ageMs('retention period', age);
+  for (const warning of missingPeriodWarning(ageName, age, olderThanMs)) new Logger('OutboxRetention').warn(warning);
   return {
     olderThanMs,
     shorterPeriods: resolveShorterPeriods(aggregateTypes, olderThanMs),

@@ -1,0 +1,116 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Logger } from '@nestjs/common';
+import { ConfigurationError, InboxModule, PartitionService, RetentionService } from 'nestjs-transactional-outbox';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { outboxHere } from '../../cli/outbox-cli.js';
+import { recordingListener } from '../../core/listeners/recording-listener.js';
+import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { eventually } from '../../support/eventually.js';
+import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { DAY_MS, logEvents, makeDay } from '../../support/partitioned-log.js';
+
+const aggregateTypes = { phone: { deliveredForMs: 0 } };
+let database: TestDatabase;
+let app: OutboxApp | undefined;
+let warnings: string[];
+
+beforeEach(async () => {
+  database = await createMigratedDatabase();
+  warnings = [];
+  vi.spyOn(Logger.prototype, 'warn').mockImplementation((line) => {
+    if (/deliveredForMs|olderThanMs/.test(line)) warnings.push(line);
+  });
+});
+afterEach(async () => {
+  await app?.close();
+  app = undefined;
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+  await database.drop();
+});
+
+const countEvents = async () => (await database.query('select from outbox_event')).length;
+
+function runWithConfig(outbox: object, ...args: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'outbox-retention-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  vi.stubGlobal('outboxOptions', outbox);
+  const file = join(folder, 'config.mjs');
+  writeFileSync(file, `export default { dataSource: { type: 'postgres' }, outbox: outboxOptions };`);
+  return outboxHere([...args, '--config', file, '--url', database.url]);
+}
+
+describe.each([
+  [{ deliveredForMs: null }, 'is null, so delivered events are deleted after 30 days', 1],
+  [{ deliveredForMs: null, aggregateTypes }, 'is null, so delivered events are kept forever', 2],
+  [{ aggregateTypes }, 'is missing, so delivered events are kept forever', 2],
+])('the retention %j', (retention, warning, kept) => {
+  beforeEach(async () => {
+    for (const daysAgo of [29, 31]) await logEvents({ database } as never, { daysAgo, delivered: 1 });
+  });
+
+  it('states the period in effect once at startup', async () => {
+    app = await startOutboxApp({ database, outbox: { retention: { ...retention, everyMs: 100 } as never } });
+    const runs = vi.spyOn(app.module.get(RetentionService), 'enforce');
+    await eventually(() => expect(runs.mock.calls.length).toBeGreaterThan(1));
+    await eventually(async () => expect(await countEvents()).toBe(kept));
+    expect(warnings).toEqual([expect.stringContaining(warning)]);
+  });
+
+  it('states it in the command, unless --older-than replaces it', async () => {
+    const run = (...flags: string[]) =>
+      runWithConfig({ listeners: true, retention }, 'retention', 'run', '--yes', ...flags);
+    expect(await run()).toMatchObject({ code: 0, err: expect.stringContaining(warning) });
+    expect(await countEvents()).toBe(kept);
+    expect(await run('--older-than', '40d')).toMatchObject({ code: 0, err: '' });
+  });
+});
+
+it('a method that receives null as its period states the period in effect', async () => {
+  app = await startOutboxApp({ database });
+  await app.module.get(RetentionService).prune({ olderThanMs: null as never });
+  await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
+  expect(warnings).toEqual([
+    expect.stringContaining('"olderThanMs" is null, so delivered events are deleted after 0 days'),
+    expect.stringContaining('"deliveredForMs" is null, so delivered events are kept forever'),
+  ]);
+});
+
+it('a period of null drops no partition', async () => {
+  app = await startOutboxApp({ database });
+  await app.module.get(PartitionService).partition();
+  await makeDay(app, 3);
+  await logEvents(app, { daysAgo: 3, delivered: 2 });
+  await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
+  await app.module.get(PartitionService).maintain({ deliveredForMs: null as never });
+  expect(await countEvents()).toBe(2);
+});
+
+it.each([
+  ['OutboxModule', () => ({ outbox: { retention: null as never } })],
+  ['InboxModule', () => ({ imports: [InboxModule.forRoot({ migrate: 'auto', retention: null as never })] })],
+])('%s reports retention: null as a ConfigurationError', async (_, options) => {
+  const started = (async () => startOutboxApp({ database, ...options() }))();
+  await expect(started).rejects.toThrow(ConfigurationError);
+  await expect(started).rejects.toThrow('"retention" is null');
+});
+
+it.each([
+  ['Item', expect.stringMatching(/^Warning: .* names "Item", but no event class .* Known: "item"\..*\n$/)],
+  ['item', ''],
+])('the command checks the aggregate type %s against listeners.classes', async (type, err) => {
+  const outbox = {
+    listeners: { classes: [recordingListener('mail').provider] },
+    retention: { deliveredForMs: Infinity, aggregateTypes: { [type]: { deliveredForMs: 0 } } },
+  };
+  expect(await runWithConfig(outbox, 'retention', 'run', '--yes')).toMatchObject({ code: 0, err });
+});
+
+it('doctor does not take listeners: true for a configuration without destinations', async () => {
+  const { out } = await runWithConfig({ listeners: true, retention: { deliveredForMs: 7 * DAY_MS } }, 'doctor');
+  expect(out).toMatch(/ok +lease +each lease exceeds its publish timeout/);
+  expect(out).toMatch(/ok +retention +delivered events are kept for 7 days/);
+  expect(out).toMatch(/ok +served destinations +listeners are not checked/);
+});
