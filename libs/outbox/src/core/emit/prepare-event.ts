@@ -20,6 +20,7 @@ import {
 } from '../event/envelope.js';
 import { runForEvent } from '../event/event-context.js';
 import { isObject } from '../event/json.js';
+import { warnAboutMissedMarks } from '../event/missed-marks.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
@@ -225,9 +226,11 @@ async function prepareEvent(
     const { received, validate } = readAsReceived(event, content.payload, definition);
     const headers = headersJson(event, emit, options, trace);
     const conditional = options.routes.conditionalRoutesOf(definition.type);
+    const marks = sensitivePaths(event, received);
+    warnAboutMissedMarks(definition, event, content.payload, marks);
     const storable = {
       ...content,
-      headers: withMarks(headers, sensitivePaths(event, received), currentOrigin(headers)),
+      headers: withMarks(headers, marks, currentOrigin(headers)),
       destinations: conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers)),
     };
     await validation;

@@ -1,0 +1,124 @@
+import { EventLogService, OutboxEvent, OutboxService, Sensitive } from 'nestjs-transactional-outbox';
+import { expect, it, vi } from 'vitest';
+import { TYPE, useSchemaListener } from './schema-listener.js';
+
+const listen = useSchemaListener();
+const EMAIL = 'Ann@example.com';
+
+class User {
+  _userEmail: string | null | undefined = EMAIL;
+  get userEmail() {
+    return this._userEmail;
+  }
+}
+
+class Contact {
+  _phone = '+1 555 0100';
+  @Sensitive()
+  get phone() {
+    return this._phone;
+  }
+}
+
+class Card {
+  @Sensitive() holder = 'Ann Lee';
+}
+
+/** A class whose instances have these fields, and a getter `secret`. */
+function withGetter(fields: object, read: () => unknown = () => undefined) {
+  return class {
+    constructor() {
+      Object.assign(this, fields);
+    }
+    get secret() {
+      return read();
+    }
+  };
+}
+
+/** A class whose instances have these fields, and are stored as `json`. */
+function withJson(fields: object, json: object) {
+  return class extends withGetter(fields) {
+    toJSON() {
+      return json;
+    }
+  };
+}
+
+async function start(base: new () => object, sensitive: string[]) {
+  @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'id', sensitive })
+  class Joined extends base {
+    id = '7';
+  }
+  const { app, warnings } = await listen(Joined);
+  const outbox = app.get(OutboxService);
+  return {
+    app,
+    emit: (fields = {}) => outbox.transaction(() => outbox.emit(Object.assign(new Joined(), fields))),
+    warnings: () => warnings().filter((line) => line.includes('sensitive')),
+  };
+}
+
+const renamed = withJson({ email: EMAIL }, { to: EMAIL });
+
+it.each<[string, new () => object, string[], string]>([
+  ['a getter', User, ['userEmail'], '_userEmail'],
+  ['a getter with another name', withGetter({ mail: EMAIL }, () => EMAIL.toLowerCase()), ['secret'], 'mail'],
+  ['a getter of a boolean', withGetter({ _secret: false, isNew: false }, () => false), ['secret'], '_secret'],
+  ['a getter of a date', withGetter({ born: new Date(0) }, () => new Date(0)), ['secret'], 'born'],
+  ['a getter of a nested value', withGetter({ props: { secret: EMAIL } }, () => EMAIL), ['secret'], 'props.secret'],
+  ['a getter of an object', withGetter({ _secret: { a: 1, b: 2 } }, () => ({ a: 1 })), ['secret.a'], '_secret.a'],
+  ['a nested getter', withGetter({ user: new User() }), ['user.userEmail'], 'user._userEmail'],
+  ['a getter in an array', withGetter({ all: [{}, [new Contact()], new Contact()] }), [], 'all._phone'],
+  ['a getter in a dictionary', withGetter({ book: { ann: new Contact(), [EMAIL]: new Contact() } }), [], 'book'],
+  ['toJSON()', renamed, ['email'], 'to'],
+  ['a nested toJSON()', withGetter({ all: [new renamed()] }), ['all.email'], 'all.to'],
+  ['toJSON() around a marked class', withJson({ card: new Card() }, { paid: new Card() }), [], 'paid.holder'],
+  ['toJSON() with both keys', withJson({ email: EMAIL }, { email: EMAIL, _email: EMAIL }), ['email'], '_email'],
+])('one warning names the stored key of %s, and marking that key ends it', async (_title, base, sensitive, key) => {
+  const { app, emit, warnings } = await start(base, sensitive);
+  await emit();
+  await emit();
+  expect(warnings()).toEqual([expect.stringContaining(`property="${key}"`)]);
+  expect(warnings().join()).not.toMatch(/ann|555/i);
+  await app.close();
+
+  const corrected = await start(base, [...sensitive, key]);
+  const [id] = await corrected.emit();
+  expect(warnings()).toHaveLength(1);
+  const shown = await corrected.app.get(EventLogService).payload(String(id));
+  expect(shown?.payload).toContain('[sensitive]');
+  expect(shown?.payload).not.toMatch(/ann|555/i);
+});
+
+it.each<[string, new () => object, string[]]>([
+  ['an absent optional field', withGetter({ name: 'Ann', home: {} }), ['email', 'home.street', 'work.street']],
+  ['an ordinary field whose value another field has too', withGetter({ email: EMAIL, login: EMAIL }), ['email']],
+  ['a getter whose value is not stored', withGetter({ name: 'Ann' }, () => EMAIL), ['secret']],
+  ['a small number that another field has too', withGetter({ cents: 100 }, () => 100), ['secret']],
+  ['a marked part of a field', withGetter({ _secret: { a: EMAIL, b: 1 } }, () => EMAIL), ['secret', '_secret.a']],
+  ['a field that toJSON() omits', withJson({ email: EMAIL }, { name: 'Ann' }), ['email']],
+  ['a field that toJSON() keeps', withJson({ email: EMAIL }, { email: EMAIL, login: EMAIL }), ['email']],
+  ['an object that is stored as text', withJson({ to: { email: EMAIL } }, { to: EMAIL }), ['to.email']],
+  ['a getter that throws', withGetter({}, () => JSON.parse('')), ['secret']],
+  ['a getter that rejects', withGetter({}, () => Promise.reject(new Error('not loaded'))), ['secret']],
+])('there is no warning about %s', async (_title, base, sensitive) => {
+  const { emit, warnings } = await start(base, sensitive);
+  await emit();
+  expect(warnings()).toEqual([]);
+});
+
+it('the warning about an optional getter comes with its first value', async () => {
+  const { emit, warnings } = await start(User, ['userEmail']);
+  for (let count = 0; count < 24; count += 1) await emit({ _userEmail: count % 2 ? null : undefined });
+  expect(warnings()).toEqual([]);
+  await emit();
+  expect(warnings()).toHaveLength(1);
+});
+
+it('only the first ten values of a getter are looked for in the payload', async () => {
+  const read = vi.fn(() => EMAIL);
+  const { emit } = await start(withGetter({}, read), ['secret']);
+  for (let count = 0; count < 15; count += 1) await emit();
+  expect(read).toHaveBeenCalledTimes(10);
+});
