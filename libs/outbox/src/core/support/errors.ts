@@ -145,8 +145,9 @@ export class EventNotStoredError extends OutboxError {
 /**
  * `emit()` was called outside a transaction; nothing was stored.
  *
- * What to do: emit within `OutboxService.transaction()`, in a method with `@EmitsEvent`, or pass the EntityManager of
- * your transaction to `emit()`. If another library opens your transactions, set `currentManager`.
+ * What to do: pass the EntityManager of the open transaction to `emit()`, and write through it too. If another library
+ * opens your transactions, you can instead set `currentManager`. Use `@EmitsEvent` or `OutboxService.transaction()` only if no
+ * caller has a transaction: otherwise the event can stay after the caller's rollback.
  */
 export class NoActiveTransactionError extends OutboxError {
   constructor(message: string) {
