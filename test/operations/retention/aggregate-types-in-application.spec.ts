@@ -27,7 +27,7 @@ import { DAY_MS, logEvents } from '../../support/partitioned-log.js';
 import { useEndpoint } from '../../webhooks/webhook-app.js';
 import { CustomerChanged, changed, columnsWith, customer } from '../erasure/people.js';
 
-type Removal = { subscriptionId: string; phone: string };
+type Removal = { userId: string; phone: string };
 
 const { PhoneAdded, PhoneRemoved, retention } = await loadExample<{
   PhoneAdded: new () => Removal;
@@ -81,8 +81,7 @@ describe("the manual's retention for phone numbers", () => {
     return {
       app,
       outbox,
-      remove: () =>
-        outbox.transaction(() => outbox.emit(createEvent(PhoneRemoved, { subscriptionId: 's1', phone: PHONE }))),
+      remove: () => outbox.transaction(() => outbox.emit(createEvent(PhoneRemoved, { userId: 's1', phone: PHONE }))),
       async twoMoreRuns() {
         runs.mockClear();
         await eventually(() => expect(runs.mock.calls.length).toBeGreaterThan(2));
@@ -102,7 +101,7 @@ describe("the manual's retention for phone numbers", () => {
       await outbox.transaction(async (manager) => {
         await manager.query("insert into customers values ('42', $1)", [PHONE]);
         await outbox.emit(changed('42', { note: PHONE }));
-        await outbox.emit(createEvent(PhoneAdded, { subscriptionId: 's1', phone: PHONE }));
+        await outbox.emit(createEvent(PhoneAdded, { userId: 's1', phone: PHONE }));
       });
 
       await outbox.transaction(async (manager) => {
@@ -132,7 +131,7 @@ describe("the manual's retention for phone numbers", () => {
       retention,
       async (event) => void calls.push(event.phone),
       async (emitter) => {
-        await emitter.emit(createEvent(PhoneRemoved, { subscriptionId: 's1', phone: PHONE }));
+        await emitter.emit(createEvent(PhoneRemoved, { userId: 's1', phone: PHONE }));
         await emitter.erase({ ...customer('42'), includeCaused: true });
       },
     );
@@ -183,7 +182,7 @@ describe("the manual's retention for phone numbers", () => {
     await app.listen(0, '127.0.0.1');
     try {
       const attributes = { specversion: '1.0', id: '1', source: '/shop', type: 'phone.removed', subject: 's1' };
-      const data = { subscriptionId: 's1', phone: PHONE };
+      const data = { userId: 's1', phone: PHONE };
       await fetch(`${await app.getUrl()}/phones`, {
         method: 'POST',
         headers: { 'content-type': 'application/cloudevents+json' },
