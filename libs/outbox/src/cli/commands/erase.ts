@@ -19,14 +19,25 @@ interface EraseOptions extends RecordedChangeOptions {
   readonly includeCaused?: boolean;
 }
 
+interface Waiting {
+  readonly destination: string;
+  readonly count: number;
+}
+
 /** The outbox or inbox is undefined if the database or the configuration does not have it. */
 interface Erased {
   readonly outbox: ErasedEvents | undefined;
   readonly inbox: InboxErasureResult | undefined;
   /** The scheduled and pending deliveries and the dead letters that are dropped. Absent if there are none. */
-  readonly waiting?: readonly { readonly destination: string; readonly count: number }[];
+  readonly waiting?: readonly Waiting[];
   /** The aggregates whose caused events are left to `retention.aggregateTypes`. Absent if there are none. */
   readonly left?: readonly Aggregate[];
+}
+
+interface Outcome {
+  readonly erased: Erased;
+  /** The destination of each dropped delivery that the outbox's options might have kept, if the command lacks them. */
+  readonly unchecked: readonly string[];
 }
 
 export function addErase(cli: CommandContext): void {
@@ -44,14 +55,19 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const messages = hasInbox ? (await session.inbox()).erasure : undefined;
 
   const dataSource = await session.dataSource();
-  const application = { hasBackgroundRoutes: true, retention: session.outboxOptions?.retention };
-  const run = (checked: CheckedErasure): Promise<Erased> =>
+  const { outboxOptions } = session;
+  const application = { hasBackgroundRoutes: true, retention: outboxOptions?.retention };
+  const run = (checked: CheckedErasure): Promise<Outcome> =>
     dataSource.transaction(async (manager) => {
-      const dropped = new Map<string, number>();
+      let dropped: readonly string[] = [];
+      let unchecked: readonly string[] = [];
       const left = new Map<string, Aggregate>();
       const observer = {
         onDropped(destinations: readonly string[]): void {
-          for (const destination of destinations) dropped.set(destination, (dropped.get(destination) ?? 0) + 1);
+          dropped = dropped.concat(destinations);
+        },
+        onCausedDropped(destinations: readonly string[]): void {
+          if (outboxOptions === undefined) unchecked = destinations;
         },
         onLeft(aggregates: readonly Aggregate[]): void {
           for (const aggregate of aggregates) left.set(JSON.stringify(aggregate), aggregate);
@@ -61,26 +77,49 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
       const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
       const outbox = await events?.erase(manager, checked, 'emitted');
       const inbox = messages && (await inboxErasure(messages, () => queues)(manager, checked));
-      const waiting = [...dropped]
-        .map(([destination, count]) => ({ destination, count }))
-        .sort((a, b) => a.destination.localeCompare(b.destination));
-      return {
+      const erased = {
         outbox,
         inbox,
-        ...(waiting.length > 0 && { waiting }),
+        ...(dropped.length > 0 && { waiting: countWaiting(dropped) }),
         ...(left.size > 0 && { left: [...left.values()] }),
       };
+      return { erased, unchecked };
     });
 
   const components = [...(hasOutbox ? ['outbox'] : []), ...(hasInbox ? ['inbox'] : [])];
-  const summary = `Erase ${aggregateType} ${aggregateId} from the ${components.join(' and the ')}: its undelivered events will never be delivered.`;
+  let summary = `Erase ${aggregateType} ${aggregateId} from the ${components.join(' and the ')}: its undelivered events will never be delivered.`;
   const preview = options.yes && !options.dryRun ? undefined : await run({ ...request, dryRun: true });
-  const details = preview && formatErasure(preview, 'would erase');
-  const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview } };
+  if (preview?.unchecked.length) {
+    terminal.log(uncheckedWarning(preview.unchecked, 'would drop', 'pass those options with --config'));
+    summary += ' Neither will the events that it caused, without regard to "retention.aggregateTypes".';
+  }
+  const details = preview && formatErasure(preview.erased, 'would erase');
+  const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview?.erased } };
   return runConfirmed(plan, options, terminal, async () => {
-    const erased = await run(request);
+    const { erased, unchecked } = await run(request);
+    if (unchecked.length > (preview?.unchecked.length ?? 0)) {
+      const advice = 'check what these destinations have missed, and pass those options with --config from now on';
+      terminal.log(uncheckedWarning(unchecked, 'dropped', advice));
+    }
     return { data: erased, text: formatErasure(erased, 'erased') };
   });
+}
+
+function countWaiting(destinations: readonly string[]): Waiting[] {
+  const counts = new Map<string, number>();
+  for (const destination of destinations) counts.set(destination, (counts.get(destination) ?? 0) + 1);
+  return [...counts]
+    .map(([destination, count]) => ({ destination, count }))
+    .sort((a, b) => a.destination.localeCompare(b.destination));
+}
+
+function formatWaiting(waiting: readonly Waiting[]): string {
+  return waiting.map(({ destination, count }) => `${count} for ${destination}`).join(', ');
+}
+
+function uncheckedWarning(destinations: readonly string[], verb: string, advice: string): string {
+  const deliveries = `${destinations.length} waiting ${destinations.length === 1 ? 'delivery' : 'deliveries'}`;
+  return `Warning: this ${verb} ${deliveries} of caused events (${formatWaiting(countWaiting(destinations))}), which may include a request to forget the person. "retention.aggregateTypes" keeps such events, but this command does not have the options of OutboxModule. If the application sets it, ${advice}, as "outbox" in that file.`;
 }
 
 function formatErasure({ outbox, inbox, waiting, left }: Erased, verb: string): string {
@@ -108,10 +147,7 @@ function formatErasure({ outbox, inbox, waiting, left }: Erased, verb: string): 
       );
     }
   }
-  if (waiting !== undefined) {
-    const counts = waiting.map(({ destination, count }) => `${count} for ${destination}`);
-    lines.push(`This drops waiting deliveries: ${counts.join(', ')}.`);
-  }
+  if (waiting !== undefined) lines.push(`This drops waiting deliveries: ${formatWaiting(waiting)}.`);
   return lines.join('\n');
 }
 
