@@ -49,7 +49,7 @@ export function webhookMigrations(options: WebhookTableOptions = {}): MigrationC
     async down(runner: QueryRunner): Promise<void> {
       await runner.query(`drop table ${attemptTable(options)}`);
       await runner.query(`alter table ${table} drop description, drop headers, drop receives_from, drop reported_at`);
-      await runner.query(`drop index if exists ${qualified('outbox_webhook_messages', options)}`);
+      await runner.query(block(dropLogIndex(options)));
     }
   }
   return [CreateEndpoints, AddLogAndHeaders];
@@ -171,6 +171,14 @@ then
   create index if not exists outbox_webhook_messages
   on ${events} (left(headers ->> 'correlation-id', 255), created_at, id, type) where 'customer-webhooks' = any (destinations);
 end if;`;
+}
+
+/** If the log has been partitioned since, the index is part of one with a generated name, and cannot be dropped alone. */
+function dropLogIndex(options: WebhookTableOptions): string {
+  const index = `to_regclass(${literal(qualified('outbox_webhook_messages', options))})`;
+  return `if ${index} is not null then
+  execute format('drop index %s', coalesce(pg_partition_root(${index}), ${index}));
+end if;\n`;
 }
 
 function block(statements: string): string {

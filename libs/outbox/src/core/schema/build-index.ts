@@ -5,13 +5,14 @@ import { isLockTimeout } from '../database/sql-state.js';
 import { describeError } from '../support/log-text.js';
 import { pause } from '../support/timing.js';
 import type { Queryable } from './component.js';
+import { findByDefinition } from './find-index.js';
 import { SESSIONS_IN_WORDS } from './lock-tables.js';
 import { type MigrationWait, withSessionSettings } from './migration-wait.js';
 import type { IndexBuild } from './step-plan.js';
 
 const RETRY_MS = 500;
 
-/** A row if the ordinary table $1 lacks a valid index $2. Partitioning the log renames its indexes. */
+/** A row if the ordinary table $1 lacks a valid index named $2. A partitioned table allows no concurrent build. */
 const IS_UNFINISHED_SQL = `select 1 from pg_class where oid = to_regclass($1) and relkind = 'r'
   and not exists (select from pg_index where indexrelid = to_regclass($2) and indisvalid)`;
 
@@ -31,7 +32,7 @@ export async function unfinishedAmong(queryable: Queryable, builds: readonly Ind
   const unfinished: IndexBuild[] = [];
   for (const build of builds) {
     const rows = (await queryable.query(IS_UNFINISHED_SQL, [build.table, build.index])) as unknown[];
-    if (rows.length > 0) unfinished.push(build);
+    if (rows.length > 0 && !(await findByDefinition(queryable, build))?.isValid) unfinished.push(build);
   }
   return unfinished;
 }

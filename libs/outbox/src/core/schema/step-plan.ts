@@ -1,26 +1,33 @@
 import type { SchemaComponent, SchemaStep } from './component.js';
 
 const QUOTED = '"(?:[^"]|"")*"';
-const CREATE_INDEX = new RegExp(`^create index (${QUOTED}) on (${QUOTED}\\.${QUOTED}) `);
+const CREATE_INDEX = new RegExp(`^create (unique )?index (${QUOTED}) on (${QUOTED}\\.${QUOTED}) (.*)`, 's');
 const CREATE_TABLE = new RegExp(`^create table (${QUOTED}\\.${QUOTED})`);
 
-/** An index that a step adds to a table of an earlier step. Names are quoted and qualified. */
+/** An index that a step creates. Names are quoted and qualified. */
 export interface IndexBuild {
   readonly schema: string;
   readonly index: string;
   readonly table: string;
+  readonly isUnique: boolean;
+  /** The part of `statement` that follows the table. */
+  readonly definition: string;
   /** The step's `create index` statement. */
   readonly statement: string;
 }
 
-/** The indexes of a step whose build time depends on existing rows. */
-export function indexBuildsOf({ schema }: SchemaComponent, { up }: SchemaStep): IndexBuild[] {
-  const created = tablesCreatedBy(up);
+export function indexesCreatedBy({ schema }: SchemaComponent, { up }: SchemaStep): IndexBuild[] {
   return up.flatMap((statement) => {
-    const [, name, table] = CREATE_INDEX.exec(statement) ?? [];
-    if (table === undefined || created.includes(table)) return [];
-    return [{ schema, index: `${schema}.${name}`, table, statement }];
+    const [, unique, name, table, definition = ''] = CREATE_INDEX.exec(statement) ?? [];
+    if (table === undefined) return [];
+    return [{ schema, index: `${schema}.${name}`, table, isUnique: unique !== undefined, definition, statement }];
   });
+}
+
+/** The indexes of a step whose build time depends on existing rows. A unique index cannot be left for later. */
+export function indexBuildsOf(component: SchemaComponent, step: SchemaStep): IndexBuild[] {
+  const created = tablesCreatedBy(step.up);
+  return indexesCreatedBy(component, step).filter(({ table, isUnique }) => !isUnique && !created.includes(table));
 }
 
 export function statementsWithout(step: SchemaStep, builds: readonly IndexBuild[]): string[] {

@@ -4,6 +4,8 @@ import { SqlRow } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
+import { type FoundIndex, findByDefinition, findIndex } from '../../core/schema/find-index.js';
+import type { IndexBuild } from '../../core/schema/step-plan.js';
 import { detectPooler } from '../../core/support/detect-pooler.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
 import { withConnection } from '../../core/transaction/owned-transaction.js';
@@ -15,10 +17,12 @@ import { queryRows } from '../query-rows.js';
 import * as sql from './inspection.sql.js';
 import { readRelaySurroundingsSql } from './replication.sql.js';
 
-interface IndexState {
-  readonly name: string;
-  readonly isPresent: boolean;
-  readonly isUsable: boolean;
+/** The names are ready for SQL. Those of tables are qualified. */
+interface IndexTarget {
+  readonly index: string;
+  readonly table: string;
+  readonly isPartitioned: boolean;
+  readonly partitions: readonly string[];
 }
 
 interface DeadLetterCount {
@@ -113,8 +117,21 @@ export class DatabaseInspection {
   }
 
   /** @param names quoted and qualified. */
-  async indexes(names: readonly string[]): Promise<readonly IndexState[]> {
-    return this.all(sql.READ_INDEXES_SQL, [names]);
+  async validIndexes(names: readonly string[]): Promise<readonly string[]> {
+    return (await this.all<{ name: string }>(sql.READ_VALID_INDEXES_SQL, [names])).map(({ name }) => name);
+  }
+
+  findIndex(build: IndexBuild): Promise<FoundIndex | undefined> {
+    return withConnection(this.dataSource, (runner) => findIndex(runner, build));
+  }
+
+  findByDefinition(build: IndexBuild): Promise<FoundIndex | undefined> {
+    return withConnection(this.dataSource, (runner) => findByDefinition(runner, build));
+  }
+
+  /** Undefined if the table is missing. */
+  async indexTarget({ table, index }: IndexBuild): Promise<IndexTarget | undefined> {
+    return (await this.all<IndexTarget>(sql.READ_INDEX_TARGET_SQL, [table, index]))[0];
   }
 
   logLayout(names: OutboxNames): Promise<LogLayout> {

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { StartUpChecks } from '../../core/config/module-options.js';
-import { type OutboxNames, relationsOf } from '../../core/database/table-names.js';
+import { relationsOf } from '../../core/database/table-names.js';
 import { latestVersion, type SchemaComponent, type SchemaVersion } from '../../core/schema/component.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
@@ -16,7 +16,7 @@ import { DEBEZIUM_CHECKS } from './debezium-checks.js';
 import { leaseCheck, orphansCheck, retryScheduleCheck, servedRoutesCheck } from './delivery-checks.js';
 import type { Examined } from './examined.js';
 import { type Check, type CheckResult, type Finding, ok, problem, warning } from './finding.js';
-import { namesInWords } from './in-words.js';
+import { indexesCheck } from './index-check.js';
 import { dedupeWindowCheck, oldDeadLettersCheck, partitionsCheck, retentionCheck } from './retention-checks.js';
 import { clockCheck, durabilityCheck, poolerCheck, poolShareCheck, vacuumCheck } from './server-checks.js';
 
@@ -36,14 +36,16 @@ const inboxSchemaCheck: Check = {
     inbox && checkSchemaVersion(inbox.component, await versionOf(inbox.component)),
 };
 
+/** @param flags what `outbox migrate` needs to reach these tables. */
 export function checkSchemaVersion(
   component: SchemaComponent,
   { version, compatibleFrom }: SchemaVersion,
+  flags = '',
 ): CheckResult {
   const known = latestVersion(component);
   const have = `the ${component.name} tables in schema ${component.schema} have version ${version}`;
   if (version === known) return ok(`${have}, which is what this library needs`);
-  const migrate = 'Run `outbox migrate`, or the migrations of the DataSource.';
+  const migrate = `Run \`outbox migrate\`${flags && ` with \`${flags}\``}, or the migrations of the DataSource.`;
   if (version === 0) return problem(`the ${component.name} tables in schema ${component.schema} are missing`, migrate);
   if (version < known) return problem(`${have}, this library needs ${known}`, migrate);
   if (compatibleFrom > known) {
@@ -109,45 +111,6 @@ const apiRolesCheck: Check = {
 
 function distinct(values: readonly string[]): string[] {
   return [...new Set(values)];
-}
-
-/** A missing index causes no error, only full table scans. */
-const indexesCheck: Check = {
-  name: 'indexes',
-  runsAtStartup: true,
-  async inspect({ database, outbox, inbox }) {
-    const wanted = [...(outbox === undefined ? [] : indexesOf(outbox.names)), ...(inbox?.indexes ?? [])];
-    const states = await database.indexes(wanted);
-    const missing = states.filter(({ isPresent }) => !isPresent).map(({ name }) => name);
-    const broken = states.filter(({ isPresent, isUsable }) => isPresent && !isUsable).map(({ name }) => name);
-    if (missing.length > 0) {
-      return problem(
-        `missing: ${namesInWords(missing)}`,
-        'Create them again as `outbox sql` prints them, with `create index concurrently`.',
-      );
-    }
-    if (broken.length > 0) {
-      return problem(`not valid: ${namesInWords(broken)}`, 'Run `reindex index concurrently` on each.');
-    }
-    return ok(`all ${states.length} exist and are valid`);
-  },
-};
-
-function indexesOf(names: OutboxNames): string[] {
-  const delivery = [
-    'event',
-    'unordered',
-    'lane',
-    'holding',
-    'dead',
-    'archived',
-    'ready',
-    'key',
-    'by_receiver',
-    'waiting',
-  ];
-  const indexes = [names.index('event', 'created_at'), ...delivery.map((suffix) => names.index('delivery', suffix))];
-  return indexes.map((index) => `${names.schema}.${index}`);
 }
 
 const tableStateCheck: Check = {

@@ -22,10 +22,19 @@ export const READ_CONNECTIONS_SQL = `select current_setting('max_connections')::
 export const READ_DURABILITY_SQL = `select current_setting('fsync') as fsync, current_setting('full_page_writes') as full_page_writes,
   current_setting('synchronous_commit') as synchronous_commit`;
 
-/** Whether each of the indexes $1 (quoted and qualified) exists and is valid. One row per index; locks nothing. */
-export const READ_INDEXES_SQL = `select wanted.name, i.indexrelid is not null as is_present, coalesce(i.indisvalid and i.indisready, false) as is_usable
-from unnest($1::text[]) as wanted(name)
-left join pg_index i on i.indexrelid = to_regclass(wanted.name)`;
+/** Those of the names $1 (quoted and qualified) that belong to a valid index. Locks nothing. */
+export const READ_VALID_INDEXES_SQL = `select name from unnest($1::text[]) as name
+join pg_index i on i.indexrelid = to_regclass(name) where i.indisvalid and i.indisready`;
+
+/**
+ * The names for creating the index $2 on the table $1, without needless quotes, which a log line would escape. Zero rows:
+ * the table is missing. Locks nothing.
+ */
+export const READ_INDEX_TARGET_SQL = `select format('%s.%I', c.relnamespace::regnamespace, c.relname) as "table",
+  quote_ident((parse_ident($2))[2]) as "index", c.relkind = 'p' as is_partitioned,
+  array(select format('%s.%I', p.relnamespace::regnamespace, p.relname)
+    from pg_inherits i join pg_class p on p.oid = i.inhrelid where i.inhparent = c.oid order by p.relname) as partitions
+from pg_class c where c.oid = to_regclass($1)`;
 
 /**
  * The queue's autovacuum state, and the age of the oldest transaction visible to this role, which holds vacuum back.
