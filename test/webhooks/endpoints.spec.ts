@@ -197,6 +197,19 @@ it('startup fails if no key opens the stored secrets, and its advice for a lost 
   expect(verify(secret, requests[0])).toBeDefined();
 });
 
+it('the advice for a lost key keeps the secrets that another key opens', async () => {
+  const { url, requests } = await startReceiver();
+  const { secret } = await (await start()).acme.create({ url });
+  const { endpoints, query } = await start({ keys: [newKey(), KEY] });
+  for (let tenant = 0; tenant < 101; tenant += 1) await endpoints.of(`tenant-${tenant}`).create({ url });
+
+  const message = await start().then(String, String);
+  await query(/run "(update .*)" and/.exec(message)?.[1] ?? message);
+  expect(await query("select from outbox_webhook_endpoint where secrets <> '[]'")).toHaveLength(1);
+  await (await start()).pay();
+  expect(verify(secret, requests[0])).toBeDefined();
+});
+
 it('a misspelled destination setting is logged, and a second destination of the same name fails startup', async () => {
   const { logs } = await start({ destination: Object({ maxAttempt: 3 }) });
   expect(logs.join()).toContain('Did you mean "maxAttempts"?');

@@ -223,8 +223,13 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     const opens = ({ endpoint, secrets }: StoredEndpoint): boolean =>
       secrets.some(({ sealed }) => this.keys.open(sealed, endpoint.id) !== undefined);
     if (newest.length === 0 || newest.some(opens)) return;
+    // The advice must spare older secrets that a key still opens.
+    const all = await this.select("secrets <> '[]'", []);
+    const lost = all.filter((stored) => !opens(stored)).map(({ endpoint }) => `'${endpoint.id}'`);
+    const [whose, where] =
+      lost.length === all.length ? ['', ''] : [` of ${lost.length} endpoints`, ` where id in (${lost.join(', ')})`];
     throw new ConfigurationError(
-      `WebhooksModule: none of the "keys" opens the stored secrets. Add the key that sealed them. If it is lost, run "update ${this.table} set secrets = '[]'" and rotate each secret.`,
+      `WebhooksModule: none of the "keys" opens the stored secrets${whose}. Add the key that sealed them. If it is lost, run "update ${this.table} set secrets = '[]'${where}" and rotate each secret. The statement deletes those secrets permanently, and each customer must install the new one.`,
     );
   }
 
