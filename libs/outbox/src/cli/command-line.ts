@@ -1,17 +1,53 @@
 import { basename } from 'node:path';
 import { shellWord } from '../core/support/log-text.js';
-import type { ConnectionOptions } from './session.js';
 import { printable } from './terminal.js';
+
+export interface ConnectionOptions {
+  readonly config?: string;
+  readonly dotenv?: string;
+  readonly url?: string;
+  readonly schema?: string;
+}
 
 /** A command to paste into a shell. It selects the same tables as the running command, and omits undefined flags. */
 export function commandLine(
   words: readonly string[],
   flags: Readonly<Record<string, string | undefined>>,
-  { config, dotenv, url, schema }: ConnectionOptions,
+  connection: ConnectionOptions,
 ): string {
-  const all = Object.entries({ ...flags, config, dotenv, url: url && withoutPassword(url), schema });
-  const given = all.flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, value]));
-  return printable([...launcher(), 'outbox', ...words, ...given].map(shellWord).join(' '));
+  return shellText([...launcher(), 'outbox', ...words, ...flagWords(flags), ...connectionWords(connection)]);
+}
+
+/** The flags that select the same tables as the running command. */
+export function connectionFlags(connection: ConnectionOptions): string {
+  return shellText(connectionWords(connection));
+}
+
+const SHELL_WORD = String.raw`(?:[\w.:/@-]|'[^']*'|\\')+`;
+
+/** A command in backticks or double quotes, or the result of `retireCommand`. */
+const ADVISED_COMMAND = new RegExp(
+  `(?<=[\`"])outbox(?: ${SHELL_WORD})+(?=[\`"])|outbox retire ${SHELL_WORD} --reason '[^']*'`,
+  'g',
+);
+
+/** Completes the commands in advice that the application also logs, so that they select the tables of the running command. */
+export function forSameTables(advice: string, connection: ConnectionOptions): string {
+  return advice.replaceAll(ADVISED_COMMAND, (command) =>
+    [...launcher(), command, connectionFlags(connection)].join(' ').trimEnd(),
+  );
+}
+
+function connectionWords({ config, dotenv, url, schema }: ConnectionOptions): string[] {
+  return flagWords({ config, dotenv, url: url && withoutPassword(url), schema });
+}
+
+function flagWords(flags: Readonly<Record<string, string | undefined>>): string[] {
+  return Object.entries(flags).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, value]));
+}
+
+function shellText(words: readonly string[]): string {
+  return printable(words.map(shellWord).join(' '));
 }
 
 /** A package manager puts `outbox` on the path only for the command that it runs, so the next command needs one too. */

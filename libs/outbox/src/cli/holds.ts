@@ -19,7 +19,7 @@ export async function explainHolds(change: Change, { destination, endpoint }: Re
     );
     return [];
   });
-  for (const hold of holds) change.terminal.log(describeHold(hold, change.options));
+  for (const hold of holds) change.terminal.log(describeHold(hold, change.options, endpoint));
 }
 
 /** Includes retired destinations, which have no row that could hold their events. */
@@ -35,15 +35,19 @@ async function findHolds(session: Session, filter: RetryFilter): Promise<readonl
   return [...holds, ...waiting.map((destination): Hold => ({ destination, reason: 'unconfigured' }))];
 }
 
-export function describeHold({ destination, reason: cause }: Hold, options: Change['options']): string {
-  const { reason } = options;
+export function describeHold(
+  { destination, reason: cause }: Hold,
+  options: Change['options'],
+  endpoint?: string,
+): string {
+  const reason = options.reason ?? 'fixed'; // a dry run has none
   const name = printable(destination);
   switch (cause) {
     case 'paused':
       return `${name} is paused, so nothing is sent until you run:\n  ${commandLine(['resume', destination], { reason }, options)}`;
     case 'unconfigured':
-      return `No dispatcher is known to have the destination ${name}, so nothing is sent until one starts. If it is gone for good, run:\n  ${commandLine(['retire', destination], { reason: RETIRE_REASON }, options)}`;
+      return `No dispatcher is known to have the destination ${name}, so nothing is sent until one starts. If it is gone for good, discard all of its queued events, dead letters and scheduled events:\n  ${commandLine(['retire', destination], { reason: RETIRE_REASON }, options)}`;
     case 'breaker':
-      return `Events for ${name} wait for an open circuit breaker. To try the receiver now, run:\n  ${commandLine(['events', 'retry'], { destination, reason }, options)}`;
+      return `Events for ${name} wait for an open circuit breaker. To try the receiver now, and end the backoff of its retrying events, run:\n  ${commandLine(['events', 'retry'], { destination, endpoint, reason }, options)}`;
   }
 }

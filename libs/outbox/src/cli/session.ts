@@ -18,17 +18,13 @@ import { readVitalSigns, type VitalSigns } from '../operations/health/vital-sign
 import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
 import { outboxTables, TableRecovery } from '../operations/recovery/table-recovery.js';
 import { RestoredEvents } from '../wal/reader/postgres-reading-store.js';
+import { type ConnectionOptions, connectionFlags } from './command-line.js';
 import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
 import type { LoadedConfig } from './configuration/outbox-config.js';
 import { emptyUrlWarning, isEmptyUrl } from './empty-url.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
 
-export interface ConnectionOptions {
-  readonly config?: string;
-  readonly dotenv?: string;
-  readonly url?: string;
-  readonly schema?: string;
-}
+export type { ConnectionOptions };
 
 export type Access = 'read' | 'write';
 
@@ -110,7 +106,7 @@ export class Session {
     }
     const names = this.outboxNames;
     const dataSource = await this.postgres();
-    await requireTables(dataSource, outboxComponent(names));
+    await requireTables(dataSource, outboxComponent(names), this.given);
     this.services = outboxServices(dataSource, names, this.outboxOptions, (text) => this.terminal.log(text));
     return this.services;
   }
@@ -118,7 +114,7 @@ export class Session {
   /** @throws Failure if the tables are missing or have an incompatible version. */
   async inbox(): Promise<InboxDatabase> {
     const database = await this.inboxDatabase();
-    await requireTables(await this.dataSource(), database.component);
+    await requireTables(await this.dataSource(), database.component, this.given);
     return database;
   }
 
@@ -183,8 +179,13 @@ export class Session {
   }
 }
 
-async function requireTables(dataSource: DataSource, component: SchemaComponent): Promise<void> {
-  const { status, found, advice } = checkSchemaVersion(component, await readVersion(dataSource, component));
+async function requireTables(
+  dataSource: DataSource,
+  component: SchemaComponent,
+  given: ConnectionOptions,
+): Promise<void> {
+  const flags = `${component.name === 'inbox' ? '--inbox' : ''} ${connectionFlags(given)}`.trim();
+  const { status, found, advice } = checkSchemaVersion(component, await readVersion(dataSource, component), flags);
   if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
 }
 

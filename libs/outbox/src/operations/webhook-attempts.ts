@@ -21,7 +21,7 @@ export async function eraseWebhookAttempts(client: SqlClient, eventIds: readonly
       await client.query(`delete from ${name} where message_id = any ($1::uuid[])`, [eventIds]);
     } else {
       new Logger('Outbox').warn(
-        `could not erase from ${name}. If it has this application's webhook responses, grant select and delete on it and usage on its schema, and delete the rows whose message_id is no longer in the event log.`,
+        `could not erase from ${name}. If it has this application's webhook responses, grant select and delete on it and usage on its schema, and delete the rows whose message_id is no longer in the event log that their event_table names.`,
       );
     }
   }

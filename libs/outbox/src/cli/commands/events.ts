@@ -9,6 +9,7 @@ import {
 } from '../../operations/search/event-views.js';
 import { durationMs, withChange, withLimit, withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { type ConnectionOptions, forSameTables } from '../command-line.js';
 import { type ChangeOptions, manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { describeHold } from '../holds.js';
 import { filterOf, requireKnownDestination, withFilter } from '../selection.js';
@@ -43,7 +44,11 @@ async function list({ session, options }: Invocation<ListOptions>): Promise<Comm
   const page = await services.events.search(options, { ...options, timeBudgetMs: options.timeBudget });
   // Check the destination only if nothing matched, because the event log may name a removed destination.
   if (page.events.length === 0) await requireKnownDestination(options.destination, session);
-  return { data: page, text: eventPageText(page) };
+  return { data: page, text: eventPageText({ ...page, notes: notesFor(page, options) }) };
+}
+
+function notesFor({ notes }: { readonly notes: readonly string[] }, connection: ConnectionOptions): string[] {
+  return notes.map((note) => forSameTables(note, connection));
 }
 
 async function show({ session, options, args }: Invocation<{ readonly payload?: boolean }>): Promise<CommandResult> {
@@ -52,7 +57,7 @@ async function show({ session, options, args }: Invocation<{ readonly payload?: 
   const timeline = await events.timeline(id);
   if (timeline === undefined) throw new Failure(EVENT_NOT_FOUND);
   const data = { ...timeline, ...(options.payload && (await events.payload(id))) };
-  return { data, text: timelineText(data) };
+  return { data, text: timelineText({ ...data, notes: notesFor(data, options) }) };
 }
 
 async function retry({

@@ -1,5 +1,4 @@
 import type { DestinationState } from '../../operations/destinations/destination.service.js';
-import { RETIRE_REASON, retireCommand } from '../../operations/destinations/retirement.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import type { DestinationBacklog } from '../../operations/health/backlog.service.js';
 import {
@@ -14,7 +13,7 @@ import { describeObstacle, obstaclesOf } from '../../operations/recovery/obstacl
 import { type RelayHealth, type RelayState, relayHealthOf } from '../../wal/relay-state.js';
 import { durationMs } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
-import { commandLine } from '../command-line.js';
+import { commandLine, forSameTables } from '../command-line.js';
 import type { ConnectionOptions } from '../session.js';
 import { formatTime, printable, table } from '../terminal.js';
 
@@ -64,7 +63,8 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
     stalledAfterMs: options.stalledAfter ?? Math.max(options.maxAge ?? 0, DEFAULT_THRESHOLDS.stalledAfterMs),
   };
   const obstacles = obstaclesOf(await recovery.read(), { readsQueue: true });
-  if (worstOf(obstacles) === 'down') return databaseProblem(obstacles.map(describeObstacle).join(' '));
+  if (worstOf(obstacles) === 'down')
+    return databaseProblem(forSameTables(obstacles.map(describeObstacle).join(' '), options));
   const queues = await backlog.read();
   const states = await destinations.list();
   const names = [...(session.outboxOptions?.destinations.keys() ?? []), ...queues.map((one) => one.destination)];
@@ -169,7 +169,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   const endpoints = reasons[conditions.indexOf('endpoints')];
   const unconfigured = reasons[conditions.indexOf('unconfigured')];
   const database = reasons[conditions.indexOf('database')];
-  const remarks: string[] = database === undefined ? [] : [database];
+  const remarks: string[] = database === undefined ? [] : [forSameTables(database, connection)];
   if (pause)
     remarks.push(`${destination} has been paused since ${formatTime(pause.at)} by ${pause.by}: ${pause.reason}`);
   if (isLaggingWhilePaused(row)) {
@@ -178,10 +178,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   }
   if (refusedEvent) remarks.push(`${destination}: ${describeRefusedEvent(refusedEvent)}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
-  if (unconfigured) {
-    const retire = commandLine(['retire', destination], { reason: RETIRE_REASON }, connection);
-    remarks.push(`${destination}: ${unconfigured.replace(retireCommand(destination), () => retire)}`);
-  }
+  if (unconfigured) remarks.push(`${destination}: ${forSameTables(unconfigured, connection)}`);
   if (endpoints)
     remarks.push(`${destination}: ${endpoints}. Run "${commandLine(['endpoints'], {}, connection)}" to list them.`);
   if (lastError !== undefined && !failing) remarks.push(`Last error of ${destination}: ${lastError}`);

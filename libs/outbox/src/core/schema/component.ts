@@ -1,4 +1,5 @@
 import { literal } from '../database/sql.js';
+import { shellWord } from '../support/log-text.js';
 
 /**
  * One numbered change of the tables. Statements run in order, in one transaction that locks every existing table they
@@ -28,6 +29,16 @@ export interface SchemaComponent extends SchemaPlace {
 
 export function hasDefaultNames({ name, key, schema }: SchemaComponent): boolean {
   return key === name && (schema === '"public"' || schema === '"main"');
+}
+
+/** The command that migrates these tables. Only a configuration file can select other table names. */
+export function migrateCommand({ name, key, schema }: SchemaComponent): string {
+  return [
+    'outbox migrate',
+    ...(name === 'inbox' ? ['--inbox'] : []),
+    ...(schema === '"public"' ? [] : ['--schema', shellWord(schema.slice(1, -1).replaceAll('""', '"'))]),
+    ...(key === name ? [] : ['--config <file with the table names>']),
+  ].join(' ');
 }
 
 export function latestVersion(component: SchemaComponent): number {

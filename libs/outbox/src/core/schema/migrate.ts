@@ -8,6 +8,7 @@ import { runOwnTransaction, withConnection } from '../transaction/owned-transact
 import { buildConcurrently, unfinishedAmong } from './build-index.js';
 import {
   latestVersion,
+  migrateCommand,
   type Queryable,
   type SchemaComponent,
   type SchemaStep,
@@ -139,7 +140,7 @@ export async function applyStep(
   if (version === 0 || caller === 'new-tables') return applyInCallerTransaction(run);
   if (caller === 'empty') return betweenTransactions(runner, (settings) => applyOnItsOwn({ ...run, settings }));
   if (version < step.version) {
-    const advice = 'Run `outbox migrate` first, or use the transaction mode "each".';
+    const advice = `Run \`${migrateCommand(component)}\` first, or use the transaction mode "each".`;
     log(
       logLine('migration holds its locks until the surrounding transaction ends', { migration: titleOf(run), advice }),
     );
@@ -187,7 +188,7 @@ function requirePrevious(run: StepRun, version: number): void {
   const previous = run.step.version - 1;
   if (version >= previous) return;
   throw new SchemaVersionError(
-    `migration ${titleOf(run)} requires migration ${previous}, but the tables have version ${version}. Run \`outbox migrate\` to apply the missing migrations.`,
+    `migration ${titleOf(run)} requires migration ${previous}, but the tables have version ${version}. Run \`${migrateCommand(run.component)}\` to apply the missing migrations.`,
   );
 }
 
@@ -230,7 +231,7 @@ async function inTurn(run: StepRun, work: (version: number) => Promise<void>): P
 }
 
 function beginWait(run: StepRun): Promise<MigrationWait> {
-  return MigrationWait.begin(run.runner, titleOf(run), run.log, run.settings);
+  return MigrationWait.begin(run.runner, titleOf(run), migrateCommand(run.component), run.log, run.settings);
 }
 
 async function onLargeTables(runner: QueryRunner, builds: readonly IndexBuild[]): Promise<IndexBuild[]> {

@@ -20,6 +20,8 @@ export class MigrationWait {
 
   private constructor(
     private readonly migration: string,
+    /** The command that applies the migration in a transaction of its own. */
+    private readonly command: string,
     private readonly limitMs: number,
     private readonly log: MigrationLog,
     /** Settings for the migration. They disable `statement_timeout`, which would cancel lock waits and index builds. */
@@ -30,18 +32,19 @@ export class MigrationWait {
   static async begin(
     queryable: Queryable,
     migration: string,
+    command: string,
     log: MigrationLog,
     inherited: Settings = {},
   ): Promise<MigrationWait> {
     const [row] = (await queryable.query(`select ${WAIT_LIMIT_MS}::text as ms`)) as { ms: string }[];
     const limitMs = Number(inherited.lock_timeout) || Number(row?.ms);
     const settings = { ...inherited, lock_timeout: String(limitMs), statement_timeout: '0' };
-    return new MigrationWait(migration, limitMs, log, settings);
+    return new MigrationWait(migration, command, limitMs, log, settings);
   }
 
   blocksOthers(sessions: string, cause: unknown): SchemaVersionError {
     return new SchemaVersionError(
-      `migration ${this.migration} stopped because its transaction blocks ${sessions} while it waits: ${describeError(cause)}. Run \`outbox migrate\` first, or use the transaction mode "each".`,
+      `migration ${this.migration} stopped because its transaction blocks ${sessions} while it waits: ${describeError(cause)}. Run \`${this.command}\` first, or use the transaction mode "each".`,
       cause,
     );
   }

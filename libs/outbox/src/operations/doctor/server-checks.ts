@@ -94,11 +94,11 @@ export const vacuumCheck: Check = {
     if (oldestTransactionMs > LONG_TRANSACTION_MS) {
       return warning(
         `a transaction has been open for ${durationInWords(oldestTransactionMs)}, which prevents vacuuming; ${rows}`,
-        'Find it in pg_stat_activity by "xact_start", and end it; set "idle_in_transaction_session_timeout".',
+        'Find it in pg_stat_activity by "xact_start" among the rows with datname = current_database(), and end it, which rolls it back; set "idle_in_transaction_session_timeout".',
       );
     }
     if (deadRows > Math.max(MANY_DEAD_ROWS, liveRows)) {
-      return warning(rows, 'Run `vacuum` on it, and check what blocks autovacuum.');
+      return warning(rows, `Run \`vacuum ${outbox.names.delivery}\` as its owner, and check what blocks autovacuum.`);
     }
     return ok(`autovacuum is on; ${rows}`);
   },

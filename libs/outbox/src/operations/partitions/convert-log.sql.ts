@@ -29,7 +29,7 @@ union all
 select 'trigger ' || quote_ident(t.tgname), 'drop it, and create it again on the partitioned log'
 from log join pg_trigger t on t.tgrelid = log.oid where not t.tgisinternal
 union all
-select 'row-level security', 'disable it and drop its policies, and restore both afterwards'
+select 'row-level security', 'disable it and drop its policies, and restore both afterwards (until then, every role with a grant sees all events)'
 from log where log.relrowsecurity or exists (select from pg_policy p where p.polrelid = log.oid)
 union all
 select 'rule ' || quote_ident(r.rulename), 'drop it, and create it again on the partitioned log'
@@ -52,13 +52,13 @@ from log join pg_index i on i.indrelid = log.oid and i.indisunique
 where not exists (select from pg_attribute a where a.attrelid = log.oid and a.attname = 'id' and a.attnum = any (i.indkey))
 union all
 select 'publication ' || quote_ident(p.pubname) || ' would publish under partition names',
-  format('run "alter publication %I set (publish_via_partition_root = true)"', p.pubname)
+  format('run "alter publication %I set (publish_via_partition_root = true)", which also applies to its other partitioned tables', p.pubname)
 from log join pg_namespace n on n.oid = log.relnamespace
 join pg_publication_tables t on t.schemaname = n.nspname and t.tablename = log.relname
 join pg_publication p on p.pubname = t.pubname where not p.pubviaroot
 union all
 select 'publication ' || quote_ident(p.pubname) || ' has a column list or a row filter for it',
-  'remove the event log from the publication, and add it again afterwards'
+  'remove the event log from the publication, and add it again afterwards (events emitted in between are never published)'
 from log join pg_publication_rel r on r.prrelid = log.oid join pg_publication p on p.oid = r.prpubid
 where to_jsonb(r) ->> 'prattrs' is not null or to_jsonb(r) ->> 'prqual' is not null`;
 

@@ -38,7 +38,8 @@ export function obstaclesOf(
     readsQueue = dispatches,
   }: { readonly dispatches?: boolean | undefined; readonly readsQueue?: boolean | undefined } = {},
 ): Obstacle[] {
-  const allowRole = `For each table, run: create policy outbox on <table> to ${role} using (true), or disable row-level security on it.`;
+  // The policy has the name of its role, because several roles may need one.
+  const allowRole = `For each table, run: create policy ${role} on <table> to ${role} using (true), or disable row-level security on it, which shows its rows to every role with a grant. A restrictive policy must also exempt this role.`;
   const missing = tables.filter(({ isMissing }) => isMissing);
   const hidden = tables.filter(({ hiddenRows }) => hiddenRows === 'all');
   const onlyChecked = tables.filter(
@@ -59,7 +60,11 @@ export function obstaclesOf(
       `role ${role} lacks privileges that the dispatcher needs`,
       'Grant select, insert, update and delete on them.',
     ),
-    ...ofTables(missing, 'tables are missing', 'Run the migrations, or restore the tables from a backup.'),
+    ...ofTables(
+      missing,
+      'tables are missing',
+      'Run the migrations, or restore the tables from a backup. A migration that is recorded as applied does not create its tables again.',
+    ),
     ...ofTables(hidden, `row-level security hides every row from role ${role}`, allowRole, hiddenStatus),
     ...ofTables(
       unreadable,
