@@ -104,3 +104,16 @@ it('two roles can each create the advised policy', async () => {
     await withRestrictedRole(database, secure, follow);
   });
 });
+
+it.each(['retention', 'orphans', 'table state'])(
+  'the command that doctor advises for "%s" changes only the examined database',
+  async (check) => {
+    const app = await startWithPast();
+    await logEvents(app, { daysAgo: 0, pending: 2 });
+    await app.database.query(`update outbox_delivery set destination = 'it''s gone';
+      insert into outbox_destination (destination, unconfigured_at) values ('it''s gone', now());
+      alter table outbox_delivery alter id restart`);
+    const { advice = '' } = (await findingOf(check, app.database.url)) ?? {};
+    expect(await run(/outbox [^`]*/.exec(advice)?.[0])).toMatchObject({ code: 0 });
+  },
+);

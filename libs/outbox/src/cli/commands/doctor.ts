@@ -6,6 +6,7 @@ import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js
 import { type DebeziumSettings, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
 import type { Finding } from '../../operations/doctor/finding.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { forSameTables } from '../command-line.js';
 import { findComponents, type Session } from '../session.js';
 import { pluralize, printable, UsageError } from '../terminal.js';
 
@@ -41,7 +42,9 @@ async function runDoctor({ session, options }: Invocation<DoctorOptions>): Promi
   const debezium = options.debezium
     ? { slot: options.debeziumSlot, publication: options.debeziumPublication, role: options.debeziumRole }
     : undefined;
-  const findings = [...(await findingsOf(session, debezium))];
+  const findings = (await findingsOf(session, debezium)).map((finding) =>
+    finding.advice === undefined ? finding : { ...finding, advice: forSameTables(finding.advice, options) },
+  );
   const hasProblem = findings.some(({ status }) => status === 'problem');
   return { data: { isWrong: hasProblem, findings }, text: formatFindings(findings), hasProblem };
 }
