@@ -1,7 +1,8 @@
-import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
+import { inboxMigrations, OutboxHealthService, outboxMigrations } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import { emitSteps, startOutboxApp } from '../support/outbox-app.js';
 import { logEvents } from '../support/partitioned-log.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
 import { findingOf, quotedIn, startWithPast } from './database-with-past.js';
@@ -117,3 +118,39 @@ it.each(['retention', 'orphans', 'table state'])(
     expect(await run(/outbox [^`]*/.exec(advice)?.[0])).toMatchObject({ code: 0 });
   },
 );
+
+it.each(['health', 'status', 'doctor'])(
+  'the retirement that %s advises spares the same name in another schema',
+  async (source) => {
+    const app = await startWithPast();
+    const { database } = app;
+    await logEvents(app, { daysAgo: 0, pending: 2 });
+    const shop = await startOutboxApp({ database, outbox: { schema: 'shop', migrate: 'auto' } });
+    onTestFinished(() => shop.close());
+    await emitSteps(shop, 'a', 1);
+    await database.query(`update outbox_delivery set destination = 'mail'; update shop.outbox_delivery set destination = 'mail', status = 1;
+    insert into shop.outbox_destination (destination, unconfigured_at) values ('mail', now())`);
+    const { destinations } = await shop.module.get(OutboxHealthService).check();
+    const advice =
+      source === 'health'
+        ? `${destinations.flatMap(({ reasons }) => reasons).find((reason) => reason.includes('retire'))} --url '${database.url}'`
+        : (await run(`outbox ${source} --schema shop --url '${database.url}'`)).out;
+    expect(await run(/outbox retire .*/.exec(advice)?.[0])).toMatchObject({ code: 0 });
+    expect(await database.query('select from outbox_delivery')).toHaveLength(2);
+    expect(await database.query('select from shop.outbox_delivery')).toHaveLength(0);
+  },
+);
+
+it('`failures` says if the command of one group also selects another', async () => {
+  const app = await startWithPast();
+  await logEvents(app, { daysAgo: 0, dead: 3 });
+  const failures = async () => (await run(`outbox failures --url '${app.database.url}'`)).out;
+  expect(await failures()).not.toContain('also selects');
+  await app.database.query(
+    "update outbox_delivery set endpoint = 'acme' where id = (select min(id) from outbox_delivery)",
+  );
+  expect((await failures()).split('\n\n')).toEqual([
+    expect.stringMatching(/^2 dead .*also selects/s),
+    expect.not.stringContaining('also selects'),
+  ]);
+});

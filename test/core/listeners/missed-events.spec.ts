@@ -167,6 +167,19 @@ describe('a listener that the emitting process does not know', () => {
     expect(warning?.includes('--type item.returned')).toBe(filtering === 'other');
   });
 
+  it('gets a command for its schema', async () => {
+    const { check, query, untilPaused } = await startIndex(
+      { schema: 'shop', migrate: 'auto' },
+      { inbox: { schema: 'shop' } },
+    );
+    await untilPaused();
+    await query(
+      `insert into shop.outbox_event (id, aggregatetype, aggregateid, type, destinations) values ($1, 'item', 'lamp', 'item.sold', '{}')`,
+      v7({ msecs: Date.now() }),
+    );
+    expect(await check()).toEqual([expect.stringContaining('--schema shop --dry-run')]);
+  });
+
   it('is told not to backfill the scheduled events that its retirement has dropped', async () => {
     const mail = recordingListener('mail');
     const { app, check, query, untilPaused } = await startIndex({}, { providers: [mail.provider] });
@@ -177,10 +190,10 @@ describe('a listener that the emitting process does not know', () => {
     );
     await app.get(DestinationService).retire('index', byHand);
     // The id of a scheduled event has its due time.
-    await query('update outbox_event_scheduled set due_at = now(), id = $1', v7());
+    await query('update outbox_event_scheduled set due_at = now(), id = $1', v7({ msecs: Date.now() }));
     await eventually(() => expect(mail.calls).toHaveLength(1));
     expect(await check()).toEqual([
-      expect.stringContaining('before its name was retired. Do not backfill events that `outbox retire` took from it.'),
+      expect.stringContaining('before its name was retired. Do not backfill events that it lost by a retirement.'),
     ]);
   });
 

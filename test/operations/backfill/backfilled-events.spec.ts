@@ -64,6 +64,16 @@ describe('a backfilled event', () => {
     expect(await replay()).toEqual({ code: 0, out: '21 queued.\n', err: '' });
   });
 
+  it('is described as wider than the replay of one event that points to it', async () => {
+    const app = await startLate();
+    const [id = ''] = await app.emit(...notes(20));
+    await app.received();
+    const hint = async (...ids: string[]) =>
+      (await app.cli('replay', ...ids, '--destination', 'late', '--dry-run')).err;
+    expect(await hint(id)).toMatch(/never had 1 selected event .* it also sends the other events of that type/);
+    expect(await hint()).not.toContain('other events');
+  });
+
   it('is found by search in each state, and is not backfilled again after a discard', async () => {
     const app = await startLate({ respond: refuse });
     const events = app.module.get(EventLogService);

@@ -27,15 +27,16 @@ const SHELL_WORD = String.raw`(?:[\w.:/@-]|'[^']*'|\\')+`;
 
 /** A command in backticks or double quotes, or the result of `retireCommand`. */
 const ADVISED_COMMAND = new RegExp(
-  `(?<=[\`"])outbox(?: ${SHELL_WORD})+(?=[\`"])|outbox retire ${SHELL_WORD} --reason '[^']*'`,
+  `(?<=[\`"])outbox(?: ${SHELL_WORD})+(?=[\`"])|outbox retire ${SHELL_WORD} --reason '[^']*'(?: --schema ${SHELL_WORD})?`,
   'g',
 );
 
 /** Completes the commands in advice that the application also logs, so that they select the tables of the running command. */
 export function forSameTables(advice: string, connection: ConnectionOptions): string {
-  return advice.replaceAll(ADVISED_COMMAND, (command) =>
-    [...launcher(), command, connectionFlags(connection)].join(' ').trimEnd(),
-  );
+  return advice.replaceAll(ADVISED_COMMAND, (command) => {
+    const lacking = command.includes(' --schema ') ? { ...connection, schema: undefined } : connection;
+    return [...launcher(), command, connectionFlags(lacking)].join(' ').trimEnd();
+  });
 }
 
 function connectionWords({ config, dotenv, url, schema }: ConnectionOptions): string[] {

@@ -116,6 +116,7 @@ function describePreview(
     ...(preview.types === undefined ? [] : [`${typeTable(preview.types)}\n`]),
     reachOf(preview, older),
     `A route's "when" is not applied: the destination gets every selected event.`,
+    'If other code did this work before, --emitted-after must exclude that time, or the work is repeated.',
     'A renamed listener repeats the work that it did under its old name.',
     'A name that was retired gets the scheduled events that it lost then, if they have become due.',
     ...(preview.outOfOrder > 0 ? [order] : []),

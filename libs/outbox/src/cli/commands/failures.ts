@@ -28,7 +28,7 @@ async function listFailures({
   const ungrouped = hasOutbox ? await (await session.outbox()).events.countUngroupedFailures(endpoint) : undefined;
   const groups = found.sort((one, other) => other.count - one.count).slice(0, limit);
   const hasMore = found.length > limit;
-  const texts = groups.map((group) => groupText(group, options));
+  const texts = groups.map((group) => groupText(group, options) + overlapNote(group, found));
   if (session.config?.app === undefined && groups.some(({ state }) => state === 'parked'))
     texts.push(
       'Redriving parked messages needs "app" in the configuration. The dashboard can redrive them without it.',
@@ -36,6 +36,15 @@ async function listFailures({
   if (hasMore) texts.push('There are more groups. Raise --limit to list them.');
   if (ungrouped !== undefined) texts.push(ungroupedText(ungrouped, options));
   return { data: { groups, hasMore, ungrouped }, text: texts.join('\n\n') || 'No failures.' };
+}
+
+/** No flag selects only the deliveries without an endpoint. */
+function overlapNote(group: FailureGroup | ParkedGroup, all: readonly (FailureGroup | ParkedGroup)[]): string {
+  if (group.state === 'parked' || group.endpoint !== undefined) return '';
+  const alike = all.filter(
+    (other) => other.state === group.state && other.destination === group.destination && other.cause === group.cause,
+  );
+  return alike.length > 1 ? '\n  This command also selects the events of this cause at each endpoint.' : '';
 }
 
 function ungroupedText({ inFlight, postponed }: UngroupedFailures, connection: ConnectionOptions): string {

@@ -90,14 +90,17 @@ async function suggestBackfill(
   filter: ReplayFilter,
   replayed: number,
 ): Promise<void> {
-  const { destination = '', emittedAfter, emittedBefore } = filter;
+  const { destination = '', eventIds, aggregateType, aggregateId, emittedAfter, emittedBefore } = filter;
   const found = await (await session.outbox()).replays.findNeverHad(filter);
   const missed = found.filter(({ hasOthers }) => hasOthers || replayed === 0);
   const period = { 'emitted-after': emittedAfter?.toISOString(), 'emitted-before': emittedBefore?.toISOString() };
+  const wider = [eventIds, aggregateType, aggregateId].some((given) => given !== undefined)
+    ? ' A backfill cannot select by id or aggregate: it also sends the other events of that type and period that the destination never had.'
+    : '';
   for (const { type, count } of missed.slice(0, MOST_SUGGESTED)) {
     const command = commandLine(['backfill', destination, '--dry-run'], { type, ...period }, options);
     const fact = `${destination} never had ${pluralize(count, 'selected event')} of type ${type}, which a replay does not send.`;
-    terminal.log(`${printable(fact)} To preview a backfill, run:\n  ${command}`);
+    terminal.log(`${printable(fact)}${wider} To preview a backfill, run:\n  ${command}`);
   }
 }
 

@@ -1,5 +1,5 @@
 import { literal } from '../database/sql.js';
-import { shellWord } from '../support/log-text.js';
+import { schemaFlag, shellWord } from '../support/log-text.js';
 
 /**
  * One numbered change of the tables. Statements run in order, in one transaction that locks every existing table they
@@ -36,7 +36,7 @@ export function migrateCommand({ name, key, schema }: SchemaComponent): string {
   return [
     'outbox migrate',
     ...(name === 'inbox' ? ['--inbox'] : []),
-    ...(schema === '"public"' ? [] : ['--schema', shellWord(schema.slice(1, -1).replaceAll('""', '"'))]),
+    ...schemaFlag(schema).map(shellWord),
     ...(key === name ? [] : ['--config <file with the table names>']),
   ].join(' ');
 }

@@ -162,3 +162,8 @@ function readProperty(holder: unknown, key: string): unknown {
     return undefined;
   }
 }
+
+/** The words that make a suggested `outbox` command select this schema. None for the default. */
+export function schemaFlag(quotedSchema: string): string[] {
+  return quotedSchema === '"public"' ? [] : ['--schema', quotedSchema.slice(1, -1).replaceAll('""', '"')];
+}

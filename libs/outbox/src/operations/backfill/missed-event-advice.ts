@@ -1,6 +1,5 @@
 import type { RouteTable } from '../../core/config/resolve-routing.js';
-import type { ResolvedOptions } from '../../core/config/resolved-options.js';
-import { shellWord } from '../../core/support/log-text.js';
+import { schemaFlag, shellWord } from '../../core/support/log-text.js';
 import { WEBHOOK_DESTINATIONS } from './backfill.sql.js';
 
 const CAUSES =
@@ -12,7 +11,7 @@ const CAUSES =
  * The command begins at the start of this process, because other code may have done the listener's work before. It names the
  * listener's types together, because a partial backfill shuts out the older ordered events.
  */
-export function missedEventAdvice(listener: string, { routes }: ResolvedOptions, startedAt: Date): string {
+export function missedEventAdvice(listener: string, routes: RouteTable, quotedSchema: string, startedAt: Date): string {
   if (WEBHOOK_DESTINATIONS.includes(listener)) {
     return `${CAUSES} Customers get no webhooks for them. Import WebhooksModule, with these events, in the emitting process.`;
   }
@@ -27,11 +26,12 @@ export function missedEventAdvice(listener: string, { routes }: ResolvedOptions,
     ...typeFlags,
     '--emitted-after',
     startedAt.toISOString(),
+    ...schemaFlag(quotedSchema),
     '--dry-run',
   ];
   return [
     CAUSES,
-    'Do not backfill events that `outbox retire` took from it. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
+    'Do not backfill events that it lost by a retirement. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
     'Otherwise, first fix the emitting process: list all listener classes, including this one, in its "listeners.classes".',
     `Then preview what the listener has missed since this process started: \`${words.map(shellWord).join(' ')}\`.`,
     'Earlier events may be missing too. Before the first run without --dry-run, replace that time with the last time that other code did this work, or remove --emitted-after if the listener needs the whole history.',

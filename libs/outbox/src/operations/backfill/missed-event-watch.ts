@@ -114,7 +114,10 @@ export class MissedEventWatch implements OnApplicationBootstrap {
       types: missing.map(({ type }) => type).join(', '),
       atLeast: missing.reduce((sum, { missed }) => sum + missed, 0),
     });
-    this.logger.warn(`${line}. ${missedEventAdvice(listener, this.parts.options, new Date(this.startedAtMs))}`);
+    const { options, names } = this.parts;
+    this.logger.warn(
+      `${line}. ${missedEventAdvice(listener, options.routes, names.schema, new Date(this.startedAtMs))}`,
+    );
   }
 }
 

@@ -129,7 +129,7 @@ export const orphansCheck: Check = {
     const owner = options === undefined ? 'no running dispatcher has' : 'this configuration does not define';
     return report(
       `events are queued or scheduled for ${namesInWords(unknown)}, which ${owner}`,
-      `Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. To discard them, run: ${unknown.map(retireCommand).join('; ')}`,
+      `Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. To discard them, run: ${unknown.map((name) => retireCommand(name, outbox.names.schema)).join('; ')}`,
     );
   },
 };

@@ -78,7 +78,7 @@ export const retentionCheck: Check = {
     if (retainForMs === undefined && applicationPoolSize === undefined) {
       return warning(
         `the retention settings are unknown without --config; ${oldest}`,
-        'Unless "retention" is set in OutboxModule, set it, or run `outbox retention run --older-than 30d` regularly.',
+        'Unless "retention" is set in OutboxModule, set it, or run `outbox retention run --older-than 30d` regularly. Both delete old delivered events, which then cannot be replayed or backfilled.',
       );
     }
     if (retainForMs === undefined && outbox.options?.retention !== undefined) {
@@ -87,7 +87,7 @@ export const retentionCheck: Check = {
     if (retainForMs === undefined) {
       return warning(
         `no retention is configured; ${oldest}`,
-        'Set "retention" in OutboxModule, or run `outbox retention run --older-than 30d` regularly.',
+        'Set "retention" in OutboxModule, or run `outbox retention run --older-than 30d` regularly. Both delete old delivered events, which then cannot be replayed or backfilled.',
       );
     }
     const neededMs = Math.max(0, ...destinationsOf(outbox).map(longestRedeliveryMs));

@@ -144,8 +144,8 @@ function isUnconfigured(signs: VitalSigns, stalledAfterMs: number): boolean {
   return signs.isUnconfigured === true && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
 }
 
-function unconfiguredReason({ destination, hasScheduledOrphans }: VitalSigns): string {
-  return `events are ${hasScheduledOrphans ? 'scheduled' : 'left'} for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or discard them with: ${retireCommand(destination)}`;
+function unconfiguredReason({ destination, schema, hasScheduledOrphans }: VitalSigns): string {
+  return `events are ${hasScheduledOrphans ? 'scheduled' : 'left'} for it, but no running dispatcher has a destination or listener with this name: restore the name until they are delivered, or discard them with: ${retireCommand(destination, schema)}`;
 }
 
 function isFailing({ failedAttempts, progressMs = Number.POSITIVE_INFINITY }: VitalSigns): boolean {

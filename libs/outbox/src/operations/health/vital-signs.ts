@@ -8,6 +8,8 @@ import { readOverdueSql, readVitalSignsSql } from './health.sql.js';
 /** A sample of a destination's state, whose cost does not depend on the length of the queue. */
 export interface VitalSigns {
   readonly destination: string;
+  /** The quoted schema of its outbox. */
+  readonly schema: string;
   /** How many probes have failed in a row; 0 while the circuit breaker is closed. */
   readonly failures: number;
   /** The last error; undefined after a recovery. */
@@ -57,7 +59,8 @@ export interface VitalSigns {
   readonly dead: number;
 }
 
-interface VitalSignsRow extends Omit<VitalSigns, 'failingEndpoints' | 'hasScheduledOrphans' | 'refusedEvent'> {
+interface VitalSignsRow
+  extends Omit<VitalSigns, 'schema' | 'failingEndpoints' | 'hasScheduledOrphans' | 'refusedEvent'> {
   /** A JSON object. */
   readonly refusedEvent: string | undefined;
   /** Undefined if the destination has no row: no dispatcher has served it yet, or it was retired. */
@@ -82,6 +85,7 @@ export async function readVitalSigns(
   const unconfigured = mayBeRetired ? await listUnconfigured(client, names) : [];
   return rows.map(({ endpointCount, endpointNames, ...signs }) => ({
     ...signs,
+    schema: names.schema,
     isUnconfigured: signs.isUnconfigured ?? unconfigured.includes(signs.destination),
     refusedEvent: signs.refusedEvent && JSON.parse(signs.refusedEvent),
     failingEndpoints: { count: endpointCount, names: JSON.parse(endpointNames) },
