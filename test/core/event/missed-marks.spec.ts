@@ -63,15 +63,14 @@ const renamed = withJson({ email: EMAIL }, { to: EMAIL });
 
 it.each<[string, new () => object, string[], string]>([
   ['a getter', User, ['userEmail'], '_userEmail'],
-  ['a getter with another name', withGetter({ mail: EMAIL }, () => EMAIL.toLowerCase()), ['secret'], 'mail'],
   ['a getter of a boolean', withGetter({ _secret: false, isNew: false }, () => false), ['secret'], '_secret'],
-  ['a getter of a date', withGetter({ born: new Date(0) }, () => new Date(0)), ['secret'], 'born'],
   ['a getter of a nested value', withGetter({ props: { secret: EMAIL } }, () => EMAIL), ['secret'], 'props.secret'],
   ['a getter of an object', withGetter({ _secret: { a: 1, b: 2 } }, () => ({ a: 1 })), ['secret.a'], '_secret.a'],
   ['a nested getter', withGetter({ user: new User() }), ['user.userEmail'], 'user._userEmail'],
   ['a getter in an array', withGetter({ all: [{}, [new Contact()], new Contact()] }), [], 'all._phone'],
   ['a getter in a dictionary', withGetter({ book: { ann: new Contact(), [EMAIL]: new Contact() } }), [], 'book'],
   ['toJSON()', renamed, ['email'], 'to'],
+  ['toJSON() of a private field', withJson({}, { user_email: EMAIL }), ['userEmail'], 'user_email'],
   ['a nested toJSON()', withGetter({ all: [new renamed()] }), ['all.email'], 'all.to'],
   ['toJSON() around a marked class', withJson({ card: new Card() }, { paid: new Card() }), [], 'paid.holder'],
   ['toJSON() with both keys', withJson({ email: EMAIL }, { email: EMAIL, _email: EMAIL }), ['email'], '_email'],
@@ -95,13 +94,11 @@ it.each<[string, new () => object, string[]]>([
   ['an absent optional field', withGetter({ name: 'Ann', home: {} }), ['email', 'home.street', 'work.street']],
   ['an ordinary field whose value another field has too', withGetter({ email: EMAIL, login: EMAIL }), ['email']],
   ['a getter whose value is not stored', withGetter({ name: 'Ann' }, () => EMAIL), ['secret']],
-  ['a small number that another field has too', withGetter({ cents: 100 }, () => 100), ['secret']],
+  ['a small number that another field has too', withJson({ pin: 100 }, { cents: 100 }), ['pin']],
   ['a marked part of a field', withGetter({ _secret: { a: EMAIL, b: 1 } }, () => EMAIL), ['secret', '_secret.a']],
   ['a field that toJSON() omits', withJson({ email: EMAIL }, { name: 'Ann' }), ['email']],
   ['a field that toJSON() keeps', withJson({ email: EMAIL }, { email: EMAIL, login: EMAIL }), ['email']],
   ['an object that is stored as text', withJson({ to: { email: EMAIL } }, { to: EMAIL }), ['to.email']],
-  ['a getter that throws', withGetter({}, () => JSON.parse('')), ['secret']],
-  ['a getter that rejects', withGetter({}, () => Promise.reject(new Error('not loaded'))), ['secret']],
 ])('there is no warning about %s', async (_title, base, sensitive) => {
   const { emit, warnings } = await start(base, sensitive);
   await emit();
@@ -116,9 +113,10 @@ it('the warning about an optional getter comes with its first value', async () =
   expect(warnings()).toHaveLength(1);
 });
 
-it('only the first ten values of a getter are looked for in the payload', async () => {
-  const read = vi.fn(() => EMAIL);
-  const { emit } = await start(withGetter({}, read), ['secret']);
-  for (let count = 0; count < 15; count += 1) await emit();
-  expect(read).toHaveBeenCalledTimes(10);
+it('an emit does not call a marked getter, which may load a lazy relation', async () => {
+  const read = vi.fn(() => ({ phone: EMAIL }));
+  const { emit, warnings } = await start(withGetter({ _secret: { phone: EMAIL } }, read), ['secret.phone']);
+  await emit();
+  expect(warnings()).toHaveLength(1);
+  expect(read).not.toHaveBeenCalled();
 });

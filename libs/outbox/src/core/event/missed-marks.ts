@@ -1,17 +1,15 @@
-import { types } from 'node:util';
 import type { EventDefinition } from './definition.js';
 import { isObject, isPlainObject } from './json.js';
 import { PropertyWarning } from './schema-warnings.js';
-import { type FieldPath, marksOf, sensitiveValues } from './sensitive.js';
+import { type FieldPath, marksOf } from './sensitive.js';
 
 const OTHER_KEY = new PropertyWarning(
   'a sensitive value is not masked, because a getter or toJSON() gives it another key in the stored payload. Add this key to "sensitive" of @OutboxEvent',
 );
 
-/** A search reads the whole payload, so only the first values of each mark get one. A dictionary has a mark for each key. */
-const SEARCHES_PER_MARK = 10;
-const MOST_MARKS = 100;
-const SEARCHES = new WeakMap<EventDefinition, Map<string, number>>();
+/** A search reads the whole payload, so only the first events of each class get one. */
+const MOST_SEARCHES = 100;
+const SEARCHES = new WeakMap<EventDefinition, number>();
 
 /** Short texts and numbers are too often equal by chance. */
 const COMMON_VALUE = /^(.{0,2}|[\d.-]{0,5})$/;
@@ -24,48 +22,52 @@ interface Leaf {
   readonly isMasked: boolean;
 }
 
-/** Warns once about each key under which a marked value is stored unmasked, such as the field behind a getter. Never throws. */
+/**
+ * Warns once about each key under which a marked value is stored unmasked, such as the field behind a getter. It does not call
+ * the getter, which may change the event or load a lazy relation.
+ */
 export function warnAboutMissedMarks(
   definition: EventDefinition,
   event: object,
   json: string,
   marks: readonly FieldPath[],
 ): void {
-  if (marks.length === 0) return;
-  const searches = SEARCHES.get(definition) ?? new Map<string, number>();
-  const missed: string[] = [];
-  let leaves: Leaf[] | undefined;
-  for (const mark of marks) {
-    const name = mark.join('.');
-    const count = searches.get(name) ?? 0;
-    if (count >= SEARCHES_PER_MARK || searches.size >= MOST_MARKS) continue;
-    try {
-      const values = indirectValues(event, mark, 'direct');
-      if (values.length === 0) continue;
-      SEARCHES.set(definition, searches.set(name, count + 1));
-      leaves ??= leavesOf(JSON.parse(json), [], marks);
-      const renamed = findByName(leaves, mark);
-      const paths = renamed.length > 0 ? renamed : findByValue(leaves, values);
-      if (paths.length === 0) continue;
-      searches.set(name, SEARCHES_PER_MARK);
-      missed.push(...withoutDataKeys(event, paths));
-    } catch {
-      // The emit does not need this value, so a getter that throws must not fail it.
-    }
+  try {
+    search(definition, event, json, marks);
+  } catch {
+    // An object that toJSON() omits can be anything, such as an array that contains itself. A warning must not fail the emit.
   }
-  if (missed.length > 0) OTHER_KEY.logOnce(definition, missed);
 }
 
-/** The values at a path that leads through a getter, a hidden property or an object with `toJSON()`. Others are stored at that path. */
+function search(definition: EventDefinition, event: object, json: string, marks: readonly FieldPath[]): void {
+  const searches = SEARCHES.get(definition) ?? 0;
+  if (searches >= MOST_SEARCHES) return;
+  const indirect = marks
+    .map((mark) => ({ mark, values: indirectValues(event, mark, 'direct') }))
+    .filter(({ values }) => values.length > 0);
+  if (indirect.length === 0) return;
+  SEARCHES.set(definition, searches + 1);
+  const leaves = leavesOf(JSON.parse(json), [], marks);
+  const keys = [...new Map(leaves.map((leaf) => [leaf.path.join('.'), leaf])).values()];
+  const missed = indirect.flatMap(({ mark, values }) => {
+    const renamed = findByName(keys, mark);
+    return renamed.length > 0 ? renamed : findByValue(leaves, values);
+  });
+  if (missed.length > 0) OTHER_KEY.logOnce(definition, withoutDataKeys(event, missed));
+}
+
+/**
+ * The values at a path that leads through a getter, a hidden property or an object with `toJSON()`. Others are stored at that
+ * path. A value that only a getter could tell is undefined.
+ */
 function indirectValues(value: unknown, path: FieldPath, route: 'direct' | 'indirect'): unknown[] {
-  if (types.isPromise(value)) value.catch(() => undefined); // an unhandled rejection would end the process
   const [name] = path;
-  if (name === undefined) return route === 'direct' || value === undefined || value === null ? [] : [value];
-  if (typeof value !== 'object' || value === null) return [];
+  if (name === undefined || typeof value !== 'object' || value === null) return route === 'direct' ? [] : [value];
   const inside = 'toJSON' in value ? 'indirect' : route;
   if (Array.isArray(value)) return value.flatMap((item) => indirectValues(item, path, inside));
   const own = Object.getOwnPropertyDescriptor(value, name);
-  return indirectValues(Reflect.get(value, name), path.slice(1), own?.enumerable && !own.get ? inside : 'indirect');
+  const isHidden = name in value && !(own?.enumerable && !own.get);
+  return indirectValues(own?.value, path.slice(1), isHidden ? 'indirect' : inside);
 }
 
 function leavesOf(value: unknown, path: FieldPath, marks: readonly FieldPath[]): Leaf[] {
@@ -76,19 +78,31 @@ function leavesOf(value: unknown, path: FieldPath, marks: readonly FieldPath[]):
   return [{ path, text: comparable(String(value)), isMasked }];
 }
 
-/** Finds `_userEmail` and `user_email` for `userEmail`, whatever their value, unless something in them is masked. */
+/** Finds `_userEmail`, `user_email` and `props.userEmail` for `userEmail`, unless something in them is masked. */
 function findByName(leaves: readonly Leaf[], mark: FieldPath): FieldPath[] {
-  const start = ({ path }: Leaf): FieldPath => path.slice(0, mark.length);
-  const letters = (path: FieldPath): string => comparable(path.join('.').replaceAll(/[_$-]/g, ''));
-  const wanted = letters(mark);
-  const similar = leaves.filter((leaf) => letters(start(leaf)) === wanted);
-  const masked = new Set(similar.filter(({ isMasked }) => isMasked).map((leaf) => start(leaf).join('.')));
-  return similar.map(start).filter((path) => !masked.has(path.join('.')));
+  const wanted = lettersOf(mark);
+  const similar = leaves.flatMap(({ path, isMasked }) => {
+    const starts = [path.slice(0, mark.length), path.slice(0, mark.length + 1)];
+    const start = starts.find((one) => lettersOf(one) === wanted);
+    return start === undefined ? [] : { start, isMasked };
+  });
+  const masked = new Set(similar.filter(({ isMasked }) => isMasked).map(({ start }) => start.join('.')));
+  return similar.map(({ start }) => start).filter((path) => !masked.has(path.join('.')));
+}
+
+function lettersOf(path: FieldPath): string {
+  return comparable(
+    path
+      .join('.')
+      .replaceAll(/[_$-]/g, '')
+      .replaceAll(/\bprops\./g, ''),
+  );
 }
 
 /** Finds the values that are stored, but masked nowhere. */
 function findByValue(leaves: readonly Leaf[], values: readonly unknown[]): FieldPath[] {
-  const texts = new Set(sensitiveValues(JSON.parse(JSON.stringify(values)), [[]]).map(comparable));
+  const known = values.filter((value) => typeof value === 'string' || typeof value === 'number');
+  const texts = new Set(known.map((value) => comparable(String(value))));
   for (const { text, isMasked } of leaves) if (isMasked) texts.delete(text);
   return leaves.filter(({ text }) => texts.has(text) && !COMMON_VALUE.test(text)).map(({ path }) => path);
 }
