@@ -78,14 +78,15 @@ it('a method that receives null as its period states the period in effect', asyn
   ]);
 });
 
-it('a period of null drops no partition', async () => {
+it('a period of null drops no partition beside aggregateTypes, and warns where it drops one', async () => {
   app = await startOutboxApp({ database });
   await app.module.get(PartitionService).partition();
   await makeDay(app, 3);
   await logEvents(app, { daysAgo: 3, delivered: 2 });
   await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
-  await app.module.get(PartitionService).maintain({ deliveredForMs: null as never });
   expect(await countEvents()).toBe(2);
+  await app.module.get(PartitionService).maintain({ deliveredForMs: null as never });
+  expect([await countEvents(), warnings.at(-1)]).toEqual([0, expect.stringContaining('deleted after 0 days')]);
 });
 
 it.each([

@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors.js';
 import { wholeNumber } from '../support/options.js';
 import { DAY_MS, HOUR_MS } from '../support/timing.js';
@@ -115,8 +116,13 @@ export function unknownTypeWarning(type: string, known: ReadonlySet<string>): st
   ];
 }
 
+/** Logs the `missingPeriodWarning` for the argument of a method. */
+export function warnAboutMissingPeriod(name: string, givenMs: number | null | undefined, effectiveMs: number): void {
+  for (const warning of missingPeriodWarning(name, givenMs, effectiveMs)) new Logger('OutboxRetention').warn(warning);
+}
+
 /** A warning that states the period in effect, if the option of that name is `null` or missing. */
-export function missingPeriodWarning(name: string, givenMs: number | null | undefined, effectiveMs: number): string[] {
+function missingPeriodWarning(name: string, givenMs: number | null | undefined, effectiveMs: number): string[] {
   if (givenMs !== null && givenMs !== undefined) return [];
   const effect =
     effectiveMs === Infinity

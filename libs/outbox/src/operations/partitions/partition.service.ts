@@ -1,3 +1,4 @@
+import { warnAboutMissingPeriod } from '../../core/config/resolve-retention.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
@@ -142,9 +143,9 @@ export class PartitionService {
       if (report.postponed.length > 0) break;
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
-    const givenMs = options.deliveredForMs ?? Infinity;
-    if (givenMs === Infinity) return report;
-    const deliveredForMs = ageMs('deliveredForMs', givenMs);
+    if (options.deliveredForMs === undefined || options.deliveredForMs === Infinity) return report;
+    const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
+    warnAboutMissingPeriod('deliveredForMs', options.deliveredForMs, deliveredForMs);
     for (const partition of layout.partitions) {
       if (!report.shouldContinue(signal)) break;
       const { to } = partition;

@@ -1,6 +1,9 @@
-import { Logger } from '@nestjs/common';
 import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
-import { keepsOtherEvents, missingPeriodWarning, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
+import {
+  keepsOtherEvents,
+  resolveShorterPeriods,
+  warnAboutMissingPeriod,
+} from '../../core/config/resolve-retention.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
@@ -115,7 +118,8 @@ export class RetentionService {
     const partitions = await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
       // Completed deliveries go first, because they prevent the partition of their events from being dropped.
       if (run.hasGeneralPeriod) await run.removeDeliveries();
-      const maintained = await this.partitions.maintain(policy, signal);
+      const deliveredForMs = policy.deliveredForMs === undefined ? undefined : request.olderThanMs;
+      const maintained = await this.partitions.maintain({ ...policy, deliveredForMs }, signal);
       if (run.hasGeneralPeriod) {
         await run.removeEvents({ includeDays: false });
         await run.removeRecordsOfEvents();
@@ -132,7 +136,7 @@ function requestOf(
   { aggregateTypes, batchSize, lockTimeoutMs: given }: RunOptions,
 ): RunRequest {
   const olderThanMs = keepsOtherEvents(age, aggregateTypes) ? Infinity : ageMs('retention period', age);
-  for (const warning of missingPeriodWarning(ageName, age, olderThanMs)) new Logger('OutboxRetention').warn(warning);
+  warnAboutMissingPeriod(ageName, age, olderThanMs);
   return {
     olderThanMs,
     shorterPeriods: resolveShorterPeriods(aggregateTypes, olderThanMs),
