@@ -1,3 +1,4 @@
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { expect, it } from 'vitest';
 import { note, startLate } from '../operations/backfill/late-destination.js';
@@ -7,7 +8,7 @@ import { gate } from '../support/gate.js';
 async function duringAttempt(attempt: number, ...commands: string[][]) {
   const [called, finish] = [gate(), gate()];
   let calls = 0;
-  const app = await startLate({
+  const transport = new MemoryTransport({
     async respond() {
       if (++calls < attempt) return { kind: 'retry', error: 'no response' };
       called.open();
@@ -15,6 +16,8 @@ async function duringAttempt(attempt: number, ...commands: string[][]) {
       return { kind: 'delivered' };
     },
   });
+  const late = { transport, publishTimeoutMs: 60_000, leaseMs: 120_000 };
+  const app = await startLate({ outbox: { destinations: { memory: { transport: new MemoryTransport() }, late } } });
   await app.emitLive(note());
   const draining = (async () => {
     await app.dispatcher.drain();

@@ -137,7 +137,7 @@ describe('a listener that the emitting process does not know', () => {
     await sell(shop, 3);
     const [warning] = await check();
     expect(warning).toMatch(
-      /Earlier events may be missing too. Before the first run .* last time that other code did this work, or remove --emitted-after/,
+      /Earlier events may be missing too. Before the first run .* last time that other code did this work, even if that is later, or remove --emitted-after/,
     );
 
     const command = shellWords(/`npx outbox (.*?) --dry-run`/.exec(String(warning))?.[1] ?? '') ?? [];

@@ -38,7 +38,7 @@ it.each(['pending', 'scheduled', 'dead'])('the preview warns about a %s caused e
   if (state === 'dead') await app.database.query('update outbox_delivery set status = 1');
   expect(await run([...ERASE, '--dry-run'])).toEqual({
     code: 0,
-    out: expect.stringContaining('without regard to "retention.aggregateTypes"'),
+    out: expect.stringContaining('even those that "retention.aggregateTypes" would keep'),
     err: expect.stringMatching(WARNING),
   });
 });
@@ -47,7 +47,7 @@ it('the question warns too', async () => {
   await emitRequest();
   const { err } = await run(ERASE, { answers: false });
   expect(err).toMatch(WARNING);
-  expect(err).toContain('"retention.aggregateTypes". Continue?');
+  expect(err).toContain('"retention.aggregateTypes" would keep. Continue?');
 });
 
 it('with --json and --yes, standard error has the warning and the document has no new key', async () => {

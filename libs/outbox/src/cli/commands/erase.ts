@@ -91,7 +91,7 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const preview = options.yes && !options.dryRun ? undefined : await run({ ...request, dryRun: true });
   if (preview?.unchecked.length) {
     terminal.log(uncheckedWarning(preview.unchecked, 'would drop', 'pass those options with --config'));
-    summary += ' Neither will the events that it caused, without regard to "retention.aggregateTypes".';
+    summary += ' The events that it caused are erased too, even those that "retention.aggregateTypes" would keep.';
   }
   const details = preview && formatErasure(preview.erased, 'would erase');
   const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview?.erased } };

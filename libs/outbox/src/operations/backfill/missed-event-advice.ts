@@ -34,7 +34,7 @@ export function missedEventAdvice(listener: string, routes: RouteTable, quotedSc
     'Do not backfill events that it lost by a retirement. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
     'Otherwise, first fix the emitting process: list all listener classes, including this one, in its "listeners.classes".',
     `Then preview what the listener has missed since this process started: \`${words.map(shellWord).join(' ')}\`.`,
-    'Earlier events may be missing too. Before the first run without --dry-run, replace that time with the last time that other code did this work, or remove --emitted-after if the listener needs the whole history.',
+    'Earlier events may be missing too. Before the first run without --dry-run, replace that time with the last time that other code did this work, even if that is later, or remove --emitted-after if the listener needs the whole history.',
     ...(filtered.length > 0
       ? [`The command omits ${filtered.join(', ')}, because a backfill does not apply "when".`]
       : []),
