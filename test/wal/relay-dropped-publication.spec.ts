@@ -43,7 +43,12 @@ it('before PostgreSQL 18, wal-only events stay in the slot of a dropped publicat
 
   await app.database.query(`drop publication "${slot}"`);
   await emit('waits');
-  await eventually(async () => expect((await relay.status()).error).toContain(`the publication "${slot}" was dropped`));
+  let advised = '';
+  await eventually(async () => {
+    const { error } = await relay.status();
+    expect(error).toContain(`the publication "${slot}" was dropped`);
+    advised = error?.match(/then run `(.*?)`/)?.[1] ?? '';
+  });
 
   // Made anew it does not help: the server looks for the one of that time.
   await app.database.query(
@@ -64,7 +69,7 @@ it('before PostgreSQL 18, wal-only events stay in the slot of a dropped publicat
     return manager.query<{ data: string }[]>(show);
   });
   expect(saved.at(-1)?.data).toContain('"orderId": "waits"');
-  await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
+  await eventually(() => app.database.query(advised));
 
   await isReading(app);
   await emit('goes on');

@@ -35,6 +35,8 @@ export interface RelayState {
   readonly switchedAt: Date | undefined;
   /** The error that prevents the reader from continuing. */
   readonly error: string | undefined;
+  /** A slot of another database that has this outbox's usual slot name, as after a restore beside the renamed original. */
+  readonly foreignSlot?: { readonly name: string; readonly database: string };
 }
 
 function toRelayState(row: SqlRow): RelayState {
@@ -53,7 +55,11 @@ function toRelayState(row: SqlRow): RelayState {
     unreadBytes: numberIn(row.unread_bytes),
     senderPid: numberIn(row.active_pid),
     switchedAt: row.switched_at instanceof Date ? row.switched_at : undefined,
-    error: row.last_error === null ? undefined : String(row.last_error),
+    // A copied error, and its advice, concern the slot of the original.
+    error: row.last_error === null || row.copied_from !== null ? undefined : String(row.last_error),
+    ...(row.foreign_slot !== null && {
+      foreignSlot: { name: String(row.foreign_slot), database: String(row.foreign_database) },
+    }),
   };
 }
 
@@ -71,6 +77,7 @@ function slotStateOf(
 function lostBecause(row: SqlRow): string | undefined {
   if (row.slot === null) return 'the tables do not record a slot, as after a truncation';
   if (row.is_same_server !== true) return 'the tables and the slot are on different servers';
+  if (row.copied_from !== null) return `it belongs to the database ${row.copied_from}, and is left unchanged`;
   if (row.has_slot !== true && row.is_standby !== true) return 'the server has no slot by that name';
   if (row.wal_status === 'lost') return 'the server has removed the WAL that it needs';
   // The reader confirms only positions that the tables have recorded, so the tables must have lost commits.

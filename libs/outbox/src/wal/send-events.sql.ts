@@ -3,7 +3,7 @@ import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput } from '../core/emit/store/emitted-input.js';
 import { selectTakeover } from '../core/emit/store/event-relay.js';
 import { insertOrderedEventsSql } from '../core/emit/store/insert-events.sql.js';
-import { slotNameOf } from './control/relay-ddl.js';
+import { alternateSlotNameOf, DATABASE_OID, OWN_SLOTS, slotNameOf } from './control/slot-identity.js';
 import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from './event-message.js';
 
 /** A slot that is still being created has no confirmed position. */
@@ -20,14 +20,15 @@ const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null
  * Returns one row. `stored`: how many events were sent, either all or none. `takeover`: only `events` sends any.
  *
  * Sends only while the slot is being streamed, which needs no table. If it is not, and the role `may_read_relay`,
- * sendEventsToIdleSlotSql decides. For other roles any valid slot of the right name is accepted.
+ * sendEventsToIdleSlotSql decides. For other roles any valid slot of this database with the right name is accepted.
  */
 export function sendEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+  const log = literal(names.event);
   return sendIf(
     names,
     emitted,
     `select from pg_get_replication_slots() s
-    where s.slot_name = ${slotNameOf(literal(names.event))} and ${VALID_SLOT}
+    where s.slot_name in (${slotNameOf(log)}, ${alternateSlotNameOf(log)}) and s.datoid = ${DATABASE_OID} and ${VALID_SLOT}
       and (s.active_pid in (select pid from pg_stat_get_wal_senders()) or not ${mayReadRelay(names)})`,
   );
 }
@@ -37,7 +38,7 @@ export function sendEventsToIdleSlotSql(names: OutboxNames, emitted = ALL_EMITTE
   return sendIf(
     names,
     emitted,
-    `select from ${names.relay} r join pg_replication_slots s on s.slot_name = r.slot and s.database = current_database()
+    `select from ${names.relay} r join ${OWN_SLOTS} s on s.slot_name = r.slot
     where ${VALID_SLOT} and s.confirmed_flush_lsn <= r.position
       and r.system_id = (select system_identifier from pg_control_system())::text`,
   );

@@ -54,6 +54,7 @@ select p.pubinsert as has_inserts, p.pubupdate as has_updates, p.pubdelete as ha
   p.pubviaroot as is_via_root,
   exists (select from listed where is_table) as has_table,
   exists (select from listed where not is_table) as has_partitions,
+  (select count(*) from pg_publication_tables t where t.pubname = p.pubname) > (select count(*) from listed) as has_other_tables,
   (select min(entry ->> 'rowfilter') from listed) as row_filter,
   array(
     select a.attname::text from pg_attribute a
@@ -87,7 +88,7 @@ where r.rolname = coalesce($1::text, current_user)`;
 
 /**
  * The settings and publication that the WAL relay with slot $1 depends on. One row, with null for a missing publication
- * or limit. Reads only catalogs.
+ * or limit. The publication is that of the recorded slot, which keeps its name when the database is renamed.
  */
 export function readRelaySurroundingsSql(names: OutboxNames): string {
   const log = `to_regclass('${names.event.replaceAll("'", "''")}')`;
@@ -103,5 +104,5 @@ export function readRelaySurroundingsSql(names: OutboxNames): string {
   (select jsonb_build_object('inserts', p.pubinsert, 'byRoot', p.pubviaroot, 'hasLog', t.oid is not null,
       'hasFilter', to_jsonb(t) ->> 'prqual' is not null, 'hasColumns', to_jsonb(t) ->> 'prattrs' is not null)
     from pg_publication p left join pg_publication_rel t on t.prpubid = p.oid and t.prrelid = ${log}
-    where p.pubname = $1::text)::text as publication`;
+    where p.pubname = coalesce((select r.slot from ${names.relay} r), $1::text))::text as publication`;
 }

@@ -3,6 +3,7 @@ import type { Replication } from '../../operations/doctor/database-inspection.js
 import { type Check, ok, problem, warning } from '../../operations/doctor/finding.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import { replicationObstacles } from '../control/relay-slots.js';
+import { dropSlotAdvice, FOREIGN_SLOT_ADVICE } from '../control/slot-identity.js';
 
 const GIB = 1_073_741_824;
 
@@ -85,7 +86,7 @@ export const relayReaderCheck: Check = {
     if (slotState === 'lost') {
       return problem(
         `the replication slot ${slot ?? 'of the relay'} is lost: ${lost}; ${relay === 'wal-only' ? 'its unread events are lost' : 'unread events remain in the event log'}`,
-        "Start an application with `relay: 'wal'`, which replaces the slot. If that fails, check the application log.",
+        "Start an application with `relay: 'wal'`, which replaces the slot. If that fails, check the application log. Events that may be unread are queued from the event log, which can cause duplicates.",
       );
     }
     if (reader === undefined) {
@@ -152,10 +153,16 @@ export const relaySlotCheck: Check = {
     if (isLeftOver) {
       return warning(
         `an interrupted switch or a reset of the tables left the replication slot ${slot}, which has no reader and retains WAL`,
-        `Unless a switch is in progress, run: select pg_drop_replication_slot('${slot}'). The next switch to "wal" also removes it.`,
+        `Unless a switch is in progress, run: ${dropSlotAdvice(slot)}. The next switch to "wal" also removes it.`,
       );
     }
-    const { relay, slot: known } = await outbox.relay.read();
+    const { relay, slot: known, foreignSlot } = await outbox.relay.read();
+    if (foreignSlot !== undefined) {
+      return warning(
+        `the replication slot ${foreignSlot.name} has this outbox's usual slot name, but belongs to the database ${foreignSlot.database}`,
+        FOREIGN_SLOT_ADVICE,
+      );
+    }
     return relay === 'poll' && known === undefined ? undefined : ok('no slot is left over');
   },
 };

@@ -46,6 +46,7 @@ function inWords(state: RelayState): string {
     ['unread WAL', state.unreadBytes === undefined ? undefined : bytesInWords(state.unreadBytes)],
     ['retained WAL', state.retainedBytes === undefined ? undefined : bytesInWords(state.retainedBytes)],
     ['error', state.error],
+    ['foreign slot', state.foreignSlot && `${state.foreignSlot.name}, of the database ${state.foreignSlot.database}`],
   ]);
 }
 
@@ -65,7 +66,7 @@ async function switchRelay({ session, options, args, terminal }: Invocation<Swit
 }
 
 const PLANS: Readonly<Record<Relay, string>> = {
-  poll: 'Switch to polling. Emits are blocked until the reader reaches the end of the WAL.',
+  poll: 'Switch to polling. Emits are blocked until the reader reaches the end of the WAL. If it does not, events that may be unread are queued from the event log, which can cause duplicates.',
   wal: 'Switch to the WAL relay. The server will retain WAL until it is read.',
   'wal-only':
     'Store events only in the WAL until they are read. If the slot is lost, unread events are lost permanently. Emits are blocked until the reader reaches the end of the WAL.',

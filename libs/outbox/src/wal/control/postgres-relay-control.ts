@@ -234,7 +234,7 @@ export class PostgresRelayControl {
     );
   }
 
-  /** Creates the slot, replacing any of the same name, and runs `work`. Drops the slot again if that fails. */
+  /** Creates the slot, replacing this database's old one, and runs `work`. Drops the slot again if that fails. */
   private async withNewSlot(
     isUnnecessary: (state: RelayState) => boolean,
     work: (
@@ -252,7 +252,7 @@ export class PostgresRelayControl {
         if (isUnnecessary(state)) return { kind: 'unchanged' };
         // A lost slot may have another name, and still counts toward `max_replication_slots`.
         if (state.slot !== undefined) await this.slots.drop(state.slot);
-        await this.slots.requirePossible();
+        await this.slots.requirePossible(state.relay);
         await this.slots.requirePublication(slot);
         await this.slots.drop(slot);
         const beginsAt = await this.slots.create(client, slot, LOCK_TIMEOUT_MS);

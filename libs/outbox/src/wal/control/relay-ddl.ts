@@ -5,11 +5,6 @@ import { findUnreadEventsSql } from '../reader/queue-unread-events.sql.js';
 
 // DDL, locks, cursors and expressions. They cannot be prepared, so they are not in a *.sql.ts file.
 
-/** The name of an outbox's slot, unique on the server. @param table an expression that yields the event log's name. */
-export function slotNameOf(table: string): string {
-  return `'outbox_' || left(encode(sha256(convert_to(current_database() || '.' || ${table}, 'UTF8')), 'hex'), 16)`;
-}
-
 /** Publishes only inserts, and reports those into a partition under the name of the event log. */
 export function createPublicationSql(names: OutboxNames, name: string): string {
   return `create publication ${quoteIdentifier(name)} for table ${names.event} with (publish = 'insert', publish_via_partition_root = true)`;

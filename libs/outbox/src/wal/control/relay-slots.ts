@@ -1,3 +1,4 @@
+import type { Relay } from '../../core/config/module-options.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import { isCanceled } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
@@ -6,6 +7,7 @@ import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, pause } from '../../core/support/timing.js';
 import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
 import * as sql from './replication-slot.sql.js';
+import { dropSlotAdvice } from './slot-identity.js';
 
 /** Creating a slot waits at most this long for open write transactions. */
 const SLOT_TIMEOUT_MS = 60_000;
@@ -20,7 +22,7 @@ export class RelaySlots {
   ) {}
 
   /** @throws RelayNotChangedError when the server or the role does not allow the WAL to be read. */
-  async requirePossible(): Promise<void> {
+  async requirePossible(active: Relay): Promise<void> {
     const { rows } = await this.client.query(sql.READ_REPLICATION_SETTINGS_SQL, []);
     const [row] = rows;
     const problems = replicationObstacles({
@@ -30,8 +32,12 @@ export class RelaySlots {
       maxSlots: Number(row?.max_slots),
     });
     if (problems.length === 0) return;
+    const outcome =
+      active === 'poll'
+        ? 'Polling continues; nothing was changed'
+        : 'New events wait until this is fixed, or the relay is switched to polling';
     throw new RelayNotChangedError(
-      `the events cannot be read from the WAL of this server: ${problems.join('; ')}. Polling continues; nothing was changed.`,
+      `the events cannot be read from the WAL of this server: ${problems.join('; ')}. ${outcome}.`,
     );
   }
 
@@ -75,13 +81,16 @@ export class RelaySlots {
     } catch (error) {
       if (!isCanceled(error)) throw error;
       throw new RelayNotChangedError(
-        `the replication slot ${slot} was not created within ${SLOT_TIMEOUT_MS / 1000} s, because PostgreSQL waits for all open write transactions in every database of the server. End the oldest one (pg_stat_activity, pg_prepared_xacts) and try again. Nothing was changed.`,
+        `the replication slot ${slot} was not created within ${SLOT_TIMEOUT_MS / 1000} s, because PostgreSQL waits for all open write transactions in every database of the server. Find the oldest one (pg_stat_activity, pg_prepared_xacts), which may belong to another application, and try again when it has ended. Nothing was changed.`,
         error,
       );
     }
   }
 
-  /** Drops the slot. First terminates any connection that still streams it, because that reader has been fenced off. */
+  /**
+   * Drops the slot if it belongs to this database. First terminates any connection that still streams it, because that
+   * reader has been fenced off.
+   */
   async drop(slot: string): Promise<void> {
     const giveUpAt = monotonicMs() + SENDER_ENDS_WITHIN_MS;
     for (;;) {
@@ -92,7 +101,7 @@ export class RelaySlots {
       await this.client.query(sql.DROP_SLOT_SQL, [slot]);
       if (monotonicMs() > giveUpAt) {
         throw new RelayNotChangedError(
-          `the replication slot ${slot} is in use by another program and retains WAL. Stop that program, then run: select pg_drop_replication_slot('${slot}').`,
+          `the replication slot ${slot} is in use by another program and retains WAL. Stop that program, then run: ${dropSlotAdvice(slot)}.`,
         );
       }
       if (pid != null) await pause(CHECK_EVERY_MS);
@@ -127,6 +136,8 @@ export function replicationObstacles({ walLevel, mayReplicate, slots, maxSlots }
         ]),
     ...(slots < maxSlots
       ? []
-      : [`all ${maxSlots} replication slots are taken: raise max_replication_slots, or drop an unused slot`]),
+      : [
+          `all ${maxSlots} replication slots are taken: raise max_replication_slots, or drop an unused slot of this database (another database or a standby may still need an inactive slot)`,
+        ]),
   ];
 }

@@ -1,4 +1,5 @@
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { OWN_SLOTS } from '../control/slot-identity.js';
 
 /** The `owner` while a switch to polling holds the reader's lease; see `RelayState.isEnding`. */
 export const SWITCH_TO_POLLING = 'switch to polling';
@@ -6,15 +7,15 @@ export const SWITCH_TO_POLLING = 'switch to polling';
 /**
  * Makes $1 the WAL reader for $2 ms. The lease must be free or expired, or its holder must be disconnected from the
  * slot and not have renewed for $3 ms. The new epoch fences off the previous reader. Locks the relay's row. No row:
- * another process is the reader, or there is no slot.
+ * another process is the reader, or this database has no such slot.
  */
 export function takeReadingSql(names: OutboxNames): string {
   return `update ${names.relay} r
 set epoch = r.epoch + 1, owner = $1, lease_until = clock_timestamp() + $2 * interval '1 millisecond'
-where r.slot is not null and (r.lease_until is null or r.lease_until < clock_timestamp()
+from ${OWN_SLOTS} s
+where s.slot_name = r.slot and (r.lease_until is null or r.lease_until < clock_timestamp()
   or r.lease_until < clock_timestamp() + ($2::float8 - $3::float8) * interval '1 millisecond'
-    and r.owner is distinct from '${SWITCH_TO_POLLING}'
-    and not exists (select from pg_replication_slots s where s.slot_name = r.slot and s.active))
+    and r.owner is distinct from '${SWITCH_TO_POLLING}' and not s.active)
 returning r.epoch::text, r.slot, r.position::text, r.part_lsn::text, r.part_taken`;
 }
 

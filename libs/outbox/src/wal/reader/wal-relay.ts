@@ -12,6 +12,7 @@ import { fullJitterMs, monotonicMs, systemRandom, waitFor } from '../../core/sup
 import { PostgresRelayControl } from '../control/postgres-relay-control.js';
 import { milestoneOf } from '../control/relay-catch-up.js';
 import type { RelayChange } from '../control/relay-change.js';
+import { FOREIGN_SLOT_ADVICE } from '../control/slot-identity.js';
 import { eventPrefixOf } from '../event-message.js';
 import { lsnText, type RelayState } from '../relay-state.js';
 import { PostgresReadingStore, type Reading, RestoredEvents } from './postgres-reading-store.js';
@@ -272,6 +273,7 @@ const MARK_RESTORED_FOR_MS = 500;
  */
 export class RelayUpkeep {
   private isWarned = false;
+  private isForeignSlotReported = false;
   private retrySwitchAt = 0;
   /** This process has made the initial switch to `wal`, and continues to `wal-only` once a reader is active. */
   private isWalOnlyPending = false;
@@ -288,6 +290,7 @@ export class RelayUpkeep {
 
   async checkSlot(): Promise<void> {
     const state = await this.control.read();
+    this.reportForeignSlot(state);
     if (state.isEnding) return;
     if (state.slotState === 'lost') return this.replace(state);
     if (state.switchedAt === undefined && state.slot === undefined) return this.begin();
@@ -308,6 +311,13 @@ export class RelayUpkeep {
       );
     }
     this.isWarned = retainedBytes >= warnRetainedBytes;
+  }
+
+  private reportForeignSlot({ foreignSlot }: RelayState): void {
+    if (foreignSlot === undefined || this.isForeignSlotReported) return;
+    this.isForeignSlotReported = true;
+    const fields = { slot: foreignSlot.name, database: foreignSlot.database, advice: FOREIGN_SLOT_ADVICE };
+    this.logger.warn(logLine("a replication slot of another database has this outbox's usual slot name", fields));
   }
 
   /** Makes the initial switch to `wal`. Events are polled until it succeeds. */

@@ -7,6 +7,7 @@ import { warnAboutVersions } from '../../core/support/optional-packages.js';
 import { copyPoolOptions } from '../../core/support/pool-options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
+import { dropSlotAdvice } from '../control/slot-identity.js';
 import { type Lsn, lsnText, parseLsn } from '../relay-state.js';
 
 /** One decoded WAL record. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */
@@ -217,7 +218,7 @@ function explained(failure: unknown, slot: string): unknown {
     case UNDEFINED_OBJECT:
       if (!describeError(failure).includes('publication')) return failure;
       return new ConfigurationError(
-        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal.md, then run \`select pg_drop_replication_slot('${slot}')\`.`,
+        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal.md, then run \`${dropSlotAdvice(slot)}\`.`,
         failure,
       );
     default:

@@ -1,0 +1,197 @@
+import { Test } from '@nestjs/testing';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { DataSource } from 'typeorm';
+import { describe, expect, it } from 'vitest';
+import { takeReadingSql } from '../../libs/outbox/src/wal/reader/take-reading.sql.js';
+import { shellWords } from '../cli/shell.js';
+import { clientProgramsOf, dumpInto, recordLog, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
+import { importRelease } from '../release/import-release.js';
+import type { TestDatabase } from '../support/database.js';
+import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
+import { tableNames } from '../support/outbox-queue.js';
+import { skipLoudly } from '../support/skip-loudly.js';
+import { cli, findingOf, nameOf, quotedIn, slotsOf, useServerWithPast } from './server-with-past.js';
+
+const { start, stop, startReader, createWithPast, createEmpty, copy, replaceWithCopy } = useServerWithPast();
+const MODES = ['wal', 'wal-only'] as const;
+const TO_POLL = ['relay', 'switch', 'poll', '--reason', 'staging', '--yes'];
+
+async function createWithSlot(mode: 'wal' | 'wal-only'): Promise<TestDatabase> {
+  const database = await createWithPast();
+  await stop(await startReader(database, mode));
+  return database;
+}
+
+async function expectDelivered(app: OutboxApp, ...steps: number[]): Promise<void> {
+  await untilDelivered(app, steps.length);
+  expect(stepsOf(app)).toEqual(steps);
+}
+
+describe.each(MODES)('a staging copy of a database in %s mode', (mode) => {
+  it.for([
+    ['pg_dump', 'up'],
+    ['pg_dump', 'down'],
+    ['a template', 'up'],
+    ['a template', 'down'],
+  ])("made with %s leaves production's slot alone while its reader is %s", async ([method, state], context) => {
+    const production = await createWithSlot(mode);
+    const dump = async (): Promise<TestDatabase> => {
+      const programs = await clientProgramsOf(production);
+      if (programs === undefined) skipLoudly(context, 'pg_dump IS NOT INSTALLED');
+      const target = await createEmpty();
+      await dumpInto(programs, production, target);
+      return target;
+    };
+    // A template cannot have sessions, while a dump also copies the lease of a running reader.
+    const template = method === 'pg_dump' ? undefined : await copy(production);
+    const reader = state === 'up' ? await startReader(production) : undefined;
+    const switched = template ?? (await dump());
+    const started = await copy(switched);
+    await emitSteps(await start(production), 'a', 1, 2);
+    const slots = await slotsOf(production);
+
+    expect(await cli(switched, ...TO_POLL)).toMatchObject({ code: 0 });
+    expect(await slotsOf(production)).toEqual(slots);
+
+    expect((await cli(started, 'relay', 'status')).out).toContain(`belongs to the database ${nameOf(production)}`);
+    expect(await cli(started, 'repair', '--yes')).toMatchObject({ code: 0 });
+    const staging = await startReader(started);
+    await emitSteps(staging, 'a', 7);
+    await expectDelivered(staging, 7);
+    expect(await slotsOf(production)).toEqual(slots);
+    await expectDelivered(reader ?? (await startReader(production)), 1, 2);
+  });
+});
+
+describe('a staging copy', () => {
+  it("gives no process the lease to read production's slot", async () => {
+    const staging = await copy(await createWithSlot('wal'));
+    expect(await staging.query(takeReadingSql(tableNames), ['staging', 30_000, 5000])).toEqual([]);
+  });
+
+  it("does not print the advice that production's reader has stored", async () => {
+    const production = await createWithSlot('wal');
+    await production.query(
+      `update outbox_delivery_relay set last_error = format('run select pg_drop_replication_slot(%L)', slot)`,
+    );
+    const staging = await copy(production);
+    expect((await cli(production, 'relay', 'status')).out).toContain('pg_drop_replication_slot');
+    for (const command of [['relay', 'status'], ['status'], ['doctor']])
+      expect((await cli(staging, ...command)).out).not.toContain('pg_drop_replication_slot');
+  });
+
+  it("counts production's slot, and does not take its place on a full server", async () => {
+    const production = await createWithSlot('wal');
+    await production.query(`select pg_create_physical_replication_slot(name) from unnest('{a,b}'::name[]) name`);
+    const { code, err } = await cli(
+      await copy(production),
+      'relay',
+      'switch',
+      'wal',
+      '--reason',
+      'test',
+      '--yes',
+      '--reader-within',
+      '1s',
+    );
+    expect([code, err]).toEqual([1, expect.stringMatching(/all 3 replication slots are taken.*New events wait/)]);
+    expect(await slotsOf(production)).toHaveLength(1);
+  });
+});
+
+describe('a restore beside the renamed original', () => {
+  it.each(
+    MODES.flatMap(
+      (mode) =>
+        [
+          [mode, 'up'],
+          [mode, 'down'],
+        ] as const,
+    ),
+  )("reads in %s mode under a free name, and reports the original's slot, whose reader is %s", async (mode, state) => {
+    const restored = await createWithSlot(mode);
+    const original = await replaceWithCopy(restored);
+    const reader = state === 'up' ? await startReader(original) : undefined;
+    await emitSteps(await start(original), 'a', 7);
+    const slots = await slotsOf(original);
+    const log = recordLog();
+
+    await emitSteps(await start(restored), 'a', 1);
+    expect(await restored.query("select from outbox_event where aggregateid = 'a'")).toHaveLength(1);
+    const app = await startReader(restored);
+    await emitSteps(app, 'a', 2);
+    await expectDelivered(app, 1, 2);
+    expect(await slotsOf(original)).toEqual(slots);
+
+    const report = expect.stringMatching(`${slots[0]?.name}\\b.*${nameOf(original)}`);
+    expect(log.filter((line) => line.includes('slot of another database'))).toEqual([report]);
+    expect(await cli(restored, 'relay', 'status')).toMatchObject({ code: 0, out: report });
+    expect(await findingOf(restored, 'relay slot')).toMatchObject({ status: 'warning', found: report });
+    for (const check of ['relay server', 'relay reader', 'relay publication'])
+      expect(await findingOf(restored, check)).toMatchObject({ status: 'ok' });
+
+    expect(await cli(restored, ...TO_POLL)).toMatchObject({ code: 0 });
+    expect([await slotsOf(restored), await slotsOf(original)]).toEqual([[], slots]);
+    await expectDelivered(reader ?? (await startReader(original)), 7);
+  });
+
+  it("keeps its slot when doctor's advice removes the original's, and finds it as a leftover", async () => {
+    const restored = await createWithSlot('wal');
+    const original = await replaceWithCopy(restored);
+    const app = await startReader(restored);
+    const slots = await slotsOf(restored);
+    const [command = ''] = quotedIn((await findingOf(restored, 'relay slot'))?.advice);
+    const [, ...args] = shellWords(command.replace(/<.*>/, `'${original.url}'`)) ?? [];
+    expect(await cli(restored, ...args, '--yes')).toMatchObject({ code: 0 });
+    expect([await slotsOf(restored), await slotsOf(original)]).toEqual([slots, []]);
+    expect(await findingOf(restored, 'relay slot')).toMatchObject({ status: 'ok' });
+
+    await stop(app);
+    await restored.query('truncate outbox_delivery_relay');
+    expect((await findingOf(restored, 'relay slot'))?.found).toContain(slots[0]?.name);
+    await startReader(restored);
+    expect(await slotsOf(restored)).toHaveLength(1);
+  });
+
+  it.each(MODES)('lets a process of 0.5.0 emit and take over the reading in %s mode', async (mode) => {
+    const restored = await createWithSlot(mode);
+    const original = await replaceWithCopy(restored);
+    await startReader(original);
+    const slots = await slotsOf(original);
+    const reader = await startReader(restored);
+    const app = await start(restored);
+    const released = await importRelease('0.5.0');
+    class Step {
+      orderId = 'a';
+      constructor(readonly step: number) {}
+    }
+    released.AggregateId()(Step.prototype, 'orderId');
+    released.OutboxEvent('order.step', { aggregate: 'order', ordered: true })(Step);
+    const old = await Test.createTestingModule({
+      imports: [
+        TypeOrmModule.forRoot({ type: 'postgres', url: restored.url }),
+        released.OutboxModule.forRoot({
+          relay: 'wal',
+          destinations: { memory: { transport: app.memory } },
+          routes: [{ events: [Step], to: ['memory'] }],
+          dispatcher: { schedule: false },
+        }),
+      ],
+    }).compile();
+    try {
+      await old.init();
+      await old.get(DataSource).transaction((manager) => old.get(released.OutboxService).emit(manager, new Step(1)));
+      await reader.module.close();
+      await emitSteps(app, 'a', 2);
+      await expectDelivered(app, 1, 2);
+      expect(await slotsOf(original)).toEqual(slots);
+    } finally {
+      await old.close();
+    }
+  });
+
+  it('does not make doctor miss the publication of the original', async () => {
+    const original = await replaceWithCopy(await createWithSlot('wal'));
+    expect(await findingOf(original, 'relay publication')).toMatchObject({ status: 'ok' });
+  });
+});
