@@ -1,6 +1,8 @@
+import { dropSlotAdvice } from '../../wal/control/slot-identity.js';
 import { ExaminedDebezium } from './examined.js';
 import { type Check, CheckResult, ok, problem, warning } from './finding.js';
 import { bytesInWords, durationInWords, namesInWords } from './in-words.js';
+import type { PublicationState } from './replication-inspection.js';
 
 /** The columns that Debezium's Event Router reads by default. */
 const ROUTED_COLUMNS: readonly string[] = ['id', 'aggregatetype', 'aggregateid', 'payload'];
@@ -37,13 +39,13 @@ async function checkServer(debezium: ExaminedDebezium): Promise<CheckResult> {
   if (slot === undefined && slotsUsed >= slotsAllowed) {
     return problem(
       `all ${slotsAllowed} replication slots of the server are taken`,
-      'Raise "max_replication_slots" and restart the server, or drop an unused slot (see pg_replication_slots).',
+      'Raise "max_replication_slots" and restart the server, or drop an unused slot (see pg_replication_slots). Another database or a standby may still need an inactive slot.',
     );
   }
   if (slot?.isActive !== true && sendersUsed >= sendersAllowed) {
     return problem(
       `all ${sendersAllowed} WAL senders of the server are taken`,
-      'Raise "max_wal_senders" and restart the server, or terminate an unused sender (see pg_stat_replication).',
+      'Raise "max_wal_senders" and restart the server, or terminate an unused sender (see pg_stat_replication). That view also lists the senders of other databases and of standbys.',
     );
   }
   return ok(
@@ -59,11 +61,17 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
   const isPartitioned = table?.isPartitioned === true;
   if (publication === undefined) {
     const root = isPartitioned ? ', publish_via_partition_root = true' : '';
+    const olderSlot = (await replication.slot(debezium.slot))?.isOfThisDatabase
+      ? ' The existing slot cannot stream what was written without the publication: PostgreSQL 18 skips it, and earlier versions fail until the slot is recreated.'
+      : '';
     return problem(
       `there is no publication "${name}" in this database`,
-      `As ${table?.owner}, the owner of the event log, run \`create publication "${name}" for table ${log} with (publish = 'insert'${root})\`.`,
+      `As ${table?.owner}, the owner of the event log, run \`create publication "${name}" for table ${log} with (publish = 'insert'${root})\`.${olderSlot}`,
     );
   }
+  const scope = publication.hasOtherTables
+    ? ' This also applies to the other tables of the publication, so check their consumers first.'
+    : '';
   if (!publication.hasTable && !publication.hasPartitions) {
     return problem(
       `the publication "${name}" does not include the event log`,
@@ -73,7 +81,7 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
   if (isPartitioned && !publication.isViaRoot) {
     return problem(
       `the publication "${name}" publishes each partition of the event log under the partition's name`,
-      `\`alter publication "${name}" set (publish_via_partition_root = true)\`, and "publish.via.partition.root" in the connector.`,
+      `\`alter publication "${name}" set (publish_via_partition_root = true)\`, and "publish.via.partition.root" in the connector.${scope}`,
     );
   }
   if (!publication.hasTable) {
@@ -83,16 +91,18 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
     );
   }
   if (!publication.hasInserts) {
+    const operations = ['insert', ...(publication.hasOtherTables ? otherOperationsOf(publication) : [])];
     return problem(
       `the publication "${name}" does not publish inserts, so it contains no events`,
-      `\`alter publication "${name}" set (publish = 'insert')\`.`,
+      `\`alter publication "${name}" set (publish = '${operations.join(', ')}')\`.${scope}`,
     );
   }
   const missing = ROUTED_COLUMNS.filter((column) => publication.leftOut.includes(column));
   if (missing.length > 0) {
+    const filter = publication.rowFilter === undefined ? '' : ` where (${publication.rowFilter})`;
     return problem(
       `the publication "${name}" leaves out columns that the router reads: ${namesInWords(missing)}`,
-      `Run \`alter publication "${name}" set table ${log}\`, and list its other tables too.`,
+      `Run \`begin; alter publication "${name}" drop table ${log}; alter publication "${name}" add table ${log}${filter}; commit\`, which publishes all columns.`,
     );
   }
   if (publication.rowFilter !== undefined) {
@@ -104,18 +114,23 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
   return ok(`"${name}" publishes inserts into the event log`);
 }
 
+function otherOperationsOf({ hasUpdates, hasDeletes, hasTruncates }: PublicationState): string[] {
+  return [hasUpdates && 'update', hasDeletes && 'delete', hasTruncates && 'truncate'].filter(
+    (operation) => operation !== false,
+  );
+}
+
 /** Debezium's Event Router drops all but inserts, so publishing retention's deletes only adds traffic. */
 async function checkOperations(debezium: ExaminedDebezium, log: string): Promise<CheckResult | undefined> {
   const publication = await debezium.replication.publication(debezium.publication, log);
   if (publication === undefined) return undefined;
-  const { hasUpdates, hasDeletes, hasTruncates } = publication;
-  const others = [hasUpdates && 'updates', hasDeletes && 'deletes', hasTruncates && 'truncates'].filter(
-    (operation) => operation !== false,
-  );
+  const others = otherOperationsOf(publication).map((operation) => `${operation}s`);
   if (others.length === 0) return ok('only inserts are published');
   return warning(
     `${others.join(', ')} are published too, and dropped by the router: each event that retention deletes causes extra replication traffic`,
-    `\`alter publication "${debezium.publication}" set (publish = 'insert')\`.`,
+    publication.hasOtherTables
+      ? 'The publication includes other tables. Set its "publish" option to insert only if no consumer needs their other changes.'
+      : `\`alter publication "${debezium.publication}" set (publish = 'insert')\`.`,
   );
 }
 
@@ -128,7 +143,7 @@ async function checkIdentity(debezium: ExaminedDebezium, log: string): Promise<C
   if (table.withoutIdentity.length > 0 && publication.hasDeletes) {
     return problem(
       `${namesInWords(table.withoutIdentity)}: no replica identity is set and deletes are published, so retention fails`,
-      'Publish inserts only, and `alter table … replica identity default`.',
+      'Run `alter table … replica identity default` for each, and restore its primary key if that is missing.',
     );
   }
   if (table.withFullIdentity.length > 0) {
@@ -144,29 +159,29 @@ async function checkIdentity(debezium: ExaminedDebezium, log: string): Promise<C
 async function checkSlot(debezium: ExaminedDebezium): Promise<CheckResult> {
   const { slot: name } = debezium;
   const slot = await debezium.replication.slot(name);
-  const again = `drop it, and \`select pg_create_logical_replication_slot('${name}', 'pgoutput')\` in this database`;
+  const create = `select pg_create_logical_replication_slot('${name}', 'pgoutput')`;
   if (slot === undefined) {
     return problem(
       `there is no slot "${name}": events committed before it is created are not streamed to Debezium`,
-      `Before dispatching stops: \`select pg_create_logical_replication_slot('${name}', 'pgoutput')\`.`,
+      `Before dispatching stops: \`${create}\`.`,
     );
   }
-  if (slot.plugin !== 'pgoutput') {
-    return problem(
-      `the slot "${name}" is ${slot.plugin === undefined ? 'a physical one' : `read with ${slot.plugin}`}, not with pgoutput`,
-      `Choose another slot ("slot.name"), or ${again}.`,
-    );
-  }
-  if (!slot.isOfThisDatabase) {
+  if (slot.database !== undefined && !slot.isOfThisDatabase) {
     return problem(
       `the slot "${name}" belongs to the database ${slot.database}`,
       'Slot names are unique per server: choose another ("slot.name").',
     );
   }
+  if (slot.plugin !== 'pgoutput') {
+    return problem(
+      `the slot "${name}" is ${slot.plugin === undefined ? 'a physical one' : `read with ${slot.plugin}`}, not with pgoutput`,
+      'Choose another slot ("slot.name"). A standby or another program may need this one.',
+    );
+  }
   if (slot.walStatus === 'lost' || slot.invalidated !== undefined) {
     return problem(
       `the slot "${name}" is lost (${slot.invalidated ?? 'reason unknown'}): events committed since its reader stopped cannot be streamed`,
-      `Stop the connector, ${again}, and let it take a snapshot ("snapshot.mode" initial, no offsets): the whole event log is sent again.`,
+      `Stop the connector, run \`${dropSlotAdvice(name)}\` and \`${create}\` in this database, and let it take a snapshot ("snapshot.mode" initial, no offsets): the whole event log is sent again.`,
     );
   }
   if (slot.isTemporary) {
@@ -185,7 +200,7 @@ async function checkSlot(debezium: ExaminedDebezium): Promise<CheckResult> {
 /** A slot retains WAL for a slow or stopped connector until the disk is full, or until the slot's limit invalidates it. */
 async function checkGrowth(debezium: ExaminedDebezium): Promise<CheckResult | undefined> {
   const slot = await debezium.replication.slot(debezium.slot);
-  if (slot?.keptBytes === undefined) return undefined;
+  if (slot?.keptBytes === undefined || !slot.isOfThisDatabase) return undefined;
   const { slotLimitMb } = await debezium.replication.settings();
   const kept = `${bytesInWords(slot.keptBytes)} of WAL are kept for the slot "${debezium.slot}"`;
   const limit = slotLimitMb === undefined ? 'without a limit' : `of ${bytesInWords(slotLimitMb * 1024 ** 2)} at most`;
@@ -208,13 +223,13 @@ async function checkGrowth(debezium: ExaminedDebezium): Promise<CheckResult | un
 async function checkFailover(debezium: ExaminedDebezium): Promise<CheckResult | undefined> {
   const slot = await debezium.replication.slot(debezium.slot);
   const { physicalSlots } = await debezium.replication.settings();
-  if (slot === undefined || physicalSlots === 0) return undefined;
+  if (!slot?.isOfThisDatabase || physicalSlots === 0) return undefined;
   if (slot.isKeptInFailover === true) return ok('standbys that synchronize slots keep a copy of the slot');
   return warning(
     `there are standbys, and the slot "${debezium.slot}" is not copied to them: a failover would skip events`,
     slot.isKeptInFailover === undefined
       ? 'Slot synchronization requires PostgreSQL 17. On older versions, take a connector snapshot after a failover, which sends the whole event log again.'
-      : 'Create it with `failover => true`, set "slot.failover" in the connector, and "sync_replication_slots" on the standbys.',
+      : `Stop the connector, and run \`ALTER_REPLICATION_SLOT "${debezium.slot}" (FAILOVER true)\` on a connection with replication=database; recreating the slot would lose its unread events. Then set "slot.failover" in the connector, and "sync_replication_slots" on the standbys.`,
   );
 }
 

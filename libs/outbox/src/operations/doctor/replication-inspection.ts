@@ -39,7 +39,7 @@ interface SlotState {
   readonly behindBytes: number | undefined;
 }
 
-interface PublicationState {
+export interface PublicationState {
   readonly hasInserts: boolean;
   readonly hasUpdates: boolean;
   readonly hasDeletes: boolean;
@@ -50,6 +50,8 @@ interface PublicationState {
   readonly hasTable: boolean;
   /** Changes of partitions are published under their own names. */
   readonly hasPartitions: boolean;
+  /** A change to the publication's options would affect other tables too. */
+  readonly hasOtherTables: boolean;
   /** The publication includes only the rows that match this condition. */
   readonly rowFilter: string | undefined;
   /** Columns of the table that are not published. */
