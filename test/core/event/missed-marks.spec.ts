@@ -120,3 +120,20 @@ it('an emit does not call a marked getter, which may load a lazy relation', asyn
   expect(warnings()).toHaveLength(1);
   expect(read).not.toHaveBeenCalled();
 });
+
+it('a warning reads neither the bytes of a buffer nor an enumerable getter', async () => {
+  const read = vi.fn();
+  const bytes = Object.assign(Buffer.alloc(1), { inside: new Proxy({}, { ownKeys: () => [String(read())] }) });
+  const file = {
+    bytes,
+    toJSON: () => 'report.pdf',
+    get size() {
+      return read();
+    },
+  };
+  const { emit, warnings } = await start(User, ['userEmail']);
+  await emit({ file, _userEmail: null });
+  const usual = read.mock.calls.length;
+  await emit({ file });
+  expect([warnings().length, read.mock.calls.length]).toEqual([1, 2 * usual]);
+});

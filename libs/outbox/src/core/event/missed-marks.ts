@@ -118,13 +118,18 @@ function withoutDataKeys(event: object, paths: readonly FieldPath[]): string[] {
   const holders = new Set([event]);
   for (const holder of holders) {
     for (const name of marksOf(holder).flat()) declared.add(name);
-    for (const [key, member] of holder instanceof Map ? holder : Object.entries(holder)) {
+    for (const [key, member] of holder instanceof Map ? holder : storedMembers(holder)) {
       if (holder instanceof Map || isPlainObject(holder)) data.add(key);
-      if (typeof member === 'object' && member !== null) holders.add(member);
+      if (typeof member === 'object' && member !== null && !ArrayBuffer.isView(member)) holders.add(member);
     }
   }
   return paths.map((path) => {
     const end = path.findIndex((key) => !declared.has(key) && (data.has(key) || !IDENTIFIER.test(key)));
     return (end === -1 ? path : path.slice(0, end)).join('.') || '*';
   });
+}
+
+/** Like `Object.entries`, without calling a getter. */
+function storedMembers(holder: object): [string, unknown][] {
+  return Object.keys(holder).map((key) => [key, Object.getOwnPropertyDescriptor(holder, key)?.value]);
 }
