@@ -7,8 +7,10 @@ import { shellWords } from '../cli/shell.js';
 import { clientProgramsOf, dumpInto, recordLog, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
 import { importRelease } from '../release/import-release.js';
 import type { TestDatabase } from '../support/database.js';
-import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
+import { eventually } from '../support/eventually.js';
+import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
+import { withRestrictedRole } from '../support/restricted-role.js';
 import { skipLoudly } from '../support/skip-loudly.js';
 import { cli, findingOf, nameOf, quotedIn, slotsOf, useServerWithPast } from './server-with-past.js';
 
@@ -190,8 +192,44 @@ describe('a restore beside the renamed original', () => {
     }
   });
 
+  it('names the schema in the commands that switch to polling', async () => {
+    const restored = await createWithPast();
+    const log = recordLog();
+    const outbox = { schema: 'shop', migrate: 'auto', relay: 'wal-only' } as const;
+    const runUntil = async (condition: () => Promise<unknown>): Promise<void> => {
+      const app = await startOutboxApp({ database: restored, outbox });
+      await eventually(condition).finally(() => app.module.close());
+    };
+    await runUntil(async () =>
+      expect((await cli(restored, 'relay', 'status', '--schema', 'shop')).out).toContain('wal-only'),
+    );
+    expect(log.join()).toContain('`outbox relay switch poll --reason deprecated --schema shop`');
+
+    await replaceWithCopy(restored);
+    const command = '`outbox relay switch poll --reason unused --schema shop --url <URL of that database>`';
+    const { out } = await cli(restored, 'doctor', '--schema', 'shop');
+    expect(out).toContain(command);
+    expect(out).not.toContain('is misconfigured');
+    await runUntil(async () => expect(log.join()).toContain(command));
+  });
+
   it('does not make doctor miss the publication of the original', async () => {
     const original = await replaceWithCopy(await createWithSlot('wal'));
     expect(await findingOf(original, 'relay publication')).toMatchObject({ status: 'ok' });
   });
+});
+
+it('a role that may not read pg_database emits in wal-only mode, and passes the check of the slot', async () => {
+  const database = await createWithSlot('wal-only');
+  const reader = await startReader(database);
+  await withRestrictedRole(
+    database,
+    () => 'revoke select on pg_database from public',
+    async (url) => {
+      const app = await startOutboxApp({ database: { ...database, url }, outbox: { dispatcher: { enabled: false } } });
+      await emitSteps(app, 'a', 1).finally(() => app.module.close());
+      expect(await findingOf({ ...database, url }, 'relay slot')).toMatchObject({ status: 'ok' });
+    },
+  );
+  await expectDelivered(reader, 1);
 });

@@ -177,7 +177,7 @@ describe('a listener that the emitting process does not know', () => {
       `insert into shop.outbox_event (id, aggregatetype, aggregateid, type, destinations) values ($1, 'item', 'lamp', 'item.sold', '{}')`,
       v7({ msecs: Date.now() }),
     );
-    expect(await check()).toEqual([expect.stringContaining('--schema shop --dry-run')]);
+    expect(await check()).toEqual([expect.stringContaining('--dry-run --schema shop')]);
   });
 
   it('is told not to backfill the scheduled events that its retirement has dropped', async () => {

@@ -9,7 +9,7 @@ import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.js';
 import type { EventRelay, PendingEmit, RunningRelay } from '../core/emit/store/event-relay.js';
 import type { Signal } from '../core/support/background.js';
-import { logLine } from '../core/support/log-text.js';
+import { logLine, suggestedCommand } from '../core/support/log-text.js';
 import { WalRelay } from './reader/wal-relay.js';
 import { readRelayMode } from './relay-state.js';
 import { insertEventsWithoutSlotSql, sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
@@ -91,8 +91,10 @@ function isStoredOrDuplicate(row: SqlRow): boolean {
   return Number(row.stored) > 0 || Array.isArray(row.first_ids);
 }
 
-export const WAL_ONLY_DEPRECATION =
-  'the wal-only relay is deprecated, because it can lose committed events. To leave it, run `outbox relay switch poll --reason deprecated` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.';
+export function walOnlyDeprecation(quotedSchema?: string): string {
+  const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'deprecated'], quotedSchema);
+  return `the wal-only relay is deprecated, because it can lose committed events. To leave it, run \`${command}\` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.`;
+}
 
 /** Logs one warning if the option or the database selects `wal-only`. `startUpChecks: 'off'` skips the database. */
 export async function warnOfWalOnly(
@@ -100,13 +102,13 @@ export async function warnOfWalOnly(
   names: OutboxNames,
   options: ResolvedOptions,
 ): Promise<void> {
-  if (options.relay === 'wal-only') return warn('option');
+  if (options.relay === 'wal-only') return warn(names, 'option');
   if (options.startUpChecks === 'off') return;
   // A warning must not prevent startup. The other startup checks report a database that cannot be read.
   const mode = await readRelayMode(new DataSourceClient(dataSource), names).catch(() => undefined);
-  if (mode === 'wal-only') warn('database');
+  if (mode === 'wal-only') warn(names, 'database');
 }
 
-function warn(selectedBy: 'option' | 'database'): void {
-  new Logger('OutboxRelay').warn(logLine(WAL_ONLY_DEPRECATION, { selectedBy }));
+function warn(names: OutboxNames, selectedBy: 'option' | 'database'): void {
+  new Logger('OutboxRelay').warn(logLine(walOnlyDeprecation(names.schema), { selectedBy }));
 }

@@ -1,5 +1,5 @@
 import { literal } from '../database/sql.js';
-import { schemaFlag, shellWord } from '../support/log-text.js';
+import { suggestedCommand } from '../support/log-text.js';
 
 /**
  * One numbered change of the tables. Statements run in order, in one transaction that locks every existing table they
@@ -33,12 +33,12 @@ export function hasDefaultNames({ name, key, schema }: SchemaComponent): boolean
 
 /** The command that migrates these tables. Only a configuration file can select other table names. */
 export function migrateCommand({ name, key, schema }: SchemaComponent): string {
-  return [
-    'outbox migrate',
-    ...(name === 'inbox' ? ['--inbox'] : []),
-    ...schemaFlag(schema).map(shellWord),
-    ...(key === name ? [] : ['--config <file with the table names>']),
-  ].join(' ');
+  const isOnSqlite = name === 'inbox' && schema === '"main"';
+  const command = suggestedCommand(
+    ['migrate', ...(name === 'inbox' ? ['--inbox'] : [])],
+    isOnSqlite ? undefined : schema,
+  );
+  return key === name ? command : `${command} --config <file with the table names>`;
 }
 
 export function latestVersion(component: SchemaComponent): number {

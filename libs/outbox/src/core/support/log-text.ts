@@ -163,7 +163,8 @@ function readProperty(holder: unknown, key: string): unknown {
   }
 }
 
-/** The words that make a suggested `outbox` command select this schema. None for the default. */
-export function schemaFlag(quotedSchema: string): string[] {
-  return quotedSchema === '"public"' ? [] : ['--schema', quotedSchema.slice(1, -1).replaceAll('""', '"')];
+/** An `outbox` command for a message. It names any schema but the default, which may have another outbox. */
+export function suggestedCommand(words: readonly string[], quotedSchema = '"public"'): string {
+  const schema = quotedSchema.slice(1, -1).replaceAll('""', '"');
+  return ['outbox', ...words, ...(schema === 'public' ? [] : ['--schema', schema])].map(shellWord).join(' ');
 }

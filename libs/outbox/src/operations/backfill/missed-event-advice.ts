@@ -1,5 +1,5 @@
 import type { RouteTable } from '../../core/config/resolve-routing.js';
-import { schemaFlag, shellWord } from '../../core/support/log-text.js';
+import { suggestedCommand } from '../../core/support/log-text.js';
 import { WEBHOOK_DESTINATIONS } from './backfill.sql.js';
 
 const CAUSES =
@@ -18,22 +18,12 @@ export function missedEventAdvice(listener: string, routes: RouteTable, quotedSc
   const types = routes.typesTo(listener);
   const filtered = types.filter((type) => isFiltered(routes, type, listener));
   const typeFlags = types.flatMap((type) => (filtered.includes(type) ? [] : ['--type', type]));
-  const words = [
-    'npx',
-    'outbox',
-    'backfill',
-    listener,
-    ...typeFlags,
-    '--emitted-after',
-    startedAt.toISOString(),
-    ...schemaFlag(quotedSchema),
-    '--dry-run',
-  ];
+  const words = ['backfill', listener, ...typeFlags, '--emitted-after', startedAt.toISOString(), '--dry-run'];
   return [
     CAUSES,
     'Do not backfill events that it lost by a retirement. Do not backfill if the listener was renamed, or if the emitting process filters its events with "when".',
     'Otherwise, first fix the emitting process: list all listener classes, including this one, in its "listeners.classes".',
-    `Then preview what the listener has missed since this process started: \`${words.map(shellWord).join(' ')}\`.`,
+    `Then preview what the listener has missed since this process started: \`npx ${suggestedCommand(words, quotedSchema)}\`.`,
     'Earlier events may be missing too. Before the first run without --dry-run, replace that time with the last time that other code did this work, even if that is later, or remove --emitted-after if the listener needs the whole history.',
     ...(filtered.length > 0
       ? [`The command omits ${filtered.join(', ')}, because a backfill does not apply "when".`]

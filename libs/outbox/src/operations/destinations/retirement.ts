@@ -3,7 +3,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { schemaFlag, shellWord } from '../../core/support/log-text.js';
+import { suggestedCommand } from '../../core/support/log-text.js';
 import * as sql from './retire.sql.js';
 
 const RETIRED_AT_ONCE = 1000;
@@ -36,11 +36,9 @@ export interface RetirementResult {
   readonly remaining: number;
 }
 
-/** The command that a message about leftovers suggests. Another schema can have a live destination of that name. */
+/** The command that a message about leftovers suggests. */
 export function retireCommand(destination: string, quotedSchema: string): string {
-  return ['outbox', 'retire', destination, '--reason', RETIRE_REASON, ...schemaFlag(quotedSchema)]
-    .map(shellWord)
-    .join(' ');
+  return suggestedCommand(['retire', destination, '--reason', RETIRE_REASON], quotedSchema);
 }
 
 /** Removes what waits for one destination. Each batch commits by itself, so a repetition after a crash finishes the work. */

@@ -3,7 +3,7 @@ import type { Replication } from '../../operations/doctor/database-inspection.js
 import { type Check, ok, problem, warning } from '../../operations/doctor/finding.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import { replicationObstacles } from '../control/relay-slots.js';
-import { dropSlotAdvice, FOREIGN_SLOT_ADVICE } from '../control/slot-identity.js';
+import { dropSlotAdvice, foreignSlotAdvice } from '../control/slot-identity.js';
 
 const GIB = 1_073_741_824;
 
@@ -122,10 +122,12 @@ export const relayPublicationCheck: Check = {
     if (outbox === undefined) return undefined;
     const { slot, lost } = await outbox.relay.read();
     if (slot === undefined) return undefined;
-    const wrong = wrongWith(await database.replication(outbox.names)) ?? lost;
-    if (wrong === undefined) return ok(`the publication ${slot} includes every event`);
+    const wrong = wrongWith(await database.replication(outbox.names));
+    if (wrong === undefined && lost === undefined) return ok(`the publication ${slot} includes every event`);
     return problem(
-      `the publication ${slot} is misconfigured: ${wrong}`,
+      wrong === undefined
+        ? `the publication ${slot} cannot be read, because its slot is lost: ${lost}`
+        : `the publication ${slot} is misconfigured: ${wrong}`,
       'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
     );
   },
@@ -160,7 +162,7 @@ export const relaySlotCheck: Check = {
     if (foreignSlot !== undefined) {
       return warning(
         `the replication slot ${foreignSlot.name} has this outbox's usual slot name, but belongs to the database ${foreignSlot.database}`,
-        FOREIGN_SLOT_ADVICE,
+        foreignSlotAdvice(outbox.names.schema),
       );
     }
     return relay === 'poll' && known === undefined ? undefined : ok('no slot is left over');

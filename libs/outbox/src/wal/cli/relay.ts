@@ -1,12 +1,13 @@
 import { durationMs, withRecordedChange } from '../../cli/arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../../cli/command.js';
+import { forSameTables } from '../../cli/command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../../cli/confirm.js';
 import { formatTime, keyValueList, table, UsageError } from '../../cli/terminal.js';
 import type { Relay } from '../../core/config/module-options.js';
 import { bytesInWords } from '../../operations/doctor/in-words.js';
 import type { RelaySwitchReport } from '../relay.service.js';
 import { lsnText, type RelayState, relayHealthOf } from '../relay-state.js';
-import { WAL_ONLY_DEPRECATION } from '../wal-event-relay.js';
+import { walOnlyDeprecation } from '../wal-event-relay.js';
 
 interface SwitchOptions extends RecordedChangeOptions {
   readonly catchUp: number;
@@ -53,7 +54,7 @@ function inWords(state: RelayState): string {
 async function switchRelay({ session, options, args, terminal }: Invocation<SwitchOptions>): Promise<CommandResult> {
   const change = manualChangeOf(options);
   const relay = relayNamed(args[0]);
-  if (relay === 'wal-only') terminal.log(`Warning: ${WAL_ONLY_DEPRECATION}`);
+  if (relay === 'wal-only') terminal.log(`Warning: ${forSameTables(walOnlyDeprecation(), options)}`);
   const { relay: service } = await session.outbox();
   const summary = PLANS[relay];
   return runConfirmed({ summary, data: { relay } }, options, terminal, async () => {

@@ -1,4 +1,5 @@
 import { literal } from '../../core/database/sql.js';
+import { suggestedCommand } from '../../core/support/log-text.js';
 
 // Slot names are unique on a server, and PostgreSQL lets any database drop any slot. A name does not prove ownership: a
 // copy of a database records the original's slot, and a renamed database keeps the slot of its former name.
@@ -6,8 +7,8 @@ import { literal } from '../../core/database/sql.js';
 /** A subquery with the slots of this database. Look up every slot here before it is read, terminated or dropped. */
 export const OWN_SLOTS = '(select * from pg_replication_slots where database = current_database())';
 
-/** An expression: the OID of this database, which a rename keeps and a copy does not. */
-export const DATABASE_OID = '(select oid from pg_database where datname = current_database())';
+/** An expression: the OID of this database, which a rename keeps and a copy does not. A role may be denied `pg_database`. */
+export const DATABASE_OID = `(select objid from pg_get_object_address('database', array[current_database()::text], '{}'))`;
 
 /** The usual name of an outbox's slot. @param table an expression that yields the event log's name. */
 export function slotNameOf(table: string): string {
@@ -26,5 +27,7 @@ export function dropSlotAdvice(slot: string): string {
 }
 
 /** What to do about `RelayState.foreignSlot`. Unlike dropping the slot, the switch cannot lose events. */
-export const FOREIGN_SLOT_ADVICE =
-  'The slot retains WAL while it has no reader. If that database no longer needs it, run `outbox relay switch poll --reason unused --url <URL of that database>`. With "wal-only", start a reader there first.';
+export function foreignSlotAdvice(quotedSchema: string): string {
+  const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'unused'], quotedSchema);
+  return `The slot retains WAL while it has no reader. If that database no longer needs it, run \`${command} --url <URL of that database>\`. Add --config if the tables have other names. With "wal-only", start a reader there first.`;
+}

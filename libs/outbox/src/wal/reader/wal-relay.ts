@@ -4,6 +4,7 @@ import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import { DataSourceClient } from '../../core/database/application-clients.js';
 import type { SqlClient, SqlSteps } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { quoteIdentifier } from '../../core/database/table-names.js';
 import { byTheRelay } from '../../core/manual-changes/manual-change.js';
 import { ConnectionError } from '../../core/support/errors.js';
 import { describeError, logLine, storableText } from '../../core/support/log-text.js';
@@ -12,7 +13,7 @@ import { fullJitterMs, monotonicMs, systemRandom, waitFor } from '../../core/sup
 import { PostgresRelayControl } from '../control/postgres-relay-control.js';
 import { milestoneOf } from '../control/relay-catch-up.js';
 import type { RelayChange } from '../control/relay-change.js';
-import { FOREIGN_SLOT_ADVICE } from '../control/slot-identity.js';
+import { foreignSlotAdvice } from '../control/slot-identity.js';
 import { eventPrefixOf } from '../event-message.js';
 import { lsnText, type RelayState } from '../relay-state.js';
 import { PostgresReadingStore, type Reading, RestoredEvents } from './postgres-reading-store.js';
@@ -283,7 +284,7 @@ export class RelayUpkeep {
   constructor(
     private readonly control: PostgresRelayControl,
     private readonly restored: RestoredEvents,
-    private readonly options: Pick<ResolvedOptions, 'relay' | 'wal'>,
+    private readonly options: Pick<ResolvedOptions, 'relay' | 'wal' | 'schema'>,
     private readonly logger: Logger,
     private readonly onQueued: (destinations: readonly string[]) => void,
   ) {}
@@ -316,7 +317,8 @@ export class RelayUpkeep {
   private reportForeignSlot({ foreignSlot }: RelayState): void {
     if (foreignSlot === undefined || this.isForeignSlotReported) return;
     this.isForeignSlotReported = true;
-    const fields = { slot: foreignSlot.name, database: foreignSlot.database, advice: FOREIGN_SLOT_ADVICE };
+    const advice = foreignSlotAdvice(quoteIdentifier(this.options.schema));
+    const fields = { slot: foreignSlot.name, database: foreignSlot.database, advice };
     this.logger.warn(logLine("a replication slot of another database has this outbox's usual slot name", fields));
   }
 
