@@ -1,4 +1,4 @@
-import { inboxMigrations, OutboxHealthService, outboxMigrations } from 'nestjs-transactional-outbox';
+import { inboxMigrations, OutboxHealthService, outboxMigrations, RetentionService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
@@ -154,3 +154,33 @@ it('`failures` says if the command of one group also selects another', async () 
     expect.not.stringContaining('also selects'),
   ]);
 });
+
+it.each(['retention', 'erasure'])(
+  'the policy that a refused %s advises opens the log to no other role',
+  async (work) => {
+    const { database } = await startWithPast();
+    const secure = (): string => 'alter table outbox_event enable row level security';
+    await withRestrictedRole(database, secure, async (url) => {
+      const app = await startOutboxApp({
+        database: { ...database, url },
+        outbox: { migrate: 'off', startUpChecks: 'off' },
+      });
+      const attempt = (): Promise<unknown> =>
+        work === 'erasure'
+          ? app.outbox.erase({ aggregateType: 'phone', aggregateId: '1' })
+          : app.module
+              .get(RetentionService)
+              .prune({ olderThanMs: Infinity, aggregateTypes: { phone: { deliveredForMs: 0 } } });
+      try {
+        const [statement = ''] = quotedIn(await attempt().then(String, String));
+        await database.query(statement.replaceAll('<role>', new URL(url).username).replace('<table>', 'outbox_event'));
+        await attempt();
+      } finally {
+        await app.close();
+      }
+      await withRestrictedRole(database, secure, async (otherUrl) => {
+        expect((await findingOf('table state', otherUrl))?.found).toContain('row-level security');
+      });
+    });
+  },
+);

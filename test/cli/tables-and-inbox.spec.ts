@@ -92,6 +92,8 @@ describe('the outbox CLI', { timeout: 180_000 }, () => {
     });
 
     it('redrives the messages through the handlers of the application, and reports those that fail again', async () => {
+      const preview = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--dry-run'], { APP: 'yes' });
+      expect(preview.out).toContain('whose dispatcher and consumers also run');
       const { code, out } = await run(INBOX_CONFIG, ['inbox', 'redrive', '--all', '--yes'], { APP: 'yes' });
       expect([code, out]).toEqual([1, '1 processed, 1 failed again.\n']);
       expect([await effects(), await parked()]).toEqual([1, 1]);

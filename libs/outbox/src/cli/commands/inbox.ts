@@ -54,7 +54,7 @@ async function redrive(call: Invocation<InboxChange>): Promise<CommandResult> {
     call,
     messages.map(({ parkedAt }) => parkedAt),
   );
-  const summary = `Process ${pluralize(messages.length, 'parked message')} now.`;
+  const summary = `Process ${pluralize(messages.length, 'parked message')} now. This starts the application, whose dispatcher and consumers also run until the command ends.`;
   return runConfirmed({ summary, data: { selected: messages.length } }, options, terminal, async () => {
     const application = await startApplication(app);
     try {

@@ -114,7 +114,7 @@ export class PartitionService {
     } catch (error) {
       await repeat(() => this.conversion.dropBound(timeoutMs), attempts).catch(() => {
         throw new UpkeepPostponedError(
-          'partitioning the event log failed and left a temporary check constraint. Run maintain() within six days to remove it, or inserts will fail.',
+          'partitioning the event log failed and left a temporary check constraint. Run maintain() within six days to remove it, or inserts will fail. Repeat that until its result has nothing in "postponed".',
           error,
         );
       });

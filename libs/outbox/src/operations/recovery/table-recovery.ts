@@ -270,6 +270,10 @@ export function inboxTables(names: InboxNames): TableSet {
   return { tables: [essential(names.processed), ...[names.failed, names.sequence, names.audit].map(other)] };
 }
 
+/** A policy without a role would open the table to every role with a grant. */
+export const POLICY_ADVICE =
+  'add a policy for this role: `create policy <role> on <table> to <role> using (true)`. A restrictive policy must also exempt the role.';
+
 /** @throws ConfigurationError if row-level security may hide rows, which an erasure would silently miss. */
 export async function requireVisibleRows(manager: EntityManager, { tables }: TableSet): Promise<void> {
   const hidden: { name: string }[] = await manager.query(
@@ -278,7 +282,7 @@ export async function requireVisibleRows(manager: EntityManager, { tables }: Tab
   );
   if (hidden.length === 0) return;
   throw new ConfigurationError(
-    `row-level security may hide rows of ${hidden.map(({ name }) => name).join(', ')} from this role, so the erasure was refused. Erase as the owner of the tables, or add a policy that allows every row.`,
+    `row-level security may hide rows of ${hidden.map(({ name }) => name).join(', ')} from this role, so the erasure was refused. Erase as the owner of the tables, or ${POLICY_ADVICE}`,
   );
 }
 
@@ -294,6 +298,6 @@ export async function requireUsingPolicy(
   );
   if (lacking.length === 0) return;
   throw new ConfigurationError(
-    `row-level security lets this role ${command} no rows of ${lacking.map(({ name }) => name).join(', ')}, so the erasure was refused. Erase as the owner of the tables, or add a policy with "using (true)".`,
+    `row-level security lets this role ${command} no rows of ${lacking.map(({ name }) => name).join(', ')}, so the erasure was refused. Erase as the owner of the tables, or ${POLICY_ADVICE}`,
   );
 }

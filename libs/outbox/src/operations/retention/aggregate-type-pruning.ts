@@ -6,6 +6,7 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { READ_CLOCK_SQL } from '../backfill/backfill.sql.js';
 import { shareErasureLock } from '../erasure/postgres-event-erasure.js';
 import { queryRows } from '../query-rows.js';
+import { POLICY_ADVICE } from '../recovery/table-recovery.js';
 import {
   FIND_HIDING_SQL,
   PRUNE_PLACES,
@@ -103,7 +104,7 @@ export class AggregateTypePruning {
       const { rows } = await client.query(FIND_HIDING_SQL, [[event, delivery, archive, operation, relay]]);
       if (rows.length > 0) {
         throw new ConfigurationError(
-          `row-level security may hide rows of ${rows.map(({ name }) => name).join(', ')} from this role, so no event of "retention.aggregateTypes" was deleted. Run retention as the owner of the tables, or add a policy with "using (true)".`,
+          `row-level security may hide rows of ${rows.map(({ name }) => name).join(', ')} from this role, so no event of "retention.aggregateTypes" was deleted. Run retention as the owner of the tables, or ${POLICY_ADVICE}`,
         );
       }
       return String((await client.query(READ_CLOCK_SQL, [])).rows[0]?.now);
