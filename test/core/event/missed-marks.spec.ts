@@ -59,7 +59,7 @@ async function start(base: new () => object, sensitive: string[]) {
   };
 }
 
-const renamed = withJson({ email: EMAIL }, { to: EMAIL });
+const renamed = withJson({ email: EMAIL }, { e_mail: EMAIL });
 
 it.each<[string, new () => object, string[], string]>([
   ['a getter', User, ['userEmail'], '_userEmail'],
@@ -69,10 +69,10 @@ it.each<[string, new () => object, string[], string]>([
   ['a nested getter', withGetter({ user: new User() }), ['user.userEmail'], 'user._userEmail'],
   ['a getter in an array', withGetter({ all: [{}, [new Contact()], new Contact()] }), [], 'all._phone'],
   ['a getter in a dictionary', withGetter({ book: { ann: new Contact(), [EMAIL]: new Contact() } }), [], 'book'],
-  ['toJSON()', renamed, ['email'], 'to'],
+  ['toJSON()', renamed, ['email'], 'e_mail'],
   ['toJSON() of a private field', withJson({}, { user_email: EMAIL }), ['userEmail'], 'user_email'],
-  ['a nested toJSON()', withGetter({ all: [new renamed()] }), ['all.email'], 'all.to'],
-  ['toJSON() around a marked class', withJson({ card: new Card() }, { paid: new Card() }), [], 'paid.holder'],
+  ['a nested toJSON()', withGetter({ all: [new renamed()] }), ['all.email'], 'all.e_mail'],
+  ['toJSON() around a marked class', withJson({ card: new Card() }, { _card: new Card() }), [], '_card.holder'],
   ['toJSON() with both keys', withJson({ email: EMAIL }, { email: EMAIL, _email: EMAIL }), ['email'], '_email'],
 ])('one warning names the stored key of %s, and marking that key ends it', async (_title, base, sensitive, key) => {
   const { app, emit, warnings } = await start(base, sensitive);
@@ -96,6 +96,7 @@ it.each<[string, new () => object, string[]]>([
   ['a getter whose value is not stored', withGetter({ name: 'Ann' }, () => EMAIL), ['secret']],
   ['a small number that another field has too', withJson({ pin: 100 }, { cents: 100 }), ['pin']],
   ['a marked part of a field', withGetter({ _secret: { a: EMAIL, b: 1 } }, () => EMAIL), ['secret', '_secret.a']],
+  ['a key that is itself a secret', withJson({ email: EMAIL, token: 'sk_1' }, { sk_1: EMAIL }), ['email', 'token']],
   ['a field that toJSON() omits', withJson({ email: EMAIL }, { name: 'Ann' }), ['email']],
   ['a field that toJSON() keeps', withJson({ email: EMAIL }, { email: EMAIL, login: EMAIL }), ['email']],
   ['an object that is stored as text', withJson({ to: { email: EMAIL } }, { to: EMAIL }), ['to.email']],
