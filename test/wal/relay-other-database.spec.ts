@@ -8,7 +8,7 @@ import { clientProgramsOf, dumpInto, recordLog, stepsOf, untilDelivered } from '
 import { importRelease } from '../release/import-release.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
-import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
+import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
 import { skipLoudly } from '../support/skip-loudly.js';
@@ -232,4 +232,17 @@ it('a role that may not read pg_database emits in wal-only mode, and passes the 
     },
   );
   await expectDelivered(reader, 1);
+});
+
+it('an emit in wal-only mode takes no lock on the database, also beside a physical slot', async () => {
+  const app = await startReader(await createWithSlot('wal-only'));
+  await app.database.query("select pg_create_physical_replication_slot('standby')");
+  await app.outbox.transaction(async (manager) => {
+    await app.outbox.emit(step('a', 1));
+    expect(await manager.query("select from outbox_event where aggregateid = 'a'")).toEqual([]);
+    expect(
+      await manager.query("select from pg_locks where pid = pg_backend_pid() and classid = 'pg_database'::regclass"),
+    ).toEqual([]);
+  });
+  await expectDelivered(app, 1);
 });

@@ -3,8 +3,12 @@ import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput } from '../core/emit/store/emitted-input.js';
 import { selectTakeover } from '../core/emit/store/event-relay.js';
 import { insertOrderedEventsSql } from '../core/emit/store/insert-events.sql.js';
-import { alternateSlotNameOf, DATABASE_OID, OWN_SLOTS, slotNameOf } from './control/slot-identity.js';
+import { alternateSlotNameOf, OWN_SLOTS, slotNameOf } from './control/slot-identity.js';
 import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from './event-message.js';
+
+/** Needs no grant on a catalog, and takes no lock. */
+const OF_THIS_DATABASE =
+  "(pg_identify_object_as_address('pg_database'::regclass, s.datoid, 0)).object_names[1] = current_database()";
 
 /** A slot that is still being created has no confirmed position. */
 const VALID_SLOT = "s.wal_status <> 'lost' and s.confirmed_flush_lsn is not null";
@@ -28,7 +32,7 @@ export function sendEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string
     names,
     emitted,
     `select from pg_get_replication_slots() s
-    where s.slot_name in (${slotNameOf(log)}, ${alternateSlotNameOf(log)}) and s.datoid = ${DATABASE_OID} and ${VALID_SLOT}
+    where s.slot_name in (${slotNameOf(log)}, ${alternateSlotNameOf(log, 's.datoid')}) and ${OF_THIS_DATABASE} and ${VALID_SLOT}
       and (s.active_pid in (select pid from pg_stat_get_wal_senders()) or not ${mayReadRelay(names)})`,
   );
 }

@@ -32,11 +32,10 @@ export function hasDefaultNames({ name, key, schema }: SchemaComponent): boolean
 }
 
 /** The command that migrates these tables. Only a configuration file can select other table names. */
-export function migrateCommand({ name, key, schema }: SchemaComponent): string {
-  const isOnSqlite = name === 'inbox' && schema === '"main"';
+export function migrateCommand({ name, key, schema, dialect }: SchemaComponent): string {
   const command = suggestedCommand(
     ['migrate', ...(name === 'inbox' ? ['--inbox'] : [])],
-    isOnSqlite ? undefined : schema,
+    dialect.name === 'sqlite' ? undefined : schema,
   );
   return key === name ? command : `${command} --config <file with the table names>`;
 }

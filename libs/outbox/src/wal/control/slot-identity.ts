@@ -7,8 +7,11 @@ import { suggestedCommand } from '../../core/support/log-text.js';
 /** A subquery with the slots of this database. Look up every slot here before it is read, terminated or dropped. */
 export const OWN_SLOTS = '(select * from pg_replication_slots where database = current_database())';
 
-/** An expression: the OID of this database, which a rename keeps and a copy does not. A role may be denied `pg_database`. */
-export const DATABASE_OID = `(select objid from pg_get_object_address('database', array[current_database()::text], '{}'))`;
+/**
+ * An expression: the OID of this database, which a rename keeps and a copy does not. It needs no grant on `pg_database`, but
+ * locks the database against a rename or a drop, so keep it out of the application's transactions.
+ */
+const DATABASE_OID = `(select objid from pg_get_object_address('database', array[current_database()::text], '{}'))`;
 
 /** The usual name of an outbox's slot. @param table an expression that yields the event log's name. */
 export function slotNameOf(table: string): string {
@@ -16,8 +19,8 @@ export function slotNameOf(table: string): string {
 }
 
 /** The name of an outbox's slot if the usual name is taken. */
-export function alternateSlotNameOf(table: string): string {
-  return `${slotNameOf(table)} || '_' || ${DATABASE_OID}`;
+export function alternateSlotNameOf(table: string, databaseOid = DATABASE_OID): string {
+  return `${slotNameOf(table)} || '_' || ${databaseOid}`;
 }
 
 /** The statement that a message prints for dropping a slot. It does nothing in another database than the slot's. */
