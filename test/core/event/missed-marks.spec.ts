@@ -59,36 +59,53 @@ async function start(base: new () => object, sensitive: string[]) {
   };
 }
 
+const cards = Object.fromEntries(Array.from({ length: 70 }, (_, index) => [`ann${index}@x.org`, new Card()]));
 const renamed = withJson({ email: EMAIL }, { e_mail: EMAIL });
 
-it.each<[string, new () => object, string[], string]>([
+it.each<[string, new () => object, string[], string, string?]>([
   ['a getter', User, ['userEmail'], '_userEmail'],
   ['a getter of a boolean', withGetter({ _secret: false, isNew: false }, () => false), ['secret'], '_secret'],
   ['a getter of a nested value', withGetter({ props: { secret: EMAIL } }, () => EMAIL), ['secret'], 'props.secret'],
   ['a getter of an object', withGetter({ _secret: { a: 1, b: 2 } }, () => ({ a: 1 })), ['secret.a'], '_secret.a'],
   ['a nested getter', withGetter({ user: new User() }), ['user.userEmail'], 'user._userEmail'],
-  ['a getter in an array', withGetter({ all: [{}, [new Contact()], new Contact()] }), [], 'all._phone'],
-  ['a getter in a dictionary', withGetter({ book: { ann: new Contact(), [EMAIL]: new Contact() } }), [], 'book'],
+  ['a getter in an array', withGetter({ all: [{}, [new Contact()], new Contact()] }), [], 'all._phone', '*._phone'],
+  [
+    'a getter in a dictionary',
+    withGetter({ book: { ann: new Contact(), [EMAIL]: new Contact() } }),
+    [],
+    'book',
+    '*.*._phone',
+  ],
   ['toJSON()', renamed, ['email'], 'e_mail'],
   ['toJSON() of a private field', withJson({}, { user_email: EMAIL }), ['userEmail'], 'user_email'],
   ['a nested toJSON()', withGetter({ all: [new renamed()] }), ['all.email'], 'all.e_mail'],
-  ['toJSON() around a marked class', withJson({ card: new Card() }, { _card: new Card() }), [], '_card.holder'],
+  [
+    'toJSON() around a marked class',
+    withJson({ card: new Card() }, { _card: new Card() }),
+    [],
+    '_card.holder',
+    '_card.*',
+  ],
+  ['toJSON() around a large dictionary', withJson({ _by: cards }, { by: cards }), [], 'by', 'by.*'],
   ['toJSON() with both keys', withJson({ email: EMAIL }, { email: EMAIL, _email: EMAIL }), ['email'], '_email'],
-])('one warning names the stored key of %s, and marking that key ends it', async (_title, base, sensitive, key) => {
-  const { app, emit, warnings } = await start(base, sensitive);
-  await emit();
-  await emit();
-  expect(warnings()).toEqual([expect.stringContaining(`property="${key}"`)]);
-  expect(warnings().join()).not.toMatch(/ann|555/i);
-  await app.close();
+])(
+  'one warning names the stored key of %s, and marking that key ends it',
+  async (_title, base, sensitive, key, shown = key) => {
+    const { app, emit, warnings } = await start(base, sensitive);
+    await emit();
+    await emit();
+    expect(warnings()).toEqual([expect.stringContaining(`property="${shown}"`)]);
+    expect(warnings().join()).not.toMatch(/ann|555/i);
+    await app.close();
 
-  const corrected = await start(base, [...sensitive, key]);
-  const [id] = await corrected.emit();
-  expect(warnings()).toHaveLength(1);
-  const shown = await corrected.app.get(EventLogService).payload(String(id));
-  expect(shown?.payload).toContain('[sensitive]');
-  expect(shown?.payload).not.toMatch(/ann|555/i);
-});
+    const corrected = await start(base, [...sensitive, key]);
+    const [id] = await corrected.emit();
+    expect(warnings()).toHaveLength(1);
+    const stored = await corrected.app.get(EventLogService).payload(String(id));
+    expect(stored?.payload).toContain('[sensitive]');
+    expect(stored?.payload).not.toMatch(/ann|555/i);
+  },
+);
 
 it.each<[string, new () => object, string[]]>([
   ['an absent optional field', withGetter({ name: 'Ann', home: {} }), ['email', 'home.street', 'work.street']],

@@ -4,7 +4,7 @@ import { PropertyWarning } from './schema-warnings.js';
 import { type FieldPath, marksOf } from './sensitive.js';
 
 const OTHER_KEY = new PropertyWarning(
-  'a sensitive value is not masked, because a getter or toJSON() gives it another key in the stored payload. Add this key to "sensitive" of @OutboxEvent',
+  'a sensitive value is not masked, because a getter or toJSON() gives it another key in the stored payload. Mark this key with @Sensitive(), or add its full path to "sensitive" of @OutboxEvent',
 );
 
 /** A search parses the payload, so only the first events of each class get one. */
@@ -27,10 +27,11 @@ export function warnAboutMissedMarks(
   if (indirect.length === 0) return;
   SEARCHES.set(definition, searches + 1);
   const payload: unknown = JSON.parse(json);
+  const declared = marksOf(event).map((mark) => mark.join());
   const missed = indirect.flatMap((mark) =>
     similarPaths(payload, mark)
       .filter((path) => !marks.some((other) => overlaps(other, path)))
-      .map((path) => withoutDataKeys(event, mark, path).join('.')),
+      .map((path) => (declared.includes(mark.join()) ? path : withoutDataKeys(path, marks)).join('.')),
   );
   OTHER_KEY.logOnce(definition, [...new Set(missed)]);
 }
@@ -39,10 +40,11 @@ export function warnAboutMissedMarks(
 function mayBeRenamed(value: unknown, path: FieldPath): boolean {
   const [name] = path;
   if (name === undefined || typeof value !== 'object' || value === null) return false;
-  if ('toJSON' in value) return true;
+  if (typeof Reflect.get(value, 'toJSON') === 'function') return true;
   if (Array.isArray(value)) return value.some((item) => mayBeRenamed(item, path));
   const own = Object.getOwnPropertyDescriptor(value, name);
-  return own?.enumerable && !own.get ? mayBeRenamed(own.value, path.slice(1)) : name in value;
+  if (own === undefined) return name in (Object.getPrototypeOf(value) ?? {});
+  return !own.enumerable || own.get !== undefined || mayBeRenamed(own.value, path.slice(1));
 }
 
 /** For `userEmail`, finds `userEmail`, `_userEmail`, `user_email` and `props.userEmail`, unless they are null. */
@@ -68,9 +70,7 @@ function overlaps(one: FieldPath, other: FieldPath): boolean {
   return one.slice(0, other.length).every((name, index) => name === other[index]);
 }
 
-/** The path to the mark of a deeply nested class can have the key of a dictionary, which can be personal data. */
-function withoutDataKeys(event: object, mark: FieldPath, path: FieldPath): FieldPath {
-  return mark.length <= 2 || marksOf(event).some((declared) => declared.join() === mark.join())
-    ? path
-    : path.slice(0, 1);
+/** The way to a nested class's mark can have keys of a dictionary, which can be personal data. Only the renamed keys are shown. */
+function withoutDataKeys(path: FieldPath, marks: readonly FieldPath[]): FieldPath {
+  return path.map((key) => (marks.some((mark) => mark.includes(key)) ? '*' : key));
 }
