@@ -50,11 +50,13 @@ function mayBeRenamed(value: unknown, path: FieldPath): boolean {
 /** For `userEmail`, finds `userEmail`, `_userEmail`, `user_email` and `props.userEmail`, unless they are null. */
 function similarPaths(value: unknown, mark: FieldPath): FieldPath[] {
   const [name] = mark;
-  if (name === undefined) return value === null ? [] : [[]];
+  if (name === undefined) return value === null || value === undefined ? [] : [[]];
   if (Array.isArray(value)) return value.flatMap((item) => similarPaths(item, mark));
   if (!isObject(value)) return [];
   const wanted = lettersOf(name);
-  return Object.keys(value).flatMap((key) => {
+  // A key that is stored was not renamed, but toJSON() may have kept the field behind it too.
+  const keys = Object.hasOwn(value, name) ? [name, `_${name}`] : Object.keys(value);
+  return keys.flatMap((key) => {
     const letters = lettersOf(key);
     if (letters !== wanted && letters !== 'props') return [];
     return similarPaths(value[key], letters === wanted ? mark.slice(1) : mark).map((below) => [key, ...below]);
