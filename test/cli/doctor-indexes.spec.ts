@@ -105,6 +105,17 @@ it("a role that cannot read the schema version gets no warning with migrate: 'of
   expect(log.join()).not.toContain('indexes');
 });
 
+it('a role that cannot read the schema version is told about a missing index', async () => {
+  const { database } = await startWithPast();
+  await database.query('drop index outbox_delivery_dead');
+  const log = recordLog();
+  const restrict = (role: string): string => `revoke all on outbox_schema_version from ${role}`;
+  await withRestrictedRole(database, restrict, async (url) => {
+    await (await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'off' } })).close();
+  });
+  expect(log.join()).toContain('create index concurrently outbox_delivery_dead');
+});
+
 it('the webhook migration can be reverted after the log was partitioned', async () => {
   const app = await startOutboxApp();
   const source = new DataSource({ type: 'postgres', url: app.database.url, migrations: webhookMigrations() });

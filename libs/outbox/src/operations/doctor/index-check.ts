@@ -1,3 +1,4 @@
+import { isInaccessible } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import type { SchemaComponent } from '../../core/schema/component.js';
 import type { FoundIndex } from '../../core/schema/find-index.js';
@@ -28,8 +29,11 @@ export const indexesCheck: Check = {
     for (const build of wanted.filter(({ index }) => !valid.includes(index))) {
       const found = await database.findIndex(build);
       if (found?.isValid) continue;
-      // A pending migration would fail if its index existed. Version 0: another tool manages the tables.
-      const { version } = await versionOf(build.component);
+      // A pending migration would fail if its index existed. Version 0: another tool or role manages the tables.
+      const { version } = await versionOf(build.component).catch((error: unknown) => {
+        if (isInaccessible(error)) return { version: 0 };
+        throw error;
+      });
       if (version > 0 && version < build.version) {
         pending += 1;
         continue;
