@@ -5,7 +5,8 @@ import { eventually } from '../support/eventually.js';
 import { connectWalSender } from '../support/logical-server.js';
 import { partitionOf } from '../support/partitioned-log.js';
 import { skipLoudly } from '../support/skip-loudly.js';
-import { findingOf, nameOf, quotedIn, slotsOf, useServerWithPast } from '../wal/server-with-past.js';
+import { findingOf, nameOf, slotsOf, useServerWithPast } from '../wal/server-with-past.js';
+import { quotedIn } from './database-with-past.js';
 
 const { createWithPast, createEmpty } = useServerWithPast();
 const VIA_ROOT = 'publish_via_partition_root = true';

@@ -2,12 +2,13 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveOptions } from '../../libs/outbox/src/core/config/resolved-options.js';
 import { diagnose } from '../../libs/outbox/src/operations/doctor/examine.js';
 import { examinedAt } from '../../libs/outbox/src/operations/doctor/examined.js';
+import { quotedIn } from '../cli/database-with-past.js';
 import { shellWords } from '../cli/shell.js';
 import { recordLog, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
 import type { TestDatabase } from '../support/database.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
-import { cli, findingOf, quotedIn, slotsOf, useServerWithPast } from './server-with-past.js';
+import { cli, findingOf, slotsOf, useServerWithPast } from './server-with-past.js';
 
 const { start, stop, startReader, createWithPast, createEmpty } = useServerWithPast();
 

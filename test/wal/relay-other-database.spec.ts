@@ -3,6 +3,7 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { takeReadingSql } from '../../libs/outbox/src/wal/reader/take-reading.sql.js';
+import { quotedIn } from '../cli/database-with-past.js';
 import { shellWords } from '../cli/shell.js';
 import { clientProgramsOf, dumpInto, recordLog, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
 import { importRelease } from '../release/import-release.js';
@@ -12,7 +13,7 @@ import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outb
 import { tableNames } from '../support/outbox-queue.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
 import { skipLoudly } from '../support/skip-loudly.js';
-import { cli, findingOf, nameOf, quotedIn, slotsOf, useServerWithPast } from './server-with-past.js';
+import { cli, findingOf, nameOf, slotsOf, useServerWithPast } from './server-with-past.js';
 
 const { start, stop, startReader, createWithPast, createEmpty, copy, replaceWithCopy } = useServerWithPast();
 const MODES = ['wal', 'wal-only'] as const;

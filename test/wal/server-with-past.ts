@@ -23,9 +23,6 @@ export async function findingOf(
   return findings.find((finding) => finding.check === check);
 }
 
-/** The parts of a message that are in backticks. */
-export const quotedIn = (message = ''): string[] => message.split('`').filter((_, index) => index % 2 === 1);
-
 export function slotsOf(database: TestDatabase): Promise<{ name: string; pid: number | null }[]> {
   return database.query(
     'select slot_name as name, active_pid as pid from pg_replication_slots where database = current_database()',

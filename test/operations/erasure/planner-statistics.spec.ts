@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { EventLogService, InboxModule, PartitionService } from 'nestjs-transactional-outbox';
 import { webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { outboxHere } from '../../cli/outbox-cli.js';
+import { findingOf } from '../../cli/database-with-past.js';
 import { codeBlocks } from '../../docs/pages.js';
 import { createTestDatabase, serverVersion, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
@@ -92,8 +92,7 @@ describe.each(['plain', 'partitioned'])("the manual's statements about statistic
     const relations = () =>
       database.query(`select relname, relfilenode, reloptions, relacl, pg_get_viewdef(oid) from pg_class
         where relnamespace = 'public'::regnamespace and relname !~ '^outbox_delivery_op_' order by relname`);
-    const problems = async () => (await outboxHere(['doctor', '--url', database.url])).out.match(/^problem.*/gm);
-    const before = [await relations(), await problems()];
+    const before = await relations();
     const samples = await sampled();
     await asOwner(STOP_SAMPLING);
     expect(await sampled()).toHaveLength((await serverVersion(database)) >= 18 ? 1 : samples.length);
@@ -102,10 +101,10 @@ describe.each(['plain', 'partitioned'])("the manual's statements about statistic
     await eventually(() => asOwner(RESET_TYPES));
     const ofLogHeaders = /^outbox_event(_legacy|_default)?\.headers$/;
     expect((await sampled()).filter((name) => !ofLogHeaders.test(name))).toEqual(OF_APPLICATION);
-    expect(await relations()).toEqual(before[0]);
+    expect(await relations()).toEqual(before);
 
     await eventually(() => asOwner(RESET_TYPES.replace(/.*'headers'.*/, '')));
-    expect(await problems()).toEqual(before[1]);
+    expect(await findingOf('indexes', database.url)).toMatchObject({ status: 'ok' });
     expect(await app.module.get(EventLogService).createIndex()).toBe(false);
     await emitSteps(app, 'o', 3);
     await logAndAnalyze(0);
