@@ -61,11 +61,11 @@ export class Application {
     await this.run('npm', ['run', 'test:e2e', ...limits], env);
   }
 
-  /** Builds the definition's own root module, or else the guides' files. @returns the output folder. */
+  /** Builds the definition's own `main.ts`, or else the guides' files. @returns the output folder. */
   async build(builder, env) {
-    const { appModule } = this.definition;
-    if (appModule === undefined) await this.writeGuides();
-    else await this.writeSource('app.module.ts', appModule);
+    const { main } = this.definition;
+    if (main === undefined) await this.writeGuides();
+    else await writeFile(join(this.folder, 'src/main.ts'), main);
     await this.run('npm', ['run', 'build', '--', '--builder', builder], env);
     const output = join(this.folder, `.dist-${builder}`);
     await rename(join(this.folder, 'dist'), output);

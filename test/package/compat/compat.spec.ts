@@ -5,10 +5,17 @@ import { expect, inject, it } from 'vitest';
 
 const PROGRAM = fileURLToPath(new URL('main.mjs', import.meta.url));
 
-it("a new Nest 11 application passes its Jest tests and runs the README's example with the library from a git URL", {
-  timeout: 1_800_000,
-}, async () => {
-  const args = [PROGRAM, '--only', 'git-url', '--locked', '--local', inject('adminDatabaseUrl')];
-  const { stdout } = await promisify(execFile)(process.execPath, args);
-  expect(stdout).toContain('1 of 1');
-});
+it.each([
+  ['the newest versions and the packed library', 'readme'],
+  ['the previous versions and the library from a git URL', 'git-url'],
+])(
+  "a new application with %s passes its own tests and runs the README's example",
+  {
+    timeout: 1_800_000,
+  },
+  async (_, row) => {
+    const args = [PROGRAM, '--only', row, '--locked', '--local', inject('adminDatabaseUrl')];
+    const { stdout } = await promisify(execFile)(process.execPath, args);
+    expect(stdout).toContain('1 of 1');
+  },
+);

@@ -6,7 +6,7 @@ import library from '../../../libs/outbox/package.json' with { type: 'json' };
 import grown from '../grown/application/package.json' with { type: 'json' };
 import { Application } from './application.mjs';
 import { applications } from './matrix.mjs';
-import { signUpApplication } from './sign-up-guide.mjs';
+import { signUpApplications } from './tutorials.mjs';
 import { QUIET } from './workshop.mjs';
 
 const UPDATE_COMMAND = 'node test/package/compat/update-locks.mjs';
@@ -22,7 +22,9 @@ export const lockedApplications = {
     dependencies: { ...applications['nest-11'].dependencies, ...grown.dependencies, ...grown.devDependencies },
   },
   'git-url': applications['git-url'],
-  'sign-up': signUpApplication,
+  readme: applications.readme,
+  'sign-up-newest': signUpApplications.newest,
+  'sign-up-previous': signUpApplications.previous,
 };
 
 /**

@@ -1,7 +1,7 @@
 import library from '../../../libs/outbox/package.json' with { type: 'json' };
 import subpaths from '../../../libs/outbox/subpaths.json' with { type: 'json' };
 import workspace from '../../../package.json' with { type: 'json' };
-import { readmeApplication } from './readme.mjs';
+import { readmeApplications } from './tutorials.mjs';
 
 const range = (peer) => library.peerDependencies[peer];
 /** The oldest version that the library's peer range admits. */
@@ -59,7 +59,8 @@ export const applications = {
   },
   swc: { cli: '11', dependencies: { ...minimal('11'), '@swc/cli': '0.7', '@swc/core': '1' } },
   pnpm: { cli: '11', installer: 'pnpm', dependencies: minimal('11') },
-  'git-url': { ...readmeApplication, source: 'git' },
+  readme: readmeApplications.newest,
+  'git-url': { ...readmeApplications.previous, source: 'git' },
 };
 
 const row = (name, application, differences) => ({
@@ -85,6 +86,7 @@ export const rows = [
   row('webpack', 'nest-11', { builder: 'webpack' }),
   row('swc', 'swc', { builder: 'swc' }),
   row('pnpm', 'pnpm'),
+  row('readme', 'readme'),
   row('git-url', 'git-url'),
   ...['20', '24', '26'].flatMap((node) =>
     ['nest-12', 'nest-11'].map((name) => row(`${name}-node-${node}`, name, { node })),

@@ -22,14 +22,16 @@ export function guideBlocks(language: string): CodeBlock[] {
 }
 
 /** Follows the guide in a newly generated application. */
-export async function buildApplication(workshop: Workshop): Promise<Application> {
+export async function buildApplication(workshop: Workshop, versions: 'newest' | 'previous'): Promise<Application> {
   const { tarball } = await workshop.pack({ isBuilt: true });
-  const application = await installLocked(workshop, 'sign-up', tarball);
+  const application = await installLocked(workshop, `sign-up-${versions}`, tarball);
 
   // The production guide continues the application.
   const blocks = [...codeBlocks('ts'), ...codeBlocks('js')];
   for (const { note, text } of blocks.filter((block) => block.note.startsWith('tutorial=accounts/'))) {
-    await writeFile(join(application.folder, note.replace('tutorial=accounts/', '')), text);
+    // The one change that the guide asks for in a CommonJS application.
+    const source = versions === 'previous' ? text.replace(/(from '\.[^']+)\.js'/g, "$1'") : text;
+    await writeFile(join(application.folder, note.replace('tutorial=accounts/', '')), source);
   }
   const health = codeBlocks('ts').find(({ text }) => text.includes('providers: [OutboxHealthIndicator]'));
   await application.writeSource('health.ts', health?.text ?? '');

@@ -12,9 +12,10 @@ import { buildApplication, guideBlocks } from './build-application.js';
 import { startMailServer } from './mail-server.js';
 
 const PATIENCE_MS = 90_000;
+const VERSIONS = ['newest', 'previous'] as const;
 const ADA = 'ada@example.com';
 
-describe('the sign-up guide in a new Nest 11 application', { timeout: 300_000 }, () => {
+describe.each(VERSIONS)('the sign-up guide with the %s Nest CLI and TypeORM', { timeout: 300_000 }, (versions) => {
   let workshop: Workshop;
   let application: Application;
   let database: TestDatabase;
@@ -23,7 +24,7 @@ describe('the sign-up guide in a new Nest 11 application', { timeout: 300_000 },
 
   beforeAll(async () => {
     workshop = await Workshop.open();
-    application = await buildApplication(workshop);
+    application = await buildApplication(workshop, versions);
   }, 1_800_000);
   afterAll(() => workshop.close());
 
@@ -63,8 +64,9 @@ describe('the sign-up guide in a new Nest 11 application', { timeout: 300_000 },
     return server;
   }
 
-  it('passes its Jest test, which exits by itself', async () => {
-    const args = ['run', '--silent', 'test:e2e', '--', '--json', '--testTimeout=90000'];
+  it('passes its end-to-end test, which exits by itself', async () => {
+    const options = versions === 'newest' ? ['--reporter=json', '--hookTimeout=90000'] : ['--json'];
+    const args = ['run', '--silent', 'test:e2e', '--', ...options, '--maxWorkers=1', '--testTimeout=90000'];
     const report = await application.run('npm', args, { TEST_DATABASE_URL: database.url });
     expect(report).toContain('"numPassedTests":1,');
     expect(await database.query('select credits from users')).toEqual([{ credits: 10 }, { credits: 10 }]);

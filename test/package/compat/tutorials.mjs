@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs';
+
+const read = (page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8');
+
+const [, EXAMPLE] = read('README.md').split('\n## Example\n');
+const [, main] = /^```ts tutorial=readme\/src\/main\.ts\n(.*?)^```/ms.exec(EXAMPLE);
+const [repeatedRequest] = /^curl .*?(?=^```)/ms.exec(EXAMPLE);
+
+/** The README's example, with only the packages that the README installs. */
+export const readmeApplications = applicationsOf(EXAMPLE, (application) => ({
+  ...application,
+  main,
+  repeatedRequest,
+  shipments: 'orders where shipped',
+}));
+
+/** The sign-up guide's application. Terminus is the only package that the guide does not install. */
+export const signUpApplications = applicationsOf(read('docs/guides/sign-up.md'), (application) => ({
+  ...application,
+  dependencies: { ...application.dependencies, '@nestjs/terminus': application.cli },
+}));
+
+/** The application that a page's commands create, and the one with the previous versions that its text names. */
+function applicationsOf(page, complete) {
+  const [, cli] = /^npx @nestjs\/cli@(\d+) new /m.exec(page);
+  const commands = [...page.matchAll(/^npm install (?:nestjs-transactional-outbox|--save-dev) (.+)$/gm)];
+  const packages = commands.flatMap(([, list]) => list.split(' '));
+  const [, previousCli, ...previousPackages] = /use `@nestjs\/cli@(\d+)`,\s`(\S+)`\sand\s`(\S+)`/.exec(page);
+  return {
+    newest: complete({ cli, type: 'esm', dependencies: dependenciesOf(packages) }),
+    previous: complete({ cli: previousCli, dependencies: dependenciesOf([...packages, ...previousPackages]) }),
+  };
+}
+
+/** Turns the arguments of `npm install` into the dependencies of a manifest. The last version of a package wins. */
+function dependenciesOf(specifiers) {
+  return Object.fromEntries(
+    specifiers.map((specifier) => {
+      const [name, version = '*'] = specifier.split(/(?!^)@/);
+      return [name, version];
+    }),
+  );
+}
