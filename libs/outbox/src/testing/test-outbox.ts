@@ -11,7 +11,7 @@ import { wholeNumber } from '../core/support/options.js';
 import { PostgresTestStore } from './test-store.js';
 
 /**
- * Runs `work` in a transaction that is always rolled back. Calls in this process join it: injected repositories,
+ * Runs `work` in a transaction that is always rolled back. Code in this process joins it: injected repositories,
  * `@EmitsEvent`, `outbox.emit()`, `outbox.transaction()`, and nested transactions as savepoints. A request over a
  * socket does not, and neither does the dispatcher, which sees only committed events.
  *

@@ -81,7 +81,7 @@ export interface DestinationOptions {
   readonly batchBytes?: number;
   /**
    * Maximum concurrent claims, and concurrent calls of a batch transport; 1 to 16. If unset, it is 2, but a batch listener
-   * gets one call at a time.
+   * gets one batch at a time.
    */
   readonly batchesInFlight?: number;
   /**
@@ -94,8 +94,8 @@ export interface DestinationOptions {
   /** How long a claim is valid unless renewed; default 30,000 ms. It is renewed every `leaseMs` / 3 during a publish. */
   readonly leaseMs?: number;
   /**
-   * The time limit of a listener or background route. The call is then given up, and its signal aborts. It replaces
-   * `publishTimeoutMs`, and can exceed `leaseMs`. If unset, the signal aborts after 10 seconds, and the call is given up
+   * The time limit of a listener or background route. The run is then given up, and its signal aborts. It replaces
+   * `publishTimeoutMs`, and can exceed `leaseMs`. If unset, the signal aborts after 10 seconds, and the run is given up
    * after one minute, growing to 15 as an event keeps timing out.
    */
   readonly timeoutMs?: number;
@@ -104,7 +104,7 @@ export interface DestinationOptions {
    * long has passed. If unset, it is 10,000, and a listener's limit can grow. For a listener, use `timeoutMs`.
    */
   readonly publishTimeoutMs?: number;
-  /** Attempts before an event becomes a dead letter; default 12. A call that certainly did nothing spends none. */
+  /** Attempts before an event becomes a dead letter; default 12. A failure that certainly did nothing spends none. */
   readonly maxAttempts?: number;
   /**
    * Setting this or `retryCapMs` replaces the schedule of two days with an exponential backoff: the delay before attempt
@@ -123,7 +123,7 @@ export interface DestinationOptions {
    */
   readonly maxDeferAgeMs?: number;
   /**
-   * How long a receiver or an event can fail before even a call that did nothing spends an attempt; 0 to ten years,
+   * How long a receiver or an event can fail before even a failure that did nothing spends an attempt; 0 to ten years,
    * default 7 days. With several endpoints, the default is `maxDeferAgeMs`.
    */
   readonly maxOutageMs?: number;
@@ -318,19 +318,19 @@ export interface OutboxModuleExtras {
 /** The settings of a destination that can be given beside its listener. */
 export type DestinationSettings = Omit<DestinationOptions, 'transport'>;
 
-/** How a listener receives several events in one call. */
+/** How a listener receives several events at once. */
 export interface ListenerBatchOptions {
-  /** The most events in one call; 1 to 1,000, default 100. */
+  /** The most events in one batch; 1 to 1,000, default 100. */
   readonly size?: number;
   /** How long an event waits for others to fill its batch; 0 to 60,000, default 0 ms. A backlog does not wait. */
   readonly waitMs?: number;
   /**
-   * Only events with the same key share a call, for example those of one tenant. Default: with `aroundHandler`, events with
+   * Only events with the same key share a batch, for example those of one tenant. Default: with `aroundHandler`, events with
    * the same headers; otherwise all.
    */
   readonly groupBy?: (event: ReceivedEvent) => string | number | undefined;
   /**
-   * For independent events. Each has its own `aroundHandler` context, which `runForEvent()` enters. If a call fails or waits
+   * For independent events. Each has its own `aroundHandler` context, which `runForEvent()` enters. If a batch fails or waits
    * there for two seconds, its events run alone and concurrently. Default false.
    */
   readonly isolate?: boolean;
@@ -380,7 +380,7 @@ export interface FailureReport extends DeliveryReport {
 export interface OutboxHooks {
   /** The destination acknowledged the event. */
   readonly onDelivered?: (report: DeliveryReport) => unknown;
-  /** A call failed, and the event will be retried, whether or not an attempt was spent. Deferrals are not reported. */
+  /** A delivery failed, and the event will be retried, whether or not an attempt was spent. Deferrals are not reported. */
   readonly onFailed?: (report: FailureReport) => unknown;
   /** The event became a dead letter. */
   readonly onDeadLettered?: (report: FailureReport) => unknown;

@@ -35,7 +35,7 @@ type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
 ) => void;
 
 /**
- * Runs the method and stores its event in one transaction. It joins an open transaction (ambient, an enclosing
+ * Runs the method and stores its event in a managed transaction. It joins an open transaction (ambient, an enclosing
  * `dataSource.transaction()`, or an active EntityManager among the arguments) or opens one, and injected repositories
  * use it. If the method throws, nothing is stored and the error propagates. Repeat the decorator to emit several
  * events.

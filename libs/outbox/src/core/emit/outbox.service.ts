@@ -36,7 +36,7 @@ import {
 /**
  * Stores events in the transaction of the business change: both commit, or neither does.
  *
- * Events of a call are written by one statement. An error before that statement leaves the transaction usable.
+ * The events of one `emit()` are written by one statement. An error before that statement leaves the transaction usable.
  */
 export class OutboxService {
   // The path from `@EmitsEvent` to the commit:
@@ -143,7 +143,7 @@ export class OutboxService {
   }
 
   /**
-   * Runs `work` in one transaction that injected repositories, `dataSource.manager`, `dataSource.query` and emit()
+   * Runs `work` in a managed transaction, which injected repositories, `dataSource.manager`, `dataSource.query` and emit()
    * join. Joins the ambient transaction with a savepoint, or opens one that commits when `work` resolves.
    *
    * @throws TransactionNotCommittedError when an error inside was swallowed, so that PostgreSQL rolled back.

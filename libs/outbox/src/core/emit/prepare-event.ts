@@ -32,7 +32,7 @@ import { carriesTrace } from '../telemetry/instrumentation.js';
 import type { CancelTarget, Schedule, StorableEvent, StoreOptions } from './store/event-store.js';
 import { readAsReceived, validateEvent } from './validate-event.js';
 
-/** Headers, due time and dedupe key for the events of one call. */
+/** Headers, due time and dedupe key for the events of one `emit()`. */
 export interface EmitOptions {
   /** String metadata, such as the tenant, correlation id or trace context. At most 16 KiB as JSON. */
   readonly headers?: EventHeaders;
@@ -52,9 +52,9 @@ export interface EmitOptions {
   readonly dedupeWindowMs?: number;
 }
 
-/** The options of one event among those of a call. */
+/** The options of one event among those of one `emit()`. */
 export interface PerEventOptions {
-  /** Override the headers of the call that have the same name. */
+  /** Override the headers of the `emit()` that have the same name. */
   readonly headers?: EventHeaders;
   /** In a batch listener, the element of `@InboxEnvelope()` that led to the event. It gives the cause ids, trace and origin. */
   readonly cause?: ReceivedEvent;

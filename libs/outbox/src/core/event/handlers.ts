@@ -7,7 +7,7 @@ export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-hand
 /** Injection token of the EventHandlers of the inbox that an OutboxModule includes; `false` if it includes none. */
 export const LISTENER_HANDLERS = Symbol.for('nestjs-transactional-outbox:listener-handlers');
 
-/** One call of a handler, as `@InboxAttempt()` provides it. */
+/** One run of a handler, as `@InboxAttempt()` provides it. */
 export interface HandlerAttempt {
   /** From 1. Deferrals and outages do not count. Undefined if the sender of a request does not report it. */
   readonly number: number | undefined;
@@ -15,7 +15,7 @@ export interface HandlerAttempt {
   readonly signal: AbortSignal;
 }
 
-/** One call of a listener, as `@InboxAttempt()` provides it. A batch listener gets a HandlerAttempt. */
+/** One run of a listener, as `@InboxAttempt()` provides it. A batch listener gets a HandlerAttempt. */
 export interface ListenerAttempt extends HandlerAttempt {
   /** From 1. Deferrals and outages do not count. */
   readonly number: number;

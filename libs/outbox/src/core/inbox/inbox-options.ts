@@ -85,7 +85,7 @@ export interface InboxModuleOptions {
   readonly globalEnhancers?: boolean;
   /**
    * Maximum number of listeners with a transaction that run at once, each on one connection; 1 to 10,000. If unset, it is
-   * half of the DataSource's pool, and more for a consumer that would otherwise wait for the slow calls of others.
+   * half of the DataSource's pool, and more for a consumer that would otherwise wait for the slow runs of others.
    */
   readonly listenerConcurrency?: number;
   /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */

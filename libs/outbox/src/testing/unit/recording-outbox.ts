@@ -29,7 +29,8 @@ export const RECORDING_OPTION_NAMES: OptionNames<RecordingOutboxOptions> = {
 
 /**
  * An OutboxService for unit tests, which keeps events in memory. It validates them as in production and drops those of a
- * call that throws. It needs no routes, and records an event that is emitted outside a transaction immediately.
+ * managed transaction that fails. It needs no routes, and records an event that is emitted outside a transaction
+ * immediately.
  */
 export class RecordingOutbox extends OutboxService {
   /** @internal */
@@ -56,7 +57,7 @@ export class RecordingOutbox extends OutboxService {
     this.log = log;
   }
 
-  /** The events of the calls that succeeded, oldest first. */
+  /** The recorded events, oldest first. Those of a managed transaction appear when it has succeeded. */
   get events(): readonly EmittedEvent[] {
     return [...this.log.events];
   }
