@@ -11,7 +11,7 @@ interface Difference {
 /** The only reasons for which a call may be rejected although the program commits in plain TypeORM. */
 export const DOCUMENTED_REJECTIONS: readonly Difference[] = [
   {
-    row: 'Concurrent nested transactions or calls',
+    row: 'Concurrent nested transactions',
     error: /ran at the same time|had replaced the setting/,
     appliesTo: (program) => has(program, 'stall'),
   },

@@ -18,7 +18,7 @@ export interface Operation {
 /** The scopes around a step, up to the nearest `outsideTransaction()`. */
 type Enclosing = readonly Operation[];
 
-/** Applies the table "Which transaction a call uses" of docs/concepts/transactions.md to the steps that ran. */
+/** Applies the table "Joining an open transaction" of docs/concepts/transactions.md to the steps that ran. */
 export function operationsOf(program: Program, trace: Trace, enclosing: Enclosing = []): Operation[] {
   return program.flatMap((step) => {
     switch (step.kind) {
