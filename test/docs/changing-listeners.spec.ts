@@ -86,6 +86,7 @@ describe('the page on changing listeners', () => {
     await deploy('added');
     const scheduledBefore = `outbox_event_scheduled where type = 'order.placed' and 'search-index' <> all (destinations)`;
     await expect.poll(() => count(scheduledBefore), PATIENT).toBe(0);
+    expect(await runCommands('A listener misses events', database)).toMatch(/Send \d\d+ events to search-index/);
     expect(await runCommands('Add a listener', database)).toMatch(/^\d\d+ queued/);
 
     await deploy('renamed');
