@@ -58,6 +58,6 @@ async function checkRepetition(command, databaseUrl) {
   assert.match(await run('sh', ['-c', command], {}), /^HTTP\S+ 201/);
   assert.match(await run('sh', ['-c', command], {}), /^inbox-outcome: duplicate/m);
   const counts = `select (select count(*)::int from orders) as orders,
-    (select count(*)::int from processed_events where consumer = 'checkout') as records`;
+    (select count(*)::int from processed_events where consumer_name = 'checkout') as records`;
   assert.deepEqual(await query(databaseUrl, counts), [{ orders: 2, records: 1 }]);
 }

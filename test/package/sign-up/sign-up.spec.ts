@@ -75,7 +75,7 @@ describe.each(VERSIONS)('the sign-up guide with the %s Nest CLI and TypeORM', { 
     ).toEqual([{ email: 'bob@example.com' }]);
   });
 
-  it('alerts on an exceeded quota while /health stays ok, and delivers with the command that `failures` prints', async () => {
+  it('alerts on an exceeded quota while /health responds with 200, and delivers with the command that `failures` prints', async () => {
     const overQuota = await startGuideMailServer('--over-quota');
     const server = await start('dist/with-terminus.js');
     expect((await signUp(ADA)).status).toBe(201);
@@ -84,7 +84,9 @@ describe.each(VERSIONS)('the sign-up guide with the %s Nest CLI and TypeORM', { 
       expect(logged).toContain(part);
     await untilAlert(503);
     const health = await request('/health');
-    expect([health.status, await health.json()]).toMatchObject([200, { status: 'ok' }]);
+    // Terminus has the status `degraded` since version 12.1.
+    const status = versions === 'newest' ? 'degraded' : 'ok';
+    expect([health.status, await health.json()]).toMatchObject([200, { status }]);
 
     // From here on, only the operator's command can send the mail.
     await untilRows(
