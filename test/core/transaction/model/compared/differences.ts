@@ -16,7 +16,7 @@ export const DOCUMENTED_REJECTIONS: readonly Difference[] = [
     appliesTo: (program) => has(program, 'stall'),
   },
   {
-    row: 'A statement beside a nested transaction',
+    row: 'A statement that is concurrent with a nested transaction',
     error: /had replaced the setting/,
     appliesTo: (program) => has(program, 'write beside other tenant'),
   },
