@@ -3,6 +3,8 @@ import { Injectable, type Provider } from '@nestjs/common';
 import {
   AggregateId,
   createEvent,
+  InboxAttempt,
+  type ListenerAttempt,
   OnOutboxEvent,
   OutboxEvent,
   OutboxModule,
@@ -29,7 +31,7 @@ class Mailer {
 
   constructor(private readonly expected: number) {}
 
-  async sendReceipt(orderId: string): Promise<void> {
+  async sendReceipt(orderId: string, _options?: { signal: AbortSignal }): Promise<void> {
     this.peak = Math.max(this.peak, ++this.running);
     await expect.poll(() => this.peak).toBeGreaterThanOrEqual(this.expected);
     await database.query('select $1::text', [orderId]);
@@ -42,8 +44,8 @@ class Receipts {
   constructor(private readonly mailer: Mailer) {}
 
   @OnOutboxEvent('receipts', OrderPlaced, { transaction: false, timeoutMs: 60_000, concurrency: 1, batchesInFlight: 1 })
-  async send({ orderId }: OrderPlaced): Promise<void> {
-    await this.mailer.sendReceipt(orderId);
+  async send({ orderId }: OrderPlaced, @InboxAttempt() { signal }: ListenerAttempt): Promise<void> {
+    await this.mailer.sendReceipt(orderId, { signal });
   }
 }
 
