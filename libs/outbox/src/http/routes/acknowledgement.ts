@@ -27,6 +27,11 @@ export function withholdAcknowledgement(response: PlatformResponse, isEvent?: ()
   });
 }
 
+/** An ordinary route may respond with any status. If it calls `next()` instead, the request can still reach an inbox route. */
+export function noteOrdinaryRoute(response: PlatformResponse): void {
+  IS_EVENT.set(response, () => false);
+}
+
 export function allowAcknowledgement(response: PlatformResponse): void {
   REPLACEMENT_STATUS.set(response, 'allowed');
 }

@@ -24,7 +24,12 @@ import {
 } from '../../core/support/errors.js';
 import type { PlatformResponse } from '../../core/support/rewrite-status.js';
 import { WebhookVerifier } from '../../formats/webhook-verifier.js';
-import { allowAcknowledgement, noteFailureStatus, withholdAcknowledgement } from './acknowledgement.js';
+import {
+  allowAcknowledgement,
+  noteFailureStatus,
+  noteOrdinaryRoute,
+  withholdAcknowledgement,
+} from './acknowledgement.js';
 import { applyBehindMiddleware } from './behind-middleware.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { headerOf, type InboundRequest, type ReadSettings, readRequest } from './inbound-request.js';
@@ -69,8 +74,10 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     const response = context.switchToHttp().getResponse();
     // Nest also reports "http" when another library calls a method without naming a context type.
     if (context.getType() !== 'http' || typeof response !== 'object' || response === null) return true;
-    // A filter on the method itself was written for these events and may acknowledge them deliberately.
-    if (!hasInboxInterceptor(method) || Reflect.hasMetadata(EXCEPTION_FILTERS_METADATA, method)) {
+    if (!hasInboxInterceptor(method)) {
+      noteOrdinaryRoute(response);
+    } else if (Reflect.hasMetadata(EXCEPTION_FILTERS_METADATA, method)) {
+      // A filter on the method itself was written for these events and may acknowledge them deliberately.
       allowAcknowledgement(response);
     } else if (this.handlers.find(context.getClass(), method) !== undefined) {
       withholdAcknowledgement(response);
