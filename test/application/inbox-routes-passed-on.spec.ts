@@ -1,5 +1,6 @@
 import { All, Controller, type ExceptionFilter, Headers, Next, Post, Res, UseFilters } from '@nestjs/common';
 import { enableInboxRoutes, Inbox } from 'nestjs-transactional-outbox';
+import { catchError, of } from 'rxjs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type InboxApp, orderPlaced, startInboxApp } from '../core/inbox/inbox-app.js';
 
@@ -46,6 +47,12 @@ describe.each(['enableInboxRoutes', 'rawBody'])('behind a route with @Next(), wi
       prepare(nest) {
         if (setup === 'enableInboxRoutes') enableInboxRoutes(nest);
         nest.useGlobalFilters(alwaysOk);
+        nest.useGlobalInterceptors({
+          intercept: (context, next) =>
+            context.switchToHttp().getRequest().query.swallow
+              ? next.handle().pipe(catchError(() => of({})))
+              : next.handle(),
+        });
       },
     });
   });
@@ -57,6 +64,10 @@ describe.each(['enableInboxRoutes', 'rawBody'])('behind a route with @Next(), wi
 
   it('a global filter cannot acknowledge an event that was refused', async () => {
     expect((await app.post('/events', '{}', { 'content-type': 'application/json' })).status).toBe(401);
+  });
+
+  it('a global interceptor cannot acknowledge an event whose handler failed', async () => {
+    expect((await app.deliver(orderPlaced(), { path: '/failing?swallow=yes' })).status).toBe(500);
   });
 
   it('a processed event and its duplicate are acknowledged', async () => {
