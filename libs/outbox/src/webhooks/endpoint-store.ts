@@ -191,7 +191,10 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     return this.update(change, [id, url]);
   }
 
-  /** Takes the time since the last failure out of the count. An incident that is reported stays so. */
+  /**
+   * Time that is lost to a fault of the sender does not count toward disabling the endpoint. An incident that was already
+   * reported is not reported again.
+   */
   async recordOwnFault({ id }: WebhookEndpoint, { isReported }: { readonly isReported: boolean }): Promise<void> {
     const times = isReported ? ['failing_since', 'reported_at'] : ['failing_since'];
     const moved = times.map((time) => `${time} = ${time} + (now() - failed_at)`).join(', ');

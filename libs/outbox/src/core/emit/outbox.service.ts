@@ -158,7 +158,7 @@ export class OutboxService {
   }
 
   /**
-   * Implements `@EmitsEvent`: runs `work` in a transaction and stores the events that it returns, in one statement.
+   * Implements `@EmitsEvent`: runs `work` in a transaction and stores the events that it returns.
    *
    * @param managers those among the method's arguments; the first that has an active transaction here is joined.
    * @internal

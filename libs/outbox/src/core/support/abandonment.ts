@@ -8,7 +8,7 @@ const statedLimits = new WeakMap<AbortSignal, StatedLimit>();
 const commitChecks = new WeakMap<AbortSignal, () => boolean>();
 
 export interface StatedLimit {
-  /** A process whose transaction for the call is idle for this long has stopped, or it would have rolled back. */
+  /** PostgreSQL ends the listener's transaction after this idle time. A responsive process rolls it back earlier. */
   readonly idleLimitMs: number;
 }
 

@@ -26,7 +26,10 @@ import {
 
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
 const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';
-/** After this many crashes beyond `maxAttempts`, a suspect is blamed before its turn: reading it may be what crashes. */
+/**
+ * After this many crashes beyond `maxAttempts`, the claim itself marks the delivery as isolated, because loading the
+ * delivery may be what crashes the process.
+ */
 const MOST_UNBLAMED_CRASHES = 10;
 /** An error of a listener never matches, because it is stored with the name of its class in front. */
 const TIMEOUT_ERRORS = `'$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?${TIMEOUT_PHRASE}")'`;
