@@ -89,7 +89,8 @@ describe.each(WRITTEN)('the backfills and the retirement in $dump of $release', 
 
   it('the audit log has each backfill and the retirement, with their counts', async () => {
     const operations = (await app.module.get(OperationLogService).list()).toReversed();
-    const entriesOf = (name: string) => operations.filter(({ action }) => action === name);
+    const entriesOf = (name: string) =>
+      operations.filter(({ action, reason }) => action === name && reason === 'fixture');
     expect(entriesOf('backfill').map(({ affected }) => affected)).toEqual([4, 1, 1, 1, 1, 1]);
     expect(entriesOf('backfill').at(-1)?.details).toMatchObject({ destination: 'history', allowOutOfOrder: true });
     expect(entriesOf('retire')).toMatchObject([

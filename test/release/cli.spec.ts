@@ -83,6 +83,11 @@ const STATES = {
     'retired-shared': ['scheduled'],
     unserved: ['pending'],
   },
+  '0.6.0': {
+    'held-by-replay': Array(3).fill('delivered'),
+    'held-by-backfill': Array(4).fill('delivered'),
+    'hold-released': Array(3).fill('delivered'),
+  },
 };
 
 describe.each(DATABASES)('after migrating $dump of $release, the CLI', (released) => {
