@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -20,6 +20,7 @@ npm run compat -- --locked         with --only: install from the committed lock 
 
 Rows: ${rows.map(({ name }) => name).join(', ')}`;
 const PAGE = fileURLToPath(new URL('../../../docs/contributing/tested-versions.md', import.meta.url));
+const MANIFEST = new URL('../../../libs/outbox/package.json', import.meta.url);
 const EXPECTED = { emitted: 1, processed: 1, shipped: 1 };
 
 const { only, page, local, locked } = readArguments();
@@ -135,7 +136,8 @@ async function tryOut(row) {
 }
 
 async function writePage(results) {
-  await writeFile(PAGE, compatibilityPage(results));
+  const { version } = JSON.parse(await readFile(MANIFEST, 'utf8'));
+  await writeFile(PAGE, compatibilityPage(results, version));
   await run('npx', ['biome', 'format', '--write', PAGE], {});
 }
 
