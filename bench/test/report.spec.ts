@@ -64,7 +64,8 @@ describe('the benchmark report', () => {
     const { page } = userReport(results);
     expect(page).toContain('| slow | a: 3 ms | b: 1 ms | 3.00 |\n');
     expect(page).not.toMatch(/target|missed|### inbox/i);
-    expect(contributorReport(results).page).toContain('| 3.00 | at most 2 | **missed** |');
+    expect(contributorReport(results).page).toContain('| slow | at most 2 | **missed** |');
+    expect(contributorReport(results).page).not.toContain('a: 3 ms');
   });
 
   it("shows a profile with its note on the contributors' page, and other tables on the user's page", () => {

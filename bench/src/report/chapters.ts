@@ -45,6 +45,11 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     verdicts: ({ comparisons }) => comparisons.map((comparison) => !isWorseThanEveryRound(comparison)),
   },
   {
+    title: 'Does a listener use more CPU time than in the last release?',
+    text: 'Rates vary too much to show a difference of a few percent. Two processes that run at the same time share that noise, so their CPU times can be compared.',
+    ids: ['last-release-cpu'],
+  },
+  {
     title: 'How fast does an event reach another service?',
     text: 'The baseline saves the orders and does nothing else, so the ratio shows what delivering and applying them costs on the same cores.',
     ids: ['end-to-end'],

@@ -98,12 +98,21 @@ function targetsOfUserPage(results: StoredResults): string {
     const bounded = result.comparisons.filter(({ bound }) => bound !== undefined);
     return [
       `### ${id}`,
-      `[Performance](../performance.md#${id}) has all comparisons and their conditions. They were measured with ${versionText(result.run)}.`,
-      bounded.length === 0 ? 'This benchmark has no target.' : comparisonTable(bounded),
+      `[Performance](../performance.md#${id}) has the figures and their conditions. They were measured with ${versionText(result.run)}.`,
+      bounded.length === 0 ? 'This benchmark has no target.' : verdictTable(bounded),
       ...(result.tables ?? []).filter(({ isProfile }) => isProfile).map(titledTable),
     ];
   });
   return sections.length === 0 ? '' : ['## Targets of the performance page', ...sections].join('\n\n');
+}
+
+function verdictTable(comparisons: readonly Comparison[]): string {
+  const rows = comparisons.map((comparison) => [comparison.name, ...verdictCells(comparison)]);
+  return markdownTable({ columns: ['Case', 'Target', 'Result'], rows });
+}
+
+function verdictCells({ bound, isMet }: Pick<Comparison, 'bound' | 'isMet'>): string[] {
+  return bound === undefined ? ['', ''] : [boundText(bound), isMet ? 'met' : '**missed**'];
 }
 
 function titledTable(table: Table): string {
@@ -185,7 +194,7 @@ function comparisonTable(comparisons: readonly Comparison[]): string {
     figureText(ours, name),
     figureText(against, name),
     Number.isFinite(ratio) ? ratioText({ ratio, bound }) + quotientNote(ratio, ours.median / against.median) : 'none',
-    ...(hasBound ? (bound === undefined ? ['', ''] : [boundText(bound), isMet ? 'met' : '**missed**']) : []),
+    ...(hasBound ? verdictCells({ bound, isMet }) : []),
   ]);
   return markdownTable({ columns, rows });
 }

@@ -6,6 +6,7 @@ import { endpoints } from './endpoints.js';
 import { inbox } from './inbox.js';
 import { flat } from './large-backlog.js';
 import { largeBody } from './large-body.js';
+import { lastReleaseCpu } from './last-release-cpu.js';
 import { longOutage } from './long-outage.js';
 import { memory } from './memory.js';
 import { ordered } from './ordering.js';
@@ -22,6 +23,7 @@ import { besideLastRelease, wholeJob } from './whole-job.js';
 export const targets: readonly Target[] = [
   wholeJob,
   besideLastRelease,
+  lastReleaseCpu,
   endToEnd,
   endpoints,
   webhookRate,

@@ -30,6 +30,8 @@ const AT_LEAST_ONCE: Pair = { name: 'at least once', sides: ['listener, no trans
 const BATCHES: Pair = { name: 'once, in batches', sides: ['batch listener', 'pg-boss'] };
 const BULK: Pair = { name: 'once, bulk insert', sides: ['batch listener, one statement', 'pg-boss, one statement'] };
 const UNEQUAL: Pair = { name: 'once against at least once', sides: ['listener', 'graphile-worker'] };
+const HAND_WRITTEN: Pair = { name: 'once against no lease or retry', sides: ['listener', 'hand-written'] };
+const SECOND_QUEUE: Pair = { name: 'at least once, second job queue', sides: ['listener, no transaction', 'pg-boss'] };
 const PAIRS = [ONCE, AT_LEAST_ONCE, BATCHES];
 const PAIRED_SIDES = PAIRS.flatMap(({ sides }) => sides);
 
@@ -51,19 +53,17 @@ export const wholeJob: Target = {
       comparisons: [
         ...comparePairs('sustained', [ONCE], sustained, 'perSecond', { atLeast: 1.15 }),
         ...comparePairs('sustained', [AT_LEAST_ONCE, BATCHES], sustained, 'perSecond', { atLeast: 1.25 }),
-        ...comparePairs('sustained', [UNEQUAL], sustained, 'perSecond'),
+        ...comparePairs('sustained', [UNEQUAL, HAND_WRITTEN], sustained, 'perSecond'),
         ...comparePairs('backlog', [ONCE, AT_LEAST_ONCE], backlog, 'perSecond', { atLeast: 0.75 }),
         ...comparePairs('backlog', [BATCHES], backlog, 'perSecond', { atLeast: 1 }),
-        ...comparePairs('backlog', [UNEQUAL, BULK], backlog, 'perSecond'),
+        ...comparePairs('backlog', [UNEQUAL, HAND_WRITTEN, BULK], backlog, 'perSecond'),
         ...comparePairs('slow call', [AT_LEAST_ONCE], slow, 'perSecond', { atLeast: 0.95 }),
+        ...comparePairs('slow call', [SECOND_QUEUE], slow, 'perSecond'),
         ...comparePairs('median latency', PAIRS, paced, 'p50Ms', { atMost: 1 }),
         ...comparePairs('p99 latency', PAIRS, paced, 'p99Ms', { atMost: 1 }),
         ...distant.comparisons,
       ],
-      tables: [
-        rateTable({ Sustained: sustained, Backlog: backlog, 'Slow call': slow }),
-        costTable({ sustained, backlog, ...distant.byWorkload }),
-      ],
+      tables: [costTable({ sustained, backlog, ...distant.byWorkload })],
       notes: notesOf(workloads),
     };
   },
@@ -100,11 +100,13 @@ export const besideLastRelease: Target = {
       if (workload.load === 'paced') {
         comparisons.push(...comparePairs(`${name}, median`, pairs, results, 'p50Ms'));
         comparisons.push(...comparePairs(`${name}, p99`, pairs, results, 'p99Ms'));
+        comparisons.push(...comparePairs(`${name}, emitting method`, pairs, results, 'placeMs'));
       } else comparisons.push(...comparePairs(name, pairs, results, 'perSecond'));
     }
     const slower = comparisons.filter(isWorseThanEveryRound).map(({ name }) => `"${name}"`);
     const notes = [
-      `The last release is the library in \`test/release/${lastRelease()}\`. Rounds: ${bench.repeats}.`,
+      `The baseline is version ${lastRelease()}. Rounds: ${bench.repeats}.`,
+      '"Emitting method" is the median duration of the `@EmitsEvent` method that saves the order, including its commit.',
       `Rows whose median is worse than every round of the last release: ${slower.join(', ') || 'none'}.`,
     ];
     return { comparisons, notes };
@@ -135,7 +137,7 @@ interface Workloads extends Readonly<Record<Workload['load'] | 'slow', Workload>
   readonly distant: Readonly<Record<Workload['load'], Workload>>;
 }
 
-function workloadsOf({ size }: Bench): Workloads {
+export function workloadsOf({ size }: Bench): Workloads {
   const distant = { effect: 'insert', delayMs: DELAY_MS } as const;
   return {
     sustained: { load: 'sustained', effect: 'insert', orders: size(1200, 50), warmUpOrders: size(2000, 10) },
@@ -168,18 +170,6 @@ type Measure = keyof RoundResult;
 
 function samplesOf(results: Results, side: SideName, measure: Measure): number[] {
   return (results.get(side) ?? []).map((result) => result[measure]);
-}
-
-function rateTable(byWorkload: ByWorkload): Table {
-  const all = Object.values(byWorkload);
-  const sides = new Set(all.flatMap((results) => [...results.keys()]));
-  const cell = (results: Results, side: SideName): number | string =>
-    results.has(side) ? median(samplesOf(results, side, 'perSecond')) : '';
-  return {
-    title: 'Events per second',
-    columns: ['Side', ...Object.keys(byWorkload)],
-    rows: [...sides].map((side) => [side, ...all.map((results) => cell(results, side))]),
-  };
 }
 
 function costTable(byWorkload: ByWorkload): Table {

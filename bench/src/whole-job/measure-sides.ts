@@ -11,6 +11,8 @@ export interface Workload extends Round {
   readonly warmUpOrders: number;
   /** How long a proxy holds each response of the database. */
   readonly delayMs?: number;
+  /** The sides run each round at the same time instead of in turn, so that they share the machine's noise. */
+  readonly isSimultaneous?: boolean;
 }
 
 /** A pool closes its connections while the other sides run. These orders reopen them before each round. */
@@ -67,7 +69,7 @@ async function runRounds(
   const results = new Map<SideName, RoundResult[]>(sides.map(({ name }) => [name, []]));
   const warmUp: Workload = { ...workload, load: workload.load === 'paced' ? 'sustained' : workload.load };
   for (let round = 0; round <= repeats; round += 1) {
-    for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
+    const measure = async (side: Running): Promise<void> => {
       if (round > 0 && workload.effect === 'insert') await runRound(side, warmUp, LEAD_IN_ORDERS);
       const result = await (round === 0
         ? runRound(side, warmUp, workload.warmUpOrders)
@@ -75,7 +77,10 @@ async function runRounds(
       if (workload.load === 'paced') progress.sample(side.name, round, repeats, result.p50Ms, 'ms');
       else progress.sample(side.name, round, repeats, result.perSecond, 'events/s');
       if (round > 0) results.get(side.name)?.push(result);
-    }
+    };
+    const ordered = round % 2 === 0 ? sides : sides.toReversed();
+    if (workload.isSimultaneous) await Promise.all(ordered.map(measure));
+    else for (const side of ordered) await measure(side);
   }
   return results;
 }

@@ -21,6 +21,8 @@ export interface RoundResult extends Cost {
   /** From the start of an order's transaction to the end of its effect. Not for a backlog. */
   readonly p50Ms: number;
   readonly p99Ms: number;
+  /** The median duration of an order's transaction. Not for a backlog. */
+  readonly placeMs: number;
   /** Effects since the start of the process. */
   readonly applied: number;
 }
@@ -29,6 +31,7 @@ export interface RoundResult extends Cost {
 export class Rounds {
   private readonly progress = new EventEmitter().setMaxListeners(WRITERS);
   private readonly placedAt: number[] = [];
+  private readonly committedAt: number[] = [];
   private readonly appliedAt: number[] = [];
   private readonly cost = new CostMeter();
   private applied = 0;
@@ -53,11 +56,14 @@ export class Rounds {
     await until(() => this.applied >= total, { failure: 'not every effect was applied', withinMs: 150_000 });
 
     const cost = this.cost.perEvent(count);
-    const waits = orders.map((order) => (this.appliedAt[order] ?? 0) - (this.placedAt[order] ?? 0));
+    const durationsUntil = (ends: readonly number[]): number[] =>
+      orders.map((order) => (ends[order] ?? 0) - (this.placedAt[order] ?? 0));
+    const waits = durationsUntil(this.appliedAt);
     return {
       perSecond: (count / (this.lastEffectAt - (this.startedAt ?? Number.NaN))) * 1000,
       p50Ms: percentile(waits, 0.5),
       p99Ms: percentile(waits, 0.99),
+      placeMs: percentile(durationsUntil(this.committedAt), 0.5),
       ...cost,
       applied: this.applied,
     };
@@ -84,8 +90,9 @@ export class Rounds {
     await Promise.all(orders.map((order, index) => sleep(index * spacingMs).then(() => this.place(shop, order))));
   }
 
-  private place(shop: Shop, order: number): Promise<unknown> {
+  private async place(shop: Shop, order: number): Promise<void> {
     this.placedAt[order] = performance.now();
-    return shop.place(order);
+    await shop.place(order);
+    this.committedAt[order] = performance.now();
   }
 }
