@@ -7,6 +7,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { OrderNoted } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
 import { CHANGE, DATABASES, releasesSince, sent, upgradeFrom } from './released-files.js';
 
@@ -27,7 +28,7 @@ describe.each(WRITTEN)('the retention holds in $dump of $release', (released) =>
     [registry, mirror] = [new MemoryTransport(), new MemoryTransport()];
     app = await upgradeFrom(released, {
       destinations: { registry: { transport: registry }, mirror: { transport: mirror } },
-      routes: [{ events: [PrunedChanged], to: ['registry', 'mirror'] }],
+      routes: [{ events: [OrderNoted, PrunedChanged], to: ['registry', 'mirror'] }],
     });
   });
   afterEach(() => app.close());
