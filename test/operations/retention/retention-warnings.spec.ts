@@ -89,6 +89,23 @@ it('a period of null drops no partition beside aggregateTypes, and warns where i
   expect([await countEvents(), warnings.at(-1)]).toEqual([0, expect.stringContaining('deleted after 0 days')]);
 });
 
+it('enforce() reads a policy whose settings are getters of a class', async () => {
+  class Policy {
+    get deliveredForMs() {
+      return 30 * DAY_MS;
+    }
+    get aheadDays() {
+      return 30;
+    }
+  }
+  app = await startOutboxApp({ database });
+  await app.module.get(PartitionService).partition();
+  await app.module.get(RetentionService).enforce(new Policy());
+  const partitions = await database.query(`select from pg_inherits where inhparent = 'outbox_event'::regclass`);
+  expect(partitions.length).toBeGreaterThan(20);
+  expect(warnings).toEqual([]);
+});
+
 it.each([
   ['OutboxModule', () => ({ outbox: { retention: null as never } })],
   ['InboxModule', () => ({ imports: [InboxModule.forRoot({ migrate: 'auto', retention: null as never })] })],

@@ -119,7 +119,9 @@ export class RetentionService {
       // Completed deliveries go first, because they prevent the partition of their events from being dropped.
       if (run.hasGeneralPeriod) await run.removeDeliveries();
       const deliveredForMs = policy.deliveredForMs === undefined ? undefined : request.olderThanMs;
-      const maintained = await this.partitions.maintain({ ...policy, deliveredForMs }, signal);
+      // Spreading the policy would omit the getters of its class.
+      const { aheadDays, lockTimeoutMs } = policy;
+      const maintained = await this.partitions.maintain({ aheadDays, lockTimeoutMs, deliveredForMs }, signal);
       if (run.hasGeneralPeriod) {
         await run.removeEvents({ includeDays: false });
         await run.removeRecordsOfEvents();
