@@ -75,6 +75,15 @@ it('doctor and migrate find every index under another name', async () => {
   expect(await findingOf('indexes', database.url)).toMatchObject({ status: 'ok' });
 });
 
+it('migrate rebuilds an invalid index even if a valid one has the same definition', async () => {
+  const { database } = await startWithPast('plain');
+  const [index] = await database.query(`select pg_get_indexdef('outbox_delivery_ready'::regclass) as statement`);
+  await database.query(String(index?.statement).replace('outbox_delivery_ready', 'twin'));
+  await database.query(`update pg_index set indisvalid = false where indexrelid = 'outbox_delivery_ready'::regclass`);
+  expect(await outboxHere(['migrate', '--yes', '--url', database.url])).toMatchObject({ code: 0 });
+  expect(await database.query('select from pg_index where not indisvalid')).toEqual([]);
+});
+
 it.each([
   ['event', '(event_id, destination)'],
   ['dead', '(destination, id) where status = 0'],

@@ -13,7 +13,7 @@ import type { IndexBuild } from './step-plan.js';
 const RETRY_MS = 500;
 
 /** A row if the ordinary table $1 lacks a valid index named $2. A partitioned table allows no concurrent build. */
-const IS_UNFINISHED_SQL = `select 1 from pg_class where oid = to_regclass($1) and relkind = 'r'
+const IS_UNFINISHED_SQL = `select to_regclass($2)::text as invalid from pg_class where oid = to_regclass($1) and relkind = 'r'
   and not exists (select from pg_index where indexrelid = to_regclass($2) and indisvalid)`;
 
 /**
@@ -31,8 +31,10 @@ where a.datname = current_database() and a.pid <> pg_backend_pid() and a.usesysi
 export async function unfinishedAmong(queryable: Queryable, builds: readonly IndexBuild[]): Promise<IndexBuild[]> {
   const unfinished: IndexBuild[] = [];
   for (const build of builds) {
-    const rows = (await queryable.query(IS_UNFINISHED_SQL, [build.table, build.index])) as unknown[];
-    if (rows.length > 0 && !(await findByDefinition(queryable, build))?.isValid) unfinished.push(build);
+    const [row] = (await queryable.query(IS_UNFINISHED_SQL, [build.table, build.index])) as { invalid: unknown }[];
+    if (row === undefined) continue;
+    // An index with another name can replace a missing index, but an invalid one is always rebuilt.
+    if (row.invalid || !(await findByDefinition(queryable, build))?.isValid) unfinished.push(build);
   }
   return unfinished;
 }
