@@ -145,7 +145,11 @@ describe('a listener that the emitting process does not know', () => {
     const run = (...flags: string[]) => outboxHere([...command, ...flags], { env: { DATABASE_URL: url } });
     expect((await run('--dry-run')).out).toMatch(/leaves out 200 older events .*Dry run: Send 4 events/s);
     expect(JSON.parse((await run('--dry-run', '--json')).out)).toMatchObject({ preview: { count: 4 }, older: 200 });
-    expect(await run('--reason', 'missed', '--yes')).toMatchObject({ code: 0, out: '4 queued.\n' });
+    expect(await run('--reason', 'missed', '--yes')).toMatchObject({
+      code: 0,
+      out: '4 queued.\n',
+      err: expect.stringContaining('leaves out 200 older events'),
+    });
     await eventually(() => expect(index.calls).toHaveLength(4));
     expect(await run('--dry-run')).toMatchObject({ code: 1, err: expect.stringContaining('200 older events') });
   });

@@ -78,6 +78,8 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
   );
   const data = { preview, ...(older > 0 && { older }) };
   return runConfirmed({ summary, details, data }, options, terminal, async () => {
+    // With --yes, the preview has not been shown.
+    if (options.yes && older > 0) terminal.log(olderLeftOut(older));
     const progress = progressReporter(terminal, options);
     const result = await backfills.backfill(filter, change, {
       allowOutOfOrder,
@@ -133,7 +135,11 @@ function typeTable(types: NonNullable<BackfillPreview['types']>): string {
 function reachOf({ logStartsAt }: BackfillPreview, older: number): string {
   const reach = logStartsAt ? `The event log reaches back to ${formatTime(logStartsAt)}.` : 'The event log is empty.';
   if (older === 0) return reach;
-  return `${reach} --emitted-after leaves out ${pluralize(older, 'older event')} that the destination never had. If it needs older events, change that time now: a later backfill leaves out ordered events that are older than those of this one.`;
+  return `${reach} ${olderLeftOut(older)} If it needs older events, change that time now: a later backfill leaves out ordered events that are older than those of this one.`;
+}
+
+function olderLeftOut(older: number): string {
+  return `--emitted-after leaves out ${pluralize(older, 'older event')} that the destination never had.`;
 }
 
 function leftOut(preview: BackfillPreview): string {
