@@ -81,10 +81,13 @@ export class Connector {
   /**
    * The full time for each connection of a burst would hold up the requests behind it. While any are waiting, a listener
    * therefore gets twice its longest pause, once it has been watched on the pool's connections and on their replacements.
+   * A request can wait for several such connections, so each takes at most a tenth of the pool's timeout.
    */
   private allowedPauseMs(pool: PgPool): number {
-    if (pool.waitingCount === 0 || this.closedCount <= Number(pool.options.max)) return MAX_PAUSE_MS;
-    return Math.min(MAX_PAUSE_MS, 2 * this.longestPauseMs + CHECK_INTERVAL_MS);
+    if (pool.waitingCount === 0) return MAX_PAUSE_MS;
+    const limitMs = Math.min(MAX_PAUSE_MS, Number(pool.options.connectionTimeoutMillis) / 10 || MAX_PAUSE_MS);
+    if (this.closedCount <= Number(pool.options.max)) return limitMs;
+    return Math.min(limitMs, 2 * this.longestPauseMs + CHECK_INTERVAL_MS);
   }
 }
 
