@@ -209,7 +209,8 @@ export class InboxService {
           opened = manager;
           return untilAbandoned(manager, () => work(manager), signal);
         },
-        { isolationIfOpened: this.limits.isolation, firstStatement, signal, onEnded },
+        // After a dry run, the sender would drop an event that was never applied.
+        { isolationIfOpened: this.limits.isolation, firstStatement, signal, onEnded, refusesDryRun: true },
       );
     } catch (error) {
       // If the connection or BEGIN failed, the event was never tried and is not at fault.

@@ -24,7 +24,7 @@ interface OutcomeListener {
 
 /**
  * One database transaction that the library has opened or joined. It commits only if no rollback to a savepoint has
- * removed other work, and it reports success only if the database really committed.
+ * removed other work, and it reports success only if the database really committed, or after a dry run.
  */
 export class TrackedTransaction implements Opener {
   readonly stack = new SavepointStack();
@@ -37,6 +37,8 @@ export class TrackedTransaction implements Opener {
   acceptsAnyIsolation = false;
   /** Distinguishes a failed commit from a deliberate rollback. */
   hasTriedCommit = false;
+  /** The code of the runner's `commitTransaction()` has called `rollbackTransaction()`. */
+  hasRolledBackInCommit = false;
   /** True while the statement COMMIT passes through the wrappers below the library's. */
   isSendingCommit = false;
   /** Resolves when the emits that have started so far have ended. */
@@ -50,6 +52,7 @@ export class TrackedTransaction implements Opener {
   afterRelease: Opener['afterRelease'] = [];
   private readonly observed: ObservedTransaction | undefined;
   private proof: CommitProof | undefined;
+  private hasSentCommit = false;
   private writes = 0;
   private hasWarned = false;
   private resolveEnded: () => void = () => undefined;
@@ -72,6 +75,11 @@ export class TrackedTransaction implements Opener {
   /** Also true after a ROLLBACK that did not pass the runner's hooks, when each further write would commit on its own. */
   get isRolledBackOnServer(): boolean {
     return this.observed?.outcome === 'rolled-back';
+  }
+
+  /** The application has chosen a rollback in place of the commit, as a test's stub does. No COMMIT has failed. */
+  get isDryRun(): boolean {
+    return this.hasRolledBackInCommit && !this.hasSentCommit;
   }
 
   get isOver(): boolean {
@@ -153,6 +161,7 @@ export class TrackedTransaction implements Opener {
   /** Sends a statement that was recognized as COMMIT. */
   commit<T>(send: () => Promise<T>): Promise<T> {
     this.hasTriedCommit = true;
+    this.hasSentCommit = true;
     return this.sendEnd(() => {
       this.isSendingCommit = true;
       return whenSettled(this.proveCommit(send), () => {
@@ -183,6 +192,10 @@ export class TrackedTransaction implements Opener {
       throw error;
     }
     if (this.outcome === 'committed' || !hasEnded()) return result;
+    if (this.isDryRun) {
+      this.abandon(undefined);
+      return result;
+    }
     await proof?.confirm();
     this.end('committed');
     return result;

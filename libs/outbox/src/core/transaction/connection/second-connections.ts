@@ -4,7 +4,7 @@ import { ambient, currentContext, enclosingEntries } from '../ambient-context.js
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
-import { unfinishedRoot } from '../typeorm/runner-hooks.js';
+import { markUnhooked, unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { noteStatement } from '../watch/watched-calls.js';
 import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
@@ -44,6 +44,7 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
       wrapMethod(runner, 'query', watchQuery);
+      markUnhooked(runner);
       return runner;
     }),
   ];

@@ -114,13 +114,18 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
           if (statement.name !== undefined) session.learn(result.rows[0]?.backend_pid);
           resolve(result);
         });
+        let isSubmitted = false;
         function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
+          isSubmitted = true;
           return submitChecked(this, statement.text, connection);
         }
         // A subclass per TransactionClient would give every query a new shape and deoptimize node-postgres.
         const returned = client.query(withMethods(query, { submit }));
         // A wrapper may fail before it passes the query on, or send only its text and values. The callback is not called then.
-        Object(returned).then?.((result?: PgResult) => Array.isArray(result?.rows) && resolve(result), reject);
+        Object(returned).then?.(
+          (result?: PgResult) => Array.isArray(result?.rows) && resolve(result),
+          (error: unknown) => isSubmitted || reject(error),
+        );
       }),
   };
 }

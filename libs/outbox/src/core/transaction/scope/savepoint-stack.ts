@@ -66,6 +66,11 @@ export class SavepointStack {
     return this.losses.find(({ savepoint }) => savepoint.undone === undefined);
   }
 
+  /** True if no savepoint that was set since the library joined the transaction is open. */
+  get isEmpty(): boolean {
+    return this.stack.length === 1;
+  }
+
   has(savepoint: Savepoint): boolean {
     return this.stack.includes(savepoint);
   }

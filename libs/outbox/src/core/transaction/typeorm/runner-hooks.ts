@@ -30,6 +30,14 @@ type Send = () => Promise<unknown>;
  */
 const ROOT = processWide('root', () => Symbol('root'));
 
+/** Marks the `query()` that a runner has before it is hooked. */
+const UNHOOKED = Symbol('unhooked');
+
+/** Call it for a new runner that has a `query()` of its own. A driver may also return a runner that is already hooked. */
+export function markUnhooked(runner: QueryRunner): void {
+  if (rootOf(runner) === undefined) Reflect.set(runner.query, UNHOOKED, true);
+}
+
 function rootOf(runner: QueryRunner): Scope | undefined {
   return Object.hasOwn(runner, ROOT) ? Reflect.get(runner, ROOT) : undefined;
 }
@@ -65,7 +73,11 @@ export function scopeOn(runner: QueryRunner): Scope | undefined {
 
 /** Like scopeOn, for a runner with an active transaction, which is tracked from now on. */
 export function joinRunner(dataSource: DataSource, runner: QueryRunner): Scope {
-  return scopeOn(runner) ?? unfinishedRoot(runner) ?? trackTransaction(dataSource, runner, { isOwned: false });
+  const scope = scopeOn(runner) ?? unfinishedRoot(runner) ?? trackTransaction(dataSource, runner, { isOwned: false });
+  // A test that restores its spy also removes the hook. While a call is open, the hook must stay absent, because that is
+  // how SavepointCommands learns that the call's writes are unknown.
+  if (UNHOOKED in runner.query && scope.transaction.stack.isEmpty) hookQuery(runner);
+  return scope;
 }
 
 export function unfinishedRoot(runner: QueryRunner): Scope | undefined {
@@ -75,17 +87,26 @@ export function unfinishedRoot(runner: QueryRunner): Scope | undefined {
 
 /** Passes everything that the runner sends through the scope that it comes from. */
 function hookRunner(runner: QueryRunner): void {
-  function route(name: string, through: (runner: QueryRunner, send: Send, args: unknown[]) => unknown): void {
-    // These methods of a runner return promises.
-    wrapMethod(runner, name, (method, self, args) =>
-      through(runner, () => method.apply(self, args) as Promise<unknown>, args),
-    );
-  }
-  route('query', (_, send, args) => routeQuery(runner, args as [string, ...unknown[]], send)); // SQL comes first
-  route('startTransaction', start);
-  route('commitTransaction', commit);
-  route('rollbackTransaction', rollBack);
-  route('release', release);
+  hookQuery(runner);
+  route(runner, 'startTransaction', start);
+  route(runner, 'commitTransaction', commit);
+  route(runner, 'rollbackTransaction', rollBack);
+  route(runner, 'release', release);
+}
+
+function hookQuery(runner: QueryRunner): void {
+  route(runner, 'query', (_, send, args) => routeQuery(runner, args as [string, ...unknown[]], send)); // SQL comes first
+}
+
+function route(
+  runner: QueryRunner,
+  name: string,
+  through: (runner: QueryRunner, send: Send, args: unknown[]) => unknown,
+): void {
+  // These methods of a runner return promises.
+  wrapMethod(runner, name, (method, self, args) =>
+    through(runner, () => method.apply(self, args) as Promise<unknown>, args),
+  );
 }
 
 async function release(runner: QueryRunner, releaseRunner: Send): Promise<unknown> {
@@ -215,7 +236,11 @@ async function finishCommit({ runner, order }: TrackedTransaction, error: unknow
 
 async function rollBack(runner: QueryRunner, rollbackTransaction: Send): Promise<unknown> {
   const scope = scopeOn(runner);
-  if (scope === undefined) return rollbackTransaction();
+  if (scope === undefined) {
+    const transaction = unfinishedRoot(runner)?.transaction;
+    if (transaction?.hasTriedCommit && depthOf(runner) <= 1) transaction.hasRolledBackInCommit = true;
+    return rollbackTransaction();
+  }
   if (!mayRollBack(scope)) requireOpen(scope);
   const depth = depthFor(scope);
   if (depth > 1 && !scope.transaction.isOver) {

@@ -1,0 +1,97 @@
+import { afterCommit, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
+import type { QueryRunner } from 'typeorm';
+import { PostgresQueryRunner } from 'typeorm/driver/postgres/PostgresQueryRunner.js';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { WITHOUT_CONNECTION } from './altered-packages.js';
+import { OPENERS, refuseCommit, swallowError } from './guarantees.js';
+import { type Neighbor, saleMade, startShop } from './shop.js';
+
+const NOTHING = { rows: [], events: [] };
+const { commitTransaction } = PostgresQueryRunner.prototype;
+
+afterEach(() => vi.restoreAllMocks());
+
+const replaceCommit = (stub: (runner: QueryRunner) => Promise<void>) =>
+  vi.spyOn(PostgresQueryRunner.prototype, 'commitTransaction').mockImplementation(function (this: QueryRunner) {
+    return stub(this);
+  });
+
+describe.each<[string, Neighbor]>([
+  ['can be observed', {}],
+  ['cannot be observed', WITHOUT_CONNECTION],
+])('a stub of commitTransaction(), with a client that %s,', (_, client) => {
+  it.each(Object.entries(OPENERS))('may roll back %s, which resolves and runs no callback', async (_, open) => {
+    const shop = await startShop(client);
+    const stub = replaceCommit((runner) => runner.rollbackTransaction());
+    const committed: string[] = [];
+    const sell = (name: string) => open(shop, name, () => afterCommit(() => committed.push(name)));
+    await sell('lamp');
+    stub.mockRestore();
+    await sell('desk');
+    expect([await shop.stored(), committed]).toEqual([{ rows: ['desk'], events: ['desk'] }, ['desk']]);
+  });
+
+  it.each(Object.entries(OPENERS))('cannot hide a failed COMMIT of %s behind a rollback', async (_, open) => {
+    const shop = await startShop(client);
+    replaceCommit((runner) => commitTransaction.call(runner).catch(() => runner.rollbackTransaction()));
+    await expect(open(shop, 'lamp', refuseCommit)).rejects.toThrow(TransactionNotCommittedError);
+    await expect(open(shop, 'desk', swallowError)).rejects.toThrow(TransactionNotCommittedError);
+    expect(await shop.stored()).toEqual(NOTHING);
+  });
+
+  it("does not lose a listener's event by rolling back", async () => {
+    const shop = await startShop(client);
+    shop.service.listener = (name) => shop.receipts.save({ name });
+    await shop.service.make('lamp', async () => undefined);
+    const stub = replaceCommit((runner) => runner.rollbackTransaction());
+    await shop.dispatcher.dispatchOnce();
+    expect(await shop.storedReceipts()).toEqual([]);
+    stub.mockRestore();
+    await shop.database.query('update outbox_delivery set available_at = now()');
+    await shop.dispatcher.dispatchOnce();
+    expect(await shop.storedReceipts()).toEqual(['lamp']);
+  });
+});
+
+describe("a spy on a runner's query() that is restored after the first emit", () => {
+  async function sellBesideFailure(isRestoredInside: boolean) {
+    const shop = await startShop();
+    const sold = shop.dataSource.transaction(async (manager) => {
+      const spy = vi.spyOn(manager.queryRunner as QueryRunner, 'query');
+      await shop.outbox.emit(manager, saleMade('lamp'));
+      await manager.save('sale', { name: 'lamp' });
+      if (!isRestoredInside) spy.mockRestore();
+      const nested = shop.service.make('nested', async () => {
+        if (isRestoredInside) spy.mockRestore();
+        await shop.sales.save({ name: 'nested' });
+        await shop.outbox.transaction(async () => undefined);
+        throw new Error('declined');
+      });
+      await expect(nested).rejects.toThrow('declined');
+    });
+    return [await sold.catch((error) => error), await shop.stored()];
+  }
+
+  it('lets a later nested transaction fail alone', async () => {
+    expect(await sellBesideFailure(false)).toEqual([undefined, { rows: ['lamp'], events: ['lamp'] }]);
+  });
+
+  it('prevents the commit if it hides the writes of a nested transaction that fails', async () => {
+    expect(await sellBesideFailure(true)).toEqual([expect.any(TransactionNotCommittedError), NOTHING]);
+  });
+});
+
+it("an event is stored if a wrapper of the client's query() fails after it has passed the statement on", async () => {
+  const shop = await startShop();
+  await shop.service.make('lamp', async () => {
+    const client = await shop.dataSource.manager.queryRunner?.connect();
+    const query = client.query.bind(client);
+    vi.spyOn(client, 'query').mockImplementation(async (...args) => {
+      const result = await query(...args);
+      // node-postgres returns a query object as it is, without rows.
+      return Object.assign(result, { count: result.rows.length });
+    });
+    await shop.sales.save({ name: 'lamp' });
+  });
+  expect(await shop.stored()).toEqual({ rows: ['lamp'], events: ['lamp'] });
+});
