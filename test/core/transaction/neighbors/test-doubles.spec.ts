@@ -31,11 +31,22 @@ describe.each<[string, Neighbor]>([
     expect([await shop.stored(), committed]).toEqual([{ rows: ['desk'], events: ['desk'] }, ['desk']]);
   });
 
-  it.each(Object.entries(OPENERS))('cannot hide a failed COMMIT of %s behind a rollback', async (_, open) => {
+  it.each(Object.entries(OPENERS))('cannot hide a failed commit of %s behind a rollback', async (_, open) => {
     const shop = await startShop(client);
     replaceCommit((runner) => commitTransaction.call(runner).catch(() => runner.rollbackTransaction()));
     await expect(open(shop, 'lamp', refuseCommit)).rejects.toThrow(TransactionNotCommittedError);
     await expect(open(shop, 'desk', swallowError)).rejects.toThrow(TransactionNotCommittedError);
+    shop.dataSource.subscribers.push({ beforeTransactionCommit: () => Promise.reject(new Error('declined')) });
+    await expect(open(shop, 'sofa', async () => undefined)).rejects.toThrow(TransactionNotCommittedError);
+    expect(await shop.stored()).toEqual(NOTHING);
+  });
+
+  it.each(Object.entries(OPENERS))('may be put on the runner during %s', async (_, open) => {
+    const shop = await startShop(client);
+    await open(shop, 'lamp', async (manager) => {
+      const runner = manager.queryRunner as QueryRunner;
+      runner.commitTransaction = () => runner.rollbackTransaction();
+    });
     expect(await shop.stored()).toEqual(NOTHING);
   });
 
@@ -81,17 +92,21 @@ describe("a spy on a runner's query() that is restored after the first emit", ()
   });
 });
 
-it("an event is stored if a wrapper of the client's query() fails after it has passed the statement on", async () => {
-  const shop = await startShop();
-  await shop.service.make('lamp', async () => {
-    const client = await shop.dataSource.manager.queryRunner?.connect();
-    const query = client.query.bind(client);
-    vi.spyOn(client, 'query').mockImplementation(async (...args) => {
-      const result = await query(...args);
-      // node-postgres returns a query object as it is, without rows.
-      return Object.assign(result, { count: result.rows.length });
+it.each(['idle', 'busy'])(
+  'an event is stored if a wrapper fails after passing it to a client that is %s',
+  async (state) => {
+    const shop = await startShop();
+    await shop.service.make('lamp', async () => {
+      const client = await shop.dataSource.manager.queryRunner?.connect();
+      const query = client.query.bind(client);
+      vi.spyOn(client, 'query').mockImplementation(async (...args) => {
+        const result = await query(...args);
+        // node-postgres returns a query object as it is, without rows.
+        return Object.assign(result, { count: result.rows.length });
+      });
+      await shop.sales.save({ name: 'lamp' });
+      if (state === 'busy') void query('select pg_sleep(0.05)');
     });
-    await shop.sales.save({ name: 'lamp' });
-  });
-  expect(await shop.stored()).toEqual({ rows: ['lamp'], events: ['lamp'] });
-});
+    expect(await shop.stored()).toEqual({ rows: ['lamp'], events: ['lamp'] });
+  },
+);

@@ -9,7 +9,8 @@ import {
   UseInterceptors,
 } from '@nestjs/common';
 import { Inbox, InboxEnvelope, type ReceivedEvent } from 'nestjs-transactional-outbox';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { PostgresQueryRunner } from 'typeorm/driver/postgres/PostgresQueryRunner.js';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { orderPlaced, PLATFORMS } from '../../../core/inbox/inbox-app.js';
 import { eventually } from '../../../support/eventually.js';
 import { type BackgroundApp, GITHUB, outcomeOf, route, startBackgroundApp } from './background-app.js';
@@ -110,6 +111,16 @@ describe.each(PLATFORMS)('a request to a background route on %s', (platform) => 
     expect(outcomeOf(await app.github({ id }))).toBe(201);
     await app.drain();
     expect(calls).toEqual([id]);
+  });
+
+  it('gets 503 if a stub replaces the commit with a rollback', async () => {
+    const stub = vi.spyOn(PostgresQueryRunner.prototype, 'commitTransaction').mockImplementation(function (
+      this: PostgresQueryRunner,
+    ) {
+      return this.rollbackTransaction();
+    });
+    const response = await app.github().finally(() => stub.mockRestore());
+    expect([response.status, await app.stored()]).toEqual([503, 0]);
   });
 
   it('is stored once, however often it arrives before and after its method has run', async () => {

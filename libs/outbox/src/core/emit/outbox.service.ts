@@ -199,7 +199,7 @@ export class OutboxService {
       this.context.withEmitClient(manager, 'storing a received event', (client) =>
         this.write(client, [event], options),
       );
-    return outsideTransaction(() => this.context.run(store));
+    return outsideTransaction(() => this.context.run(store, { refusesDryRun: true }));
   }
 
   private withEmitClient<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {

@@ -37,8 +37,8 @@ export class TrackedTransaction implements Opener {
   acceptsAnyIsolation = false;
   /** Distinguishes a failed commit from a deliberate rollback. */
   hasTriedCommit = false;
-  /** The code of the runner's `commitTransaction()` has called `rollbackTransaction()`. */
-  hasRolledBackInCommit = false;
+  /** The number of calls of the runner's `rollbackTransaction()`. */
+  rollbackCalls = 0;
   /** True while the statement COMMIT passes through the wrappers below the library's. */
   isSendingCommit = false;
   /** Resolves when the emits that have started so far have ended. */
@@ -53,6 +53,7 @@ export class TrackedTransaction implements Opener {
   private readonly observed: ObservedTransaction | undefined;
   private proof: CommitProof | undefined;
   private hasSentCommit = false;
+  private isCommitReplaced = false;
   private writes = 0;
   private hasWarned = false;
   private resolveEnded: () => void = () => undefined;
@@ -77,9 +78,12 @@ export class TrackedTransaction implements Opener {
     return this.observed?.outcome === 'rolled-back';
   }
 
-  /** The application has chosen a rollback in place of the commit, as a test's stub does. No COMMIT has failed. */
+  /**
+   * True if `commitTransaction()` has called `rollbackTransaction()` instead of committing, as a test's stub does. Only a
+   * synchronous call counts, because a later one may hide a commit that has failed.
+   */
   get isDryRun(): boolean {
-    return this.hasRolledBackInCommit && !this.hasSentCommit;
+    return this.isCommitReplaced && !this.hasSentCommit;
   }
 
   get isOver(): boolean {
@@ -186,7 +190,10 @@ export class TrackedTransaction implements Opener {
     if (proof?.prepare) await proof.prepare();
     let result: T;
     try {
-      result = await commit();
+      const { rollbackCalls } = this;
+      const committing = commit();
+      this.isCommitReplaced ||= this.rollbackCalls > rollbackCalls;
+      result = await committing;
     } catch (error) {
       if (!this.isOver && (await proof?.hasCommitted())) this.end('committed');
       throw error;

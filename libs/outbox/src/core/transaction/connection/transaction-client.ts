@@ -124,7 +124,11 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
         // A wrapper may fail before it passes the query on, or send only its text and values. The callback is not called then.
         Object(returned).then?.(
           (result?: PgResult) => Array.isArray(result?.rows) && resolve(result),
-          (error: unknown) => isSubmitted || reject(error),
+          async (error: unknown) => {
+            // The query may still be in the client's queue. If so, it has ended before a later one.
+            if (!isSubmitted) await sendTo(client, { text: ';', values: [] }).catch(() => undefined);
+            if (!isSubmitted) reject(error);
+          },
         );
       }),
   };

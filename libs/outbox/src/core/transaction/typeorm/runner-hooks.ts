@@ -235,12 +235,10 @@ async function finishCommit({ runner, order }: TrackedTransaction, error: unknow
 }
 
 async function rollBack(runner: QueryRunner, rollbackTransaction: Send): Promise<unknown> {
+  const root = rootOf(runner);
+  if (root !== undefined) root.transaction.rollbackCalls += 1;
   const scope = scopeOn(runner);
-  if (scope === undefined) {
-    const transaction = unfinishedRoot(runner)?.transaction;
-    if (transaction?.hasTriedCommit && depthOf(runner) <= 1) transaction.hasRolledBackInCommit = true;
-    return rollbackTransaction();
-  }
+  if (scope === undefined) return rollbackTransaction();
   if (!mayRollBack(scope)) requireOpen(scope);
   const depth = depthFor(scope);
   if (depth > 1 && !scope.transaction.isOver) {
