@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { ListenerForm } from '../config/module-options.js';
 import { isInaccessible } from '../database/sql-state.js';
 import type { ReceivedEvent } from '../event/envelope.js';
@@ -114,9 +114,7 @@ export class Listener {
 }
 
 function withKey(consumer: string, { attempt, event }: InProcessContext): ListenerAttempt {
-  const idempotencyKey = createHash('sha256')
-    .update(JSON.stringify([consumer, event.id]))
-    .digest('base64url');
+  const idempotencyKey = hash('sha256', JSON.stringify([consumer, event.id]), 'base64url');
   return { number: attempt.number ?? 1, signal: attempt.signal, idempotencyKey };
 }
 

@@ -79,8 +79,10 @@ export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
  */
 export function withMethods(query: PgQuery, replacements: object): PgQuery {
   const { emit, listeners } = EventEmitter.prototype;
+  const members = query as unknown as Record<string, unknown>; // an assignment is faster than Reflect.set()
   for (const name of Object.getOwnPropertyNames(Object.getPrototypeOf(query))) {
-    Reflect.set(query, name, Reflect.get(query, name));
+    const member = members[name];
+    if (typeof member === 'function') members[name] = member;
   }
   return Object.assign(query, { emit, listeners }, replacements);
 }

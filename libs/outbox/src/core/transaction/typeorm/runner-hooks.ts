@@ -23,6 +23,8 @@ import { commandsIn, isPlainRead, needsIsolation, type TransactionCommand, textO
 import { requireKnownRunner } from './typeorm-checks.js';
 
 type Send = () => Promise<unknown>;
+/** An object of TypeORM with a symbol of this file. Plain access to it is faster than `Reflect`. */
+type Marked<Target, Value> = Target & Record<symbol, Value>;
 
 /**
  * The outermost scope of the latest transaction that the library has used on a runner. It refers back to the runner, so
@@ -35,11 +37,11 @@ const UNHOOKED = Symbol('unhooked');
 
 /** Call it for a new runner that has a `query()` of its own. A driver may also return a runner that is already hooked. */
 export function markUnhooked(runner: QueryRunner): void {
-  if (rootOf(runner) === undefined) Reflect.set(runner.query, UNHOOKED, true);
+  if (rootOf(runner) === undefined) (runner.query as Marked<QueryRunner['query'], true>)[UNHOOKED] = true;
 }
 
 function rootOf(runner: QueryRunner): Scope | undefined {
-  return Object.hasOwn(runner, ROOT) ? Reflect.get(runner, ROOT) : undefined;
+  return Object.hasOwn(runner, ROOT) ? (runner as Marked<QueryRunner, Scope>)[ROOT] : undefined;
 }
 
 /** Starts to track the transaction that is open on the runner. @returns its outermost scope. */
@@ -52,7 +54,7 @@ export function trackTransaction(
   if (rootOf(runner) === undefined) hookRunner(runner);
   const transaction = new TrackedTransaction(dataSource, runner, isOwned);
   const root = new Scope(transaction, transaction.stack.root);
-  Reflect.set(runner, ROOT, root);
+  (runner as Marked<QueryRunner, Scope>)[ROOT] = root;
   return root;
 }
 
