@@ -285,7 +285,7 @@ async function callTransport(
   const callOutcomes = await ended;
   for (const timer of timers) clearTimeout(timer);
   lease.removeEventListener('abort', onInterruption);
-  cutOff.removeEventListener('abort', onCutOff);
+  if (lease.aborted) cutOff.removeEventListener('abort', onCutOff);
   if (hasTimedOut) return callOutcomes.map(timedOut);
   return lease.aborted && !(lease.reason instanceof LeaseLost) ? callOutcomes.map(withoutAttempt) : callOutcomes;
 }

@@ -74,7 +74,11 @@ export class TransactionObserver {
   private end(outcome: ObservedTransaction['outcome']): void {
     this.epoch += 1;
     if (!this.isOpen) return;
-    if (this.isReliable) Object.assign(this.current, { outcome, wasAborted: this.status === 'E', error: this.error });
+    if (this.isReliable) {
+      this.current.outcome = outcome;
+      this.current.wasAborted = this.status === 'E';
+      this.current.error = this.error;
+    }
     this.current = newTransaction();
     this.isOpen = false;
   }

@@ -109,7 +109,10 @@ function dataSourceHooks(dataSource: DataSource, cacheHook: Hook): Hook[] {
     if (!usesDriverOf(dataSource, self)) return args;
     const named = args[position] as QueryRunner | undefined; // TypeORM takes a runner at this position
     const runner = runnerFor(dataSource, named);
-    return runner === named ? args : Object.assign([...args], { [position]: runner });
+    if (runner === named) return args;
+    const changed = [...args];
+    changed[position] = runner;
+    return changed;
   }
   return [
     hook(dataSource, 'query', (query, self, args) => query.apply(self, withRunner(self, args, 2))),

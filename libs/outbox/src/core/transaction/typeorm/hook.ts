@@ -13,12 +13,13 @@ export interface Hook {
 }
 
 export function hook<Self extends object>(target: Self, name: string, around: Around<Self>): Hook {
+  const members = target as Record<string, unknown>; // restore() runs for each transaction, and Reflect.get() is slower
   function install(): void {
-    const method: unknown = Reflect.get(target, name);
+    const method = members[name];
     if (typeof method === 'function' && !hasHooks(method)) needsHooks(wrapMethod(target, name, around));
   }
   function restore(): void {
-    if (Reflect.get(target, name) === Object.getPrototypeOf(target)[name]) install();
+    if (members[name] === Object.getPrototypeOf(target)[name]) install();
   }
   return { install, restore };
 }
