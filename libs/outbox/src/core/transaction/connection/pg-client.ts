@@ -79,10 +79,8 @@ export function queryClassOf(dataSource: DataSource): PgQueryClass | undefined {
  */
 export function withMethods(query: PgQuery, replacements: object): PgQuery {
   const { emit, listeners } = EventEmitter.prototype;
-  const members = query as unknown as Record<string, unknown>; // an assignment is faster than Reflect.set()
   for (const name of Object.getOwnPropertyNames(Object.getPrototypeOf(query))) {
-    const member = members[name];
-    if (typeof member === 'function') members[name] = member;
+    Reflect.set(query, name, Reflect.get(query, name));
   }
   return Object.assign(query, { emit, listeners }, replacements);
 }
