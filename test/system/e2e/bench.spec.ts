@@ -22,8 +22,8 @@ type Parts = Readonly<Record<string, { readonly ours: number; readonly against: 
 const FURTHER_CHECKS: Readonly<Record<string, (parts: Parts) => void>> = {
   'whole-job': (parts) => {
     const figures = Object.values(parts).flatMap(({ ours, against }) => [ours, against]);
-    // Twenty comparisons of two sides.
-    expect(figures.filter((value) => value > 0)).toHaveLength(40);
+    // Twenty-three comparisons of two sides.
+    expect(figures.filter((value) => value > 0)).toHaveLength(46);
   },
   'end-to-end': (parts) => {
     for (const name of mayLackKafka ? ['HTTP'] : ['HTTP', 'Kafka']) expect(parts[name]?.ours).toBeGreaterThan(0);
