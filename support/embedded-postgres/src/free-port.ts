@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 
@@ -7,13 +8,29 @@ const FIRST_PORT = 20_000;
 const LAST_PORT = 32_000;
 const TRIES = 50;
 
-/** A port of 127.0.0.1 that stays free while its server is stopped and started again, unless somebody asks for it by number. */
+/**
+ * A TCP port of 127.0.0.1 that stays free before its server starts and while it restarts. Until this process ends, the
+ * function does not return that port again, in this process or in another.
+ */
 export async function findFreePort(): Promise<number> {
   for (let tries = 0; tries < TRIES; tries += 1) {
     const port = randomInt(FIRST_PORT, LAST_PORT);
-    if (await isFree(port)) return port;
+    if ((await reserve(port)) && (await isFree(port))) return port;
   }
   throw new Error(`no free port was found between ${FIRST_PORT} and ${LAST_PORT}.`);
+}
+
+/** Holds the UDP port of the same number as a lock, which the system releases when the process ends. */
+async function reserve(port: number): Promise<boolean> {
+  const socket = createSocket('udp4').unref();
+  try {
+    await once(socket.bind(port, '127.0.0.1'), 'listening');
+    return true;
+  } catch (error) {
+    socket.close();
+    // A machine that allows no UDP gets its ports without a reservation.
+    return Object(error).code !== 'EADDRINUSE';
+  }
 }
 
 async function isFree(port: number): Promise<boolean> {

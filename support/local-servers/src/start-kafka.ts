@@ -18,10 +18,10 @@ export interface KafkaOptions {
 export async function startKafka({ brokers = 1, properties }: KafkaOptions = {}): Promise<KafkaCluster> {
   const jars = await installServer('kafka');
   const folder = await mkdtemp(join(tmpdir(), 'outbox-kafka-'));
-  const free = new Set<string>();
-  while (free.size < 2 * brokers) free.add(`127.0.0.1:${await findFreePort()}`);
-  const addresses = [...free].slice(0, brokers);
-  const controllers = [...free].slice(brokers);
+  const free: string[] = [];
+  while (free.length < 2 * brokers) free.push(`127.0.0.1:${await findFreePort()}`);
+  const addresses = free.slice(0, brokers);
+  const controllers = free.slice(brokers);
   const nodes = addresses.map((_, id) => new KafkaNode(id, jars, join(folder, String(id))));
   const cluster = new KafkaCluster(addresses, nodes, jars, () => rm(folder, { recursive: true, force: true }));
   const clusterId = randomBytes(16).toString('base64url');

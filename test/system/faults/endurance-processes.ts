@@ -7,8 +7,7 @@ type Role = 'dispatcher' | 'consumer' | 'listeners' | 'route';
 
 /** Two child processes for each role. Each `listeners` process also sends to one of the `route` processes. */
 export async function startProcesses({ orders, billing, shipping }: Databases, redisUrl: string, customerUrl: string) {
-  const ports = new Set<number>();
-  while (ports.size < 2) ports.add(await findFreePort());
+  const ports = [await findFreePort(), await findFreePort()];
   const redis = { PAGE: 'redis-ordered', REDIS_URL: redisUrl, RELAY: 'poll' };
   const SECRET = randomBytes(32).toString('base64');
   const roles = {
@@ -28,7 +27,7 @@ export async function startProcesses({ orders, billing, shipping }: Databases, r
       env: { ...roles[role].env, NO_COLOR: '1', ...more },
     });
   const start = async (role: Role) => {
-    const pair = [...ports].map((port) => launch(role, { PORT: String(port) }));
+    const pair = ports.map((port) => launch(role, { PORT: String(port) }));
     pairs.set(role, pair);
     await Promise.all(pair.map((child) => child.waitForLine(/^ready$/, PATIENT.timeout)));
   };
