@@ -1,7 +1,8 @@
 import { afterCommit, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
+import pg from 'pg';
 import type { QueryRunner } from 'typeorm';
 import { PostgresQueryRunner } from 'typeorm/driver/postgres/PostgresQueryRunner.js';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WITHOUT_CONNECTION } from './altered-packages.js';
 import { OPENERS, refuseCommit, swallowError } from './guarantees.js';
 import { type Neighbor, saleMade, startShop } from './shop.js';
@@ -96,17 +97,25 @@ it.each(['idle', 'busy'])(
   'an event is stored if a wrapper fails after passing it to a client that is %s',
   async (state) => {
     const shop = await startShop();
+    const lockHolder = new pg.Client(shop.database.url);
+    await lockHolder.connect();
+    onTestFinished(() => lockHolder.end());
+    await lockHolder.query('select pg_advisory_lock(1)');
+    let unlocked: Promise<unknown> | undefined;
     await shop.service.make('lamp', async () => {
       const client = await shop.dataSource.manager.queryRunner?.connect();
       const query = client.query.bind(client);
       vi.spyOn(client, 'query').mockImplementation(async (...args) => {
         const result = await query(...args);
+        // The client stays busy until the query of the event is in its queue.
+        if (result instanceof pg.Query) unlocked = lockHolder.query('select pg_advisory_unlock(1)');
         // node-postgres returns a query object as it is, without rows.
         return Object.assign(result, { count: result.rows.length });
       });
       await shop.sales.save({ name: 'lamp' });
-      if (state === 'busy') void query('select pg_sleep(0.05)');
+      if (state === 'busy') void query('select pg_advisory_xact_lock(1)');
     });
+    await unlocked;
     expect(await shop.stored()).toEqual({ rows: ['lamp'], events: ['lamp'] });
   },
 );
