@@ -93,6 +93,11 @@ describe("a spy on a runner's query() that is restored after the first emit", ()
   });
 });
 
+/** Like a metrics wrapper that labels each statement with its first word. */
+function requireVerb(statement: unknown) {
+  if (!/^\s*\w/.test(Object(statement).text ?? statement)) throw new Error('the statement has no verb');
+}
+
 it.each(['idle', 'busy'])(
   'an event is stored if a wrapper fails after passing it to a client that is %s',
   async (state) => {
@@ -106,6 +111,7 @@ it.each(['idle', 'busy'])(
       const client = await shop.dataSource.manager.queryRunner?.connect();
       const query = client.query.bind(client);
       vi.spyOn(client, 'query').mockImplementation(async (...args) => {
+        requireVerb(args[0]);
         const result = await query(...args);
         // The client stays busy until the query of the event is in its queue.
         if (result instanceof pg.Query) unlocked = lockHolder.query('select pg_advisory_unlock(1)');
@@ -119,3 +125,18 @@ it.each(['idle', 'busy'])(
     expect(await shop.stored()).toEqual({ rows: ['lamp'], events: ['lamp'] });
   },
 );
+
+it('a transaction resolves if a wrapper reads the verb of each statement and does not wait for COMMIT', async () => {
+  const shop = await startShop();
+  await shop.service.make('lamp', async () => {
+    const client = await shop.dataSource.manager.queryRunner?.connect();
+    const query = client.query.bind(client);
+    vi.spyOn(client, 'query').mockImplementation((...args) => {
+      requireVerb(args[0]);
+      const result = query(...args);
+      return args[0] === 'COMMIT' ? Promise.resolve({ rows: [] }) : result;
+    });
+    await shop.sales.save({ name: 'lamp' });
+  });
+  expect(await shop.stored()).toEqual({ rows: ['lamp'], events: ['lamp'] });
+});

@@ -60,7 +60,13 @@ class ObservedProof implements CommitProof {
   private async confirmAfterResponse(): Promise<void> {
     const { transaction, before } = this;
     // node-postgres reports an error before its response has ended, and a wrapper may not have waited at all.
-    if (transaction.outcome === undefined && this.client.readyForQuery !== true) await this.client.query(';');
+    if (transaction.outcome === undefined && this.client.readyForQuery !== true) {
+      try {
+        await this.client.query('select 1');
+      } catch (error) {
+        if (!hasState(error, IN_FAILED_TRANSACTION)) throw error;
+      }
+    }
     if (transaction.outcome === 'committed') return;
     if (transaction.outcome === 'rolled-back') throw rollbackErrorOf(transaction);
     if (this.observer.status === 'E') throw swallowedError();

@@ -126,7 +126,7 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
           (result?: PgResult) => Array.isArray(result?.rows) && resolve(result),
           async (error: unknown) => {
             // The query may still be in the client's queue. If so, it has ended before a later one.
-            if (!isSubmitted) await sendTo(client, { text: ';', values: [] }).catch(() => undefined);
+            if (!isSubmitted) await sendTo(client, { text: 'select 1', values: [] }).catch(() => undefined);
             if (!isSubmitted) reject(error);
           },
         );
