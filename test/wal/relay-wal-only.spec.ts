@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { RelayService, ReplayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { RelaySlots } from '../../libs/outbox/src/wal/control/relay-slots.js';
 import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
 import { serverVersion } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -243,6 +244,47 @@ describe('an application with relay: "wal-only"', () => {
     await reader.module.close();
     await closeWalApp(app);
   });
+
+  it.each(['first', 'second'])(
+    'reports a time range that includes the lost event, if the %s attempt replaces the slot',
+    { timeout: 90_000 },
+    async (attempt) => {
+      const app = await startOutboxApp();
+      const now = async () => Number((await app.database.query('select now()'))[0]?.now);
+      let reader = await startWalApp({ database: app.database });
+      const create = vi.spyOn(RelaySlots.prototype, 'create');
+      try {
+        const relay = reader.module.get(RelayService);
+        await relay.switchTo('wal-only', CHANGE);
+        const switchedAt = await now();
+        await eventually(async () => {
+          await emitSteps(app, 'read', 1);
+          expect(Number((await relay.status()).readUntil)).toBeGreaterThan(switchedAt);
+        });
+        await reader.module.close();
+        const stoppedAt = await now();
+        await emitSteps(app, 'lost', 1);
+        const { slot } = await relayRow(app);
+        await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
+        if (attempt === 'second') {
+          create.mockRejectedValueOnce(new Error('no free slot'));
+          await expect(app.module.get(RelayService).switchTo('wal-only', CHANGE)).rejects.toThrow('no free slot');
+        }
+        reader = await startWalApp({ database: app.database, outbox: { relay: 'wal-only' } });
+        const [record] = await app.database.query<{ since: string }>(
+          "select details ->> 'since' as since from outbox_delivery_operation where action = 'relay-events-lost'",
+        );
+        const since = Date.parse(String(record?.since));
+        expect(since).toBeLessThanOrEqual(stoppedAt);
+        // The transactions of other files can make the first attempt fail too.
+        if (create.mock.calls.length === 1) expect(since).toBeGreaterThan(switchedAt);
+      } finally {
+        create.mockRestore();
+        await reader.module.close();
+        await closeWalApp(app);
+      }
+    },
+  );
 
   it.each(['missing', 'ahead of the tables'])(
     'writes events as rows while the slot is %s, and loses none',

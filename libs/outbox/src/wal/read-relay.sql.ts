@@ -9,13 +9,17 @@ import { OWN_SLOTS, slotNameOf } from './control/slot-identity.js';
  * both null without a slot. It reads no statistics views, so it is cheap. `copied_from` is the other database that owns
  * the recorded slot, and `foreign_database` the one that owns the slot with this outbox's usual name.
  *
+ * An attempt to replace a lost slot moves the horizon without reading the WAL, and clears `next_lsn`. `read_until` is then
+ * the start of the slot, so that it is not later than an unread event.
+ *
  * WAL functions are called only for a slot on this server: they fail on a standby, and on Aurora unless `wal_level` is
  * `logical`. A standby cannot see the slots of its primary.
  */
 export function readRelaySql(names: OutboxNames): string {
   return `select (select last_value from ${names.relayMode})::int as mode, r.slot, r.epoch::text, r.owner, r.position::text,
   extract(epoch from r.lease_until - clock_timestamp()) * 1000 as lease_ms, r.switched_at, r.last_error,
-  r.horizon_at, s.slot_name is not null as has_slot, coalesce(s.active, false) as is_active, s.wal_status, s.active_pid,
+  case when r.next_lsn is null then least(r.horizon_at, r.switched_at) else r.horizon_at end as read_until,
+  s.slot_name is not null as has_slot, coalesce(s.active, false) as is_active, s.wal_status, s.active_pid,
   coalesce(s.confirmed_flush_lsn > r.position, false) as is_ahead,
   pg_is_in_recovery() as is_standby, f.slot_name as foreign_slot, f.database as foreign_database,
   (select database from pg_replication_slots where slot_name = r.slot and database <> current_database()) as copied_from,

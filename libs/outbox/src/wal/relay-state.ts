@@ -50,7 +50,7 @@ function toRelayState(row: SqlRow): RelayState {
     reader: isHeld && !isSeized ? String(row.owner) : undefined,
     isEnding: isHeld && isSeized,
     position: row.position === null ? undefined : parseLsn(String(row.position)),
-    readUntil: row.horizon_at instanceof Date ? row.horizon_at : undefined,
+    readUntil: row.read_until instanceof Date ? row.read_until : undefined,
     retainedBytes: numberIn(row.retained_bytes),
     unreadBytes: numberIn(row.unread_bytes),
     senderPid: numberIn(row.active_pid),

@@ -187,7 +187,7 @@ export class PostgresRelayControl {
         return { ...unread, pausedMs: monotonicMs() - blockedAtMs };
       }
       // Messages written since the slot was created are not in the log, so the reader starts at the slot's beginning.
-      const events = await this.recordLostEvents(client, state, beginsAt);
+      const events = await this.recordLostEvents(client, { ...state, readUntil: lost.readUntil }, beginsAt);
       await client.query(sql.beginReadingSql(this.names), [slot, beginsAt]);
       await this.record(client, 'relay-slot-replaced', change, { lost: lost.slot ?? null, slot }, unread.queued);
       return { ...unread, lost: events, pausedMs: monotonicMs() - blockedAtMs };
