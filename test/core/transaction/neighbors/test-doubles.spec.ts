@@ -140,3 +140,18 @@ it('a transaction resolves if a wrapper reads the verb of each statement and doe
   });
   expect(await shop.stored()).toEqual({ rows: ['lamp'], events: ['lamp'] });
 });
+
+it('a failed transaction is reported as not committed if a wrapper hides its COMMIT and the codes of errors', async () => {
+  const shop = await startShop();
+  const sold = shop.service.make('lamp', async () => {
+    const client = await shop.dataSource.manager.queryRunner?.connect();
+    const query = client.query.bind(client);
+    vi.spyOn(client, 'query').mockImplementation(async (...args) => {
+      if (args[0] !== 'COMMIT') return Promise.resolve(query(...args)).catch(() => Promise.reject(new Error('failed')));
+      query('release savepoint missing').catch(() => undefined);
+      return { rows: [] };
+    });
+  });
+  await expect(sold).rejects.toThrow(TransactionNotCommittedError);
+  expect(await shop.stored()).toEqual(NOTHING);
+});

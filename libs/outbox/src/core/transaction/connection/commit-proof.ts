@@ -64,7 +64,7 @@ class ObservedProof implements CommitProof {
       try {
         await this.client.query('select 1');
       } catch (error) {
-        if (!hasState(error, IN_FAILED_TRANSACTION)) throw error;
+        if (this.observer.status !== 'E') throw error;
       }
     }
     if (transaction.outcome === 'committed') return;
