@@ -70,6 +70,8 @@ export default defineConfig({
     // Here and not in a project, each of which would start a server of its own.
     globalSetup: ['test/support/global-setup.ts'],
     reporters: ['default', './test/support/durations-reporter.ts', './test/support/closing-line-reporter.ts'],
+    // Otherwise the reporter lists every test that takes more than 300 ms.
+    slowTestThreshold: Number.POSITIVE_INFINITY,
     pool: 'forks',
     maxWorkers: countWorkers(availableParallelism(), await readConnectionLimit(process.env.DATABASE_URL)),
     sequence: { sequencer: LongestFirst },
@@ -85,6 +87,17 @@ export default defineConfig({
           include: ['test/core/transaction/propagation-of-other-libraries.spec.ts'],
           exclude: EXCLUDED,
           env: { TRANSACTIONAL_STORAGE: 'ASYNC_LOCAL_STORAGE' },
+        },
+      },
+      {
+        ...ours,
+        // Applications with TypeORM 0.3 have ioredis 5.
+        resolve: { alias: [...ours.resolve.alias, { find: /^ioredis$/, replacement: 'ioredis-5' }] },
+        test: {
+          ...PATIENCE,
+          name: 'ioredis 5',
+          include: ['test/brokers/redis-streams/{redis-streams,inbox-over-redis-streams,redis-failover}.spec.ts'],
+          exclude: EXCLUDED,
         },
       },
     ],

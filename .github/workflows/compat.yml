@@ -11,6 +11,18 @@ permissions:
 
 jobs:
   compat:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: New applications
+            command: npm run compat
+          - name: Brokers
+            command: >-
+              npm run update-pins -- --peers &&
+              .ci/run test/brokers/ test/formats/ test/core/inbox/order/ test/application/patched-nest
+              test/system/e2e/over-brokers/ test/system/faults/
     runs-on: ubuntu-latest
     container:
       image: node:22-bookworm
@@ -20,11 +32,11 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Let the script read the checkout with git
+      - name: Let the scripts read the checkout with git
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           generate-run-shell: false
       - run: npm ci --no-audit --no-fund
-      - run: npm run compat
+      - run: ${{ matrix.command }}

@@ -245,7 +245,7 @@ it.each([
 ])('a duplicate of a supplied %s client keeps the retry strategy', async (kind, option, create) => {
   const client = create({ lazyConnect: true, [option]: (attempt: number) => attempt * 10 });
   await closeClient(client);
-  const copy = client.duplicate();
+  const copy = (client as Redis).duplicate(); // The two classes declare different parameters.
   // These are the receivers with which ioredis calls the strategies.
   const delayOf = (one: Redis | Cluster) =>
     Reflect.get(one.options, option).call(kind === 'Redis' ? one.options : one, 3);

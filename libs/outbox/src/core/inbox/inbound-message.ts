@@ -52,14 +52,7 @@ export interface Sender {
 }
 
 type MessageState =
-  | 'arrived'
-  | 'verifying'
-  | 'admitted'
-  | 'ignored'
-  | 'rejected'
-  | 'processing'
-  | 'waiting'
-  | 'settled';
+  'arrived' | 'verifying' | 'admitted' | 'ignored' | 'rejected' | 'processing' | 'waiting' | 'settled';
 
 /**
  * One message on its way to one handler, whichever protocol brought it. It is settled only after the commit, or when there

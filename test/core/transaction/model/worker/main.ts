@@ -13,9 +13,7 @@ import { countRetained, type RetentionScenario } from './retention.js';
 // The process that runs the programs. It responds to each request of its parent with one message.
 
 export type Request =
-  | { readonly program: Program }
-  | { readonly compared: ComparedProgram }
-  | { readonly scenario: RetentionScenario };
+  { readonly program: Program } | { readonly compared: ComparedProgram } | { readonly scenario: RetentionScenario };
 
 /** Below `databaseTimeoutMs`, so that the library's deadline does not hide a deadlock. */
 const HANG_TIMEOUT_MS = 20_000;

@@ -31,8 +31,7 @@ export interface StoreOptions {
 
 /** The scheduled events to cancel: the one with this id, or all with this `cancelKey`. */
 export type CancelTarget =
-  | { readonly id: string; readonly key?: never }
-  | { readonly key: string; readonly id?: never };
+  { readonly id: string; readonly key?: never } | { readonly key: string; readonly id?: never };
 
 /** The wake-up payload for newly scheduled events. It cannot collide, because a destination name is never blank. */
 export const SCHEDULED_WAKE_UP = ' ';

@@ -31,8 +31,7 @@ export interface ProcessedEvent {
 
 /** `earlier` is undefined if the other record was committed while the insert waited for it. `find()` then returns it. */
 export type RecordOutcome =
-  | { readonly isRecorded: true }
-  | { readonly isRecorded: false; readonly earlier: ProcessedEvent | undefined };
+  { readonly isRecorded: true } | { readonly isRecorded: false; readonly earlier: ProcessedEvent | undefined };
 
 /**
  * The records of what each consumer has processed. Contract: every call runs in the transaction of the manager that it

@@ -1,0 +1,48 @@
+import semver from 'semver';
+import library from '../../../libs/outbox/package.json' with { type: 'json' };
+import { SUPPORTED_VERSIONS } from '../../../libs/outbox/src/core/support/optional-packages.js';
+
+export interface PublishedVersion {
+  readonly version: string;
+  readonly engines?: { readonly node?: string };
+}
+
+/** Packages that stay behind on purpose. */
+const HELD_BACK: Readonly<Record<string, string>> = {
+  // The types describe the oldest supported Node.
+  '@types/node': '20.19',
+  // TypeDoc and the tests use the compiler API of this version. The alias `typescript-7` compiles the library.
+  typescript: '6',
+  'amqplib-0.10': '0.10.5',
+  'ioredis-5': '5',
+  'typescript-7': '7',
+};
+
+const RANGES: Readonly<Record<string, string>> = {
+  ...library.peerDependencies,
+  ...Object.fromEntries(
+    Object.entries(SUPPORTED_VERSIONS).map(([name, [lowest, major = '*']]) => [name, `${lowest} - ${major}`]),
+  ),
+  ...HELD_BACK,
+};
+
+const [, NEWEST_NEST] = SUPPORTED_VERSIONS['@nestjs/microservices'];
+
+/** Whether applications run the library with this package. Nest reaches RabbitMQ through amqp-connection-manager. */
+export function isPeer(name: string): boolean {
+  const peers = { ...library.peerDependencies, ...library.peerDependenciesMeta };
+  return name in peers || name.startsWith('@nestjs/') || name === 'amqp-connection-manager';
+}
+
+/** Returns the newest stable version that the library supports and that runs on this Node. It is never below `pinned`. */
+export function newestVersion(
+  { name, pinned, node }: { readonly name: string; readonly pinned: string; readonly node: string },
+  published: readonly PublishedVersion[],
+): string {
+  const range = RANGES[name] ?? (name.startsWith('@nestjs/') ? `<=${NEWEST_NEST}` : '*');
+  const supported = published.filter(({ version }) => semver.gte(version, pinned) && semver.satisfies(version, range));
+  const runnable = supported.filter(({ engines }) => semver.satisfies(node, engines?.node ?? '*'));
+  // If even the pinned version needs a later Node, the tests run it on one, or in a browser.
+  const versions = (runnable.length > 0 ? runnable : supported).map(({ version }) => version);
+  return semver.rsort(versions)[0] ?? pinned;
+}
