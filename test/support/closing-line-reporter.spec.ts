@@ -13,7 +13,7 @@ const IMPORTS = `import { afterAll, beforeAll, describe, expect, it } from 'vite
 /** A test run of its own over these files in one process, below this folder so that packages resolve. */
 async function runOver(
   files: readonly string[],
-  { globalSetup = '' } = {},
+  { globalSetup = '', log = '' } = {},
 ): Promise<{ lines: string[]; exitCode: number | undefined }> {
   await mkdir(join(support, '.tmp'), { recursive: true });
   const root = await mkdtemp(join(support, '.tmp', 'run-'));
@@ -28,7 +28,7 @@ async function runOver(
         reporters: ['default', '../../closing-line-reporter.ts'],
       } };`,
     );
-    const run = startChild(vitestProgram, { args: ['run', '--root', root] });
+    const run = startChild(vitestProgram, { args: ['run', '--root', root], env: { OUTBOX_TEST_LOG: log } });
     const exitCode = await run.exited;
     // Empty ones of standard error may arrive behind the last one of standard output: these are two pipes.
     return { lines: run.lines.filter((line) => line !== ''), exitCode };
@@ -85,6 +85,36 @@ describe('the summary line of a test run', () => {
     const { lines, exitCode } = await runOver([`it.skip('one', () => {});`]);
     expect(lines.at(-1)).toBe('0 passed, 0 failed, 1 skipped');
     expect(exitCode).toBe(1);
+  });
+});
+
+describe('the log of a test run', () => {
+  const LOGGER = `import { Logger } from '@nestjs/common';
+    const log = (name) => { new Logger().error('error of ' + name); new Logger().warn('warning of ' + name); };`;
+  const PASSING = `${LOGGER} it('passes', () => { log('success'); console.warn('a server is missing'); });`;
+
+  it('is shown for a file with a failed test or hook, and for no other', async () => {
+    const { lines } = await runOver([
+      PASSING,
+      `${LOGGER} beforeAll(() => log('startup')); describe('s', () => it('fails', () => { log('test'); throw 1; }));`,
+      `${LOGGER} it('hangs', () => new Promise(() => log('timeout')), 50);`,
+      `${LOGGER} beforeAll(() => { log('beforeAll'); throw 1; }); it('a', () => {});`,
+      `${LOGGER} afterAll(() => { log('afterAll'); throw 1; }); it('a', () => {});`,
+      `${LOGGER} log('import'); throw new Error('broken');`,
+    ]);
+    const output = lines.join('\n');
+    for (const name of ['startup', 'test', 'timeout', 'beforeAll', 'afterAll', 'import']) {
+      expect(output).toContain(`error of ${name}`);
+      expect(output).toContain(`warning of ${name}`);
+    }
+    expect(output).toMatch(/--- s > fails\n.*error of test/);
+    expect(output).not.toContain('of success');
+    expect(output).toContain('a server is missing');
+  });
+
+  it('is always shown with OUTBOX_TEST_LOG=all', async () => {
+    const { lines } = await runOver([PASSING], { log: 'all' });
+    expect(lines.join('\n')).toContain('error of success');
   });
 });
 

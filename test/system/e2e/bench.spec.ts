@@ -116,8 +116,9 @@ async function npmRunBench(args: readonly string[]): Promise<{ status: number | 
   const child = spawn('npm', ['run', '--silent', 'bench', '--', ...args], {
     cwd: ROOT,
     env: { ...process.env, DATABASE_URL: inject('adminDatabaseUrl') },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  child.stderr.pipe(process.stderr);
   const chunks: Buffer[] = [];
   child.stdout.on('data', (chunk: Buffer) => chunks.push(chunk));
   const [status] = (await once(child, 'close')) as [number | null];
