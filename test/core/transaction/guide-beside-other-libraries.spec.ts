@@ -67,7 +67,8 @@ beforeAll(async () => {
         listeners: true,
         destinations: { memory: { transport: new MemoryTransport() } },
         routes: [{ events: [UserRegistered, UserChanged], to: ['memory'] }],
-        dispatcher: { schedule: false },
+        // A wake-up for an earlier test's event would take a connection while a later test counts them.
+        dispatcher: { schedule: false, wakeUp: false },
       }),
     ],
     providers: [...STYLES, Accounts, { provide: Services, useValue: services }],
