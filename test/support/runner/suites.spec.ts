@@ -1,11 +1,13 @@
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { readDurations, recordDurations } from './durations.js';
+import { ESSENTIAL_TESTS } from './essential-tests.js';
+import { LongestFirst } from './longest-first.js';
 import { ROOT } from './needs.js';
 import { divideTests } from './suites.js';
 
@@ -59,6 +61,13 @@ describe('the test commands', { timeout: 120_000 }, () => {
     expect(await runBy('test', '-t', 'rolled back', '--maxWorkers', '1')).toEqual(library);
   });
 
+  it('.ci/run runs each test file exactly once', async () => {
+    const files = [...library];
+    for (const [, args = ''] of read('.ci/run').matchAll(/run_tests run test:system -- (.+)/g))
+      files.push(...(await runBy('test:system', ...args.replaceAll("'", '').split(' '))));
+    expect(files.toSorted()).toEqual(all);
+  });
+
   it('each test file belongs to exactly one job of the hosted CI', async () => {
     const ofJobs: string[] = [];
     for (const { files } of parse(read('.github/workflows/ci.yml')).jobs.test.strategy.matrix.include)
@@ -69,7 +78,23 @@ describe('the test commands', { timeout: 120_000 }, () => {
 
 describe('the library suite', () => {
   it('includes a file that needs only the sources and PostgreSQL', () => {
-    expect(divideTests().library).toContain(EMIT_TEST);
+    expect(divideTests({}).library).toContain(EMIT_TEST);
+  });
+
+  it('leaves a file that takes more than five seconds to the system suite', () => {
+    expect(divideTests({ [EMIT_TEST]: 5 }).library).toContain(EMIT_TEST);
+    expect(divideTests({ [EMIT_TEST]: 6 }).system).toContain(EMIT_TEST);
+  });
+
+  it('includes the essential files however long they take', () => {
+    const { library } = divideTests(Object.fromEntries(ESSENTIAL_TESTS.map((file) => [file, 60])));
+    expect(ESSENTIAL_TESTS.filter((file) => !library.includes(file))).toEqual([]);
+  });
+
+  it('has a file of every folder in which a test needs only the sources and PostgreSQL', () => {
+    const covered = new Set(divideTests().library.map(dirname));
+    const uncovered = divideTests({}).library.filter((file) => !covered.has(dirname(file)));
+    expect(uncovered, 'add one file of each folder to ESSENTIAL_TESTS').toEqual([]);
   });
 
   it.each([
@@ -77,8 +102,21 @@ describe('the library suite', () => {
     ['a downloaded server', 'test/brokers/kafka/inbox-over-kafka.spec.ts'],
     ['a running broker', 'test/brokers/rabbitmq/inbox-over-rabbitmq.spec.ts'],
   ])('leaves a file that needs %s to the system suite', (_, file) => {
-    expect(divideTests().system).toContain(file);
+    expect(divideTests({}).system).toContain(file);
   });
+});
+
+it('a file without a recorded duration starts first, and the longest one next', async () => {
+  const files = [EMIT_TEST, 'test/system/e2e/bench.spec.ts', 'test/new.spec.ts'].map((file) => join(ROOT, file));
+  const project = { name: 'shared', config: { isolate: false, sequence: { groupOrder: 0 } } };
+  const vitest = {
+    config: { root: ROOT },
+    cache: { getFileTestResults: () => undefined, getFileStats: () => undefined },
+  };
+  const sorted = await new LongestFirst(vitest as never).sort(
+    files.map((moduleId) => ({ moduleId, project })) as never,
+  );
+  expect(sorted.map(({ moduleId }) => moduleId)).toEqual(files.toReversed());
 });
 
 it('recording replaces the measured durations, keeps the others, and removes deleted files', () => {

@@ -1,11 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parseCLI } from 'vitest/node';
+import { type Durations, readDurations } from './durations.js';
+import { ESSENTIAL_TESTS } from './essential-tests.js';
 import { needsOf, ROOT } from './needs.js';
 
 /** The test files of each command, as paths and patterns. */
 export interface Suites {
-  /** `npm test`: the library's tests that need only its sources and PostgreSQL. */
+  /** `npm test`: the library's tests that need only its sources and PostgreSQL, and are quick or essential. */
   readonly library: readonly string[];
   /** `npm run test:system`: all others. */
   readonly system: readonly string[];
@@ -22,13 +24,18 @@ const SYSTEM_FOLDERS = [
   'test/system',
 ];
 
-export function divideTests(): Suites {
+/** A file is quick if its recorded duration is at most this, or if it has none yet. */
+const QUICK_SECONDS = 5;
+
+export function divideTests(durations: Durations = readDurations()): Suites {
   const files = readdirSync(join(ROOT, 'test'), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => `test/${name}`)
     .filter((folder) => !SYSTEM_FOLDERS.includes(folder))
     .flatMap(specsBelow);
-  const library = files.filter(needsOnlyPostgres);
+  const library = files
+    .filter((file) => (durations[file] ?? 0) <= QUICK_SECONDS || ESSENTIAL_TESTS.includes(file))
+    .filter(needsOnlyPostgres);
   const others = files.filter((file) => !library.includes(file));
   return { library, system: [...others, ...SYSTEM_FOLDERS.map((folder) => `${folder}/**`)] };
 }
