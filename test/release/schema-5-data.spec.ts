@@ -49,7 +49,11 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
     app = await upgradeFrom(
       { release, dump: 'database.sql' },
       {
-        destinations: Object.fromEntries(DESTINATIONS.map((name) => [name, { transport: transports[name] }])),
+        destinations: {
+          ...Object.fromEntries(DESTINATIONS.map((name) => [name, { transport: transports[name] }])),
+          // A delivery that has crashed repeatedly waits for a random part of this time.
+          crashing: { transport: transports.crashing, publishTimeoutMs: 500 },
+        },
         routes: [
           { events: [Chained, OrderNoted], to: ['chained'] },
           { events: [Later], to: ['later'] },

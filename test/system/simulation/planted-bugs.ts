@@ -119,7 +119,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'a dispatcher that lost its lane may still renew in it',
-    knownSeed: 812,
+    knownSeed: 218,
     violates: /which it does not hold/,
     inStore: (queue, store) => ({
       ...store,
@@ -131,6 +131,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'a renewal does not extend the shared lanes',
+    knownSeed: 48,
     violates: /a released dispatcher took delivery/,
     inStore: (queue, store) => ({
       ...store,
@@ -193,6 +194,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'two finalizes of one claim run at once',
+    knownSeed: 56,
     violates: /was finalized before/,
     inDispatcher: () => {
       const real = OutcomeWriter.prototype.collect;
@@ -257,6 +259,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'a batch that was under way waits for the lease of the probe instead of the pause',
+    knownSeed: 126,
     violates: /the pause is/,
     inStore: (queue, store) => ({
       ...store,
