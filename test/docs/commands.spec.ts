@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type DeadOrders, startDeadOrders } from '../cli/dead-orders.js';
 import { LAYOUTS, Layout, NEST_12 } from '../cli/init-layouts.js';
 import { outboxHere } from '../cli/outbox-cli.js';
-import { codeBlocks, ROOT } from './pages.js';
+import { codeBlocks, pages, ROOT } from './pages.js';
 
 /** `npx outbox …` in the shell snippets of all pages; a line that ends with a backslash goes on. */
 const commands = codeBlocks('sh')
@@ -13,6 +13,7 @@ const commands = codeBlocks('sh')
   .flatMap(({ place, text }) =>
     text
       .replaceAll(/\\\n\s*/g, '')
+      .replaceAll('npx --no outbox ', 'npx outbox ')
       .split('\n')
       .filter((line) => line.startsWith('npx outbox '))
       .map((line) => [place, line] as const),
@@ -65,4 +66,11 @@ describe('the commands that the documentation shows', { timeout: 120_000 }, () =
     if (problem === undefined) expect(err).toMatch(NOTHING_SELECTED);
     else expect({ out, err }).toEqual({ out: expect.stringMatching(problem), err: '' });
   });
+});
+
+it.each([
+  ['installs the library by its name, which is not on npm', /(install|add) (-\S+ )*nestjs-transactional-outbox\b/],
+  ['lets npx download a package for the first command', /npx outbox init/],
+])('no page %s', (_, command) => {
+  expect([...pages()].flatMap(([path, text]) => (command.test(text) ? path : []))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { inboxSchemaSql, outboxSchemaSql } from 'nestjs-transactional-outbox';
 import { expect, it } from 'vitest';
 import { pages } from './pages.js';
 
@@ -34,4 +35,23 @@ it.each([
   const peer = 'graphile-worker with an inbox';
   expect(measured?.get('Measured')).toContain(`listener: ${shown?.get('Listener')} `);
   expect(measured?.get('Baseline')).toContain(`${peer}: ${shown?.get(peer)} `);
+});
+
+it("the README's limits have the measured CPU time, and the numbers of connections and tables", () => {
+  const figure = (page: string, row: string, column: string): number =>
+    Number(
+      rowsOf(pages().get(page)?.replaceAll('**', ''))
+        .find(({ label }) => label === row)
+        ?.cells.get(column),
+    );
+  const percent = (node: number) =>
+    Math.round(100 * figure('docs/performance.md', `Node ${node}, library`, 'Ratio')) - 100;
+  const connections = (row: string) => figure('docs/operations/scaling.md', row, 'Default');
+  const tables = new Set(`${outboxSchemaSql()}${inboxSchemaSql()}`.match(/(?<=create table (if not exists )?)"\S+/g));
+
+  const readme = pages().get('README.md');
+  expect(readme).toMatch(new RegExp(`${percent(24)}% more CPU time.* on Node 24, and ${percent(20)}% more on Node 20`));
+  expect(readme).toContain(`up to ${connections("The dispatcher's pool") + connections('`LISTEN`')} [connections]`);
+  expect(readme).toContain(`up to ${connections('Sum') - connections("The application's pool")} under contention`);
+  expect(readme).toContain(`[${tables.size} tables]`);
 });

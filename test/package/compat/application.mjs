@@ -1,5 +1,6 @@
 import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { printedInstallation } from './tutorials.mjs';
 import { QUIET, run } from './workshop.mjs';
 
 /** A file of the second guide replaces one of the first with the same name. */
@@ -18,11 +19,18 @@ export class Application {
     this.definition = definition;
   }
 
-  /** @param library a tarball or git URL. */
-  async install(library) {
-    await this.addDependencies();
-    if (this.definition.installer === 'pnpm') await this.run('npx', ['--yes', 'pnpm@10', 'add', library]);
-    else await this.run('npm', ['install', library, ...QUIET]);
+  /** @param library a tarball, a git URL or the folder of a checkout, as the definition's `source` says. */
+  async install(library, env) {
+    if (this.definition.source === 'checkout') await this.installAsPrinted(library, env);
+    else if (this.definition.installer === 'pnpm') await this.run('npx', ['--yes', 'pnpm@10', 'add', library], env);
+    else await this.run('npm', ['install', library, ...QUIET], env);
+  }
+
+  /** Runs the README's commands in one shell. */
+  installAsPrinted(checkout, env) {
+    const { inCheckout, pack, install } = printedInstallation;
+    const script = ['cd "$1"', inCheckout, 'cd "$2"', pack, install].join('\n');
+    return this.run('sh', ['-ec', script, 'sh', checkout, this.folder], { ...env, npm_config_audit: 'false' });
   }
 
   /** Adds the definition's dependencies to the manifest, and removes the unused tools. */
@@ -47,7 +55,7 @@ export class Application {
       const typeorm = "TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE_URL, migrationsRun: true })";
       return `import { TypeOrmModule } from '@nestjs/typeorm';\n${text.replace('imports: [', `imports: [${typeorm}, `)}`;
     });
-    await this.run('npx', ['--no', 'outbox', 'init', '--example', '--yes'], env);
+    await this.run('sh', ['-c', `${printedInstallation.init} --yes`], env);
     // Nest 10's generated test never closes the application, and a running dispatcher keeps Jest from exiting.
     await this.edit('test/app.e2e-spec.ts', (text) =>
       text.includes('app.close()') ? text : text.replace('  it(', '  afterEach(() => app.close());\n\n  it('),

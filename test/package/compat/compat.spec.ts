@@ -6,7 +6,7 @@ import { expect, inject, it } from 'vitest';
 const PROGRAM = fileURLToPath(new URL('main.mjs', import.meta.url));
 
 it.each([
-  ['the newest versions and the packed library', 'readme'],
+  ["the newest versions and the README's installation", 'readme'],
   ['the previous versions and the library from a git URL', 'git-url'],
 ])(
   "a new application with %s passes its own tests and runs the README's example",

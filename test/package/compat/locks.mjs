@@ -30,7 +30,7 @@ export const lockedApplications = {
 /**
  * Installs the locked packages and the library, then copies the application, or generates it with the schematics among those packages.
  *
- * @param source the library's tarball or git URL.
+ * @param source the library's tarball, git URL or checkout.
  */
 export async function installLocked(workshop, name, source) {
   const lock = await readLock(name);
@@ -38,7 +38,7 @@ export async function installLocked(workshop, name, source) {
   const manifest = join(application.folder, 'package.json');
   await writeJson(manifest, lock.packages['']);
   await writeJson(join(application.folder, 'package-lock.json'), lock);
-  await application.run('npm', ['install', source, '--prefer-offline', ...QUIET]);
+  await application.install(source, { npm_config_prefer_offline: 'true' });
 
   const { dependencies, devDependencies } = await readJson(manifest);
   const { definition } = application;

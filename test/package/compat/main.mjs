@@ -87,14 +87,21 @@ function pack() {
   return once('tarball', () => workshop.pack({ isBuilt: local !== undefined }));
 }
 
+async function libraryFor({ source }) {
+  if (source === 'git') return workshop.commit();
+  if (source === 'checkout') return workshop.checkOut();
+  return (await pack()).tarball;
+}
+
 function install(name) {
   return once(`install ${name}`, async () => {
     say(`installs ${name}`);
     const definition = applications[name];
-    const source = definition.source === 'git' ? await workshop.commit() : (await pack()).tarball;
+    const source = await libraryFor(definition);
     if (locked) return installLocked(workshop, name, source);
     const cli = await once(`cli ${definition.cli}`, () => workshop.installSchematics(definition.cli));
     const application = new Application(await workshop.generate(cli, name, definition), definition);
+    await application.addDependencies();
     await application.install(source);
     return application;
   });

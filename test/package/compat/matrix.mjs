@@ -59,7 +59,7 @@ export const applications = {
   },
   swc: { cli: '11', dependencies: { ...minimal('11'), '@swc/cli': '0.7', '@swc/core': '1' } },
   pnpm: { cli: '11', installer: 'pnpm', dependencies: minimal('11') },
-  readme: readmeApplications.newest,
+  readme: { ...readmeApplications.newest, source: 'checkout' },
   'git-url': { ...readmeApplications.previous, source: 'git' },
 };
 

@@ -2,6 +2,13 @@ import { readFileSync } from 'node:fs';
 
 const read = (page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8');
 
+const [, INSTALLATION] = read('README.md').split('\n## Installation\n');
+const [, inCheckout] = /`(export .+?)`/.exec(INSTALLATION);
+const [, pack, install, init] = /^```sh\n(.+)\n(.+)\n(.+)\n```/m.exec(INSTALLATION);
+
+/** The commands of the README's installation, as they are printed. */
+export const printedInstallation = { inCheckout, pack, install, init };
+
 const [, EXAMPLE] = read('README.md').split('\n## Example\n');
 const [, main] = /^```ts tutorial=readme\/src\/main\.ts\n(.*?)^```/ms.exec(EXAMPLE);
 const [repeatedRequest] = /^curl .*?(?=^```)/ms.exec(EXAMPLE);
@@ -23,7 +30,7 @@ export const signUpApplications = applicationsOf(read('docs/guides/sign-up.md'),
 /** The application that a page's commands create, and the one with the previous versions that its text names. */
 function applicationsOf(page, complete) {
   const [, cli] = /^npx @nestjs\/cli@(\d+) new /m.exec(page);
-  const commands = [...page.matchAll(/^npm install (?:nestjs-transactional-outbox|--save-dev) (.+)$/gm)];
+  const commands = [...`${install}\n${page}`.matchAll(/^npm install (?:\S+\.tgz |--save-dev )?(.+)$/gm)];
   const packages = commands.flatMap(([, list]) => list.split(' '));
   const [, previousCli, ...previousPackages] = /use `@nestjs\/cli@(\d+)`,\s`(\S+)`\sand\s`(\S+)`/.exec(page);
   return {

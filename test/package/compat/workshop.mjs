@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { chmod, cp, mkdtemp, rename, rm } from 'node:fs/promises';
+import { chmod, cp, mkdtemp, rename, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -35,13 +35,28 @@ export class Workshop {
     return { ...packed, tarball: join(this.folder, packed.filename) };
   }
 
-  /** Commits the tracked files and the library's new ones, as they are now, to a new repository. @returns its git URL. */
-  async commit() {
-    const cwd = join(this.folder, 'repository');
+  /** Copies the tracked files and the library's new ones, as they are now. @returns the new folder. */
+  async copyRepository(name) {
+    const cwd = join(this.folder, name);
     const list = async (...args) => (await run('git', ['ls-files', '-z', ...args], { cwd: ROOT })).split('\0');
     for (const file of [...(await list()), ...(await list('--others', '--exclude-standard', 'libs/outbox'))]) {
       if (file !== '' && existsSync(join(ROOT, file))) await cp(join(ROOT, file), join(cwd, file));
     }
+    return cwd;
+  }
+
+  /** A checkout in which `npm pack` can rebuild the library while other tests run. A link stands in for `npm ci`. */
+  async checkOut() {
+    const folder = await this.copyRepository('my checkout');
+    for (const packages of ['node_modules', 'libs/outbox/node_modules']) {
+      if (existsSync(join(ROOT, packages))) await symlink(join(ROOT, packages), join(folder, packages));
+    }
+    return folder;
+  }
+
+  /** Commits a copy of the files to a new repository. @returns its git URL. */
+  async commit() {
+    const cwd = await this.copyRepository('repository');
     const settings = ['user.name=compat', 'user.email=compat@example.com', 'commit.gpgsign=false'];
     await run('git', ['init', '--quiet'], { cwd });
     await run('git', ['add', '--all'], { cwd });
