@@ -55,7 +55,7 @@ import { TransactionContext } from './core/transaction/transaction-context.js';
 import { MAX_BODY_BYTES } from './http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from './http/routes/http-adapter.js';
 import { RawBodyWatch, refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
-import { inboxDatabaseOf } from './operations/choose-inbox-database.js';
+import { type InboxDatabase, inboxDatabaseOf } from './operations/choose-inbox-database.js';
 import { checkInboxAtStart } from './operations/doctor/examine.js';
 import { examinedAt, examinedInbox } from './operations/doctor/examined.js';
 import { inboxErasure } from './operations/erasure/message-erasure.js';
@@ -206,7 +206,20 @@ function providersFor(dataSource: InjectionToken): Provider[] {
   ];
 }
 
-export type Internals = ReturnType<typeof createInternals>;
+// An inferred type would be published with the type arguments of the newest Nest, which older versions reject.
+export interface Internals {
+  readonly options: ResolvedInboxOptions;
+  readonly inherited: InheritedOptions;
+  readonly dataSource: DataSource;
+  readonly database: InboxDatabase;
+  readonly services: Omit<BrokerServices, 'service'>;
+  readonly caller: HandlerCaller;
+  readonly findQueues: () => EventQueue[];
+  readonly order: ShutdownOrder;
+  readonly modules: ModulesContainer;
+  readonly creator: ExternalContextCreator;
+  readonly host: HttpAdapterHost;
+}
 
 export function createInternals(
   resolved: ResolvedInboxOptions,
@@ -218,7 +231,7 @@ export function createInternals(
   modules: ModulesContainer,
   creator: ExternalContextCreator,
   host: HttpAdapterHost,
-) {
+): Internals {
   const options: ResolvedInboxOptions = {
     ...resolved,
     get aroundHandler() {
