@@ -52,6 +52,6 @@ it("the README's limits have the measured CPU time, and the numbers of connectio
   const readme = pages().get('README.md');
   expect(readme).toMatch(new RegExp(`${percent(24)}% more CPU time.* on Node 24, and ${percent(20)}% more on Node 20`));
   expect(readme).toContain(`up to ${connections("The dispatcher's pool") + connections('`LISTEN`')} [connections]`);
-  expect(readme).toContain(`up to ${connections('Sum') - connections("The application's pool")} under contention`);
+  expect(readme).toContain(`about ${connections('Sum') - connections("The application's pool")} under contention`);
   expect(readme).toContain(`[${tables.size} tables]`);
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 const read = (page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8');
 
 const [, INSTALLATION] = read('README.md').split('\n## Installation\n');
-const [, inCheckout] = /`(export .+?)`/.exec(INSTALLATION);
+const [inCheckout] = /^export .+/m.exec(INSTALLATION);
 const [, pack, install, init] = /^```sh\n(.+)\n(.+)\n(.+)\n```/m.exec(INSTALLATION);
 
 /** The commands of the README's installation, as they are printed. */
