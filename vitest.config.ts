@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { parseCLI } from 'vitest/node';
 import library from './libs/outbox/package.json' with { type: 'json' };
 import { CONDITION_TIMEOUT_MS } from './test/support/eventually.js';
 import { LongestFirst } from './test/support/runner/longest-first.js';
@@ -26,6 +27,8 @@ const EXCLUDED = [
   'test/package/compat/template/**',
   'test/package/grown/application/**',
   ...testsOfOtherSuite(process.argv.slice(2)),
+  // Vitest does not pass `--exclude` on to projects.
+  ...(parseCLI(['vitest', ...process.argv.slice(2)]).options.exclude ?? []),
 ];
 /** typeorm-transactional changes TypeORM's classes for good, so no other file may run in that process. */
 const PATCHES_TYPEORM = 'test/core/transaction/*-other-libraries.spec.ts';
@@ -69,7 +72,12 @@ export default defineConfig({
   test: {
     // Here and not in a project, each of which would start a server of its own.
     globalSetup: ['test/support/global-setup.ts'],
-    reporters: ['default', './test/support/durations-reporter.ts', './test/support/closing-line-reporter.ts'],
+    reporters: [
+      './test/support/failure-log-reporter.ts',
+      'default',
+      './test/support/durations-reporter.ts',
+      './test/support/closing-line-reporter.ts',
+    ],
     // Otherwise the reporter lists every test that takes more than 300 ms.
     slowTestThreshold: Number.POSITIVE_INFINITY,
     pool: 'forks',
@@ -96,7 +104,11 @@ export default defineConfig({
         test: {
           ...PATIENCE,
           name: 'ioredis 5',
-          include: ['test/brokers/redis-streams/{redis-streams,inbox-over-redis-streams,redis-failover}.spec.ts'],
+          include: [
+            'test/brokers/redis-streams/{redis-streams,inbox-over-redis-streams,redis-failover}.spec.ts',
+            'test/brokers/bullmq/bullmq.spec.ts',
+          ],
+          env: { IOREDIS_PACKAGE: 'ioredis-5' },
           exclude: EXCLUDED,
         },
       },

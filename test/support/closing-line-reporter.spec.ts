@@ -25,7 +25,7 @@ async function runOver(
       `export default { test: {
         include: ['*.fixture.ts'], globalSetup: ${globalSetup === '' ? '[]' : `['setup.ts']`},
         setupFiles: ['../../setup.ts'], pool: 'forks', isolate: false, maxWorkers: 1,
-        reporters: ['default', '../../closing-line-reporter.ts'],
+        reporters: ['../../failure-log-reporter.ts', 'default', '../../closing-line-reporter.ts'],
       } };`,
     );
     const run = startChild(vitestProgram, { args: ['run', '--root', root], env: { OUTBOX_TEST_LOG: log } });
@@ -110,6 +110,17 @@ describe('the log of a test run', () => {
     expect(output).toMatch(/--- s > fails\n.*error of test/);
     expect(output).not.toContain('of success');
     expect(output).toContain('a server is missing');
+  });
+
+  it.each([
+    ['an unhandled rejection', `Promise.reject(new Error('late'))`],
+    ['the death of its process', `process.kill(process.pid, 'SIGKILL')`],
+  ])('is shown after %s', async (_, fault) => {
+    const { lines, exitCode } = await runOver([
+      `${LOGGER} it('a', async () => { log('fault'); ${fault}; await new Promise(setImmediate); });`,
+    ]);
+    expect(lines.join('\n')).toContain('error of fault');
+    expect(exitCode).toBe(1);
   });
 
   it('is always shown with OUTBOX_TEST_LOG=all', async () => {

@@ -3,9 +3,9 @@ import 'reflect-metadata';
 import { context, metrics, propagation, trace } from '@opentelemetry/api';
 import { afterAll } from 'vitest';
 import { endAllChildren } from './child-process.js';
-import { holdLogUnlessFileFails } from './held-log.js';
+import { holdLog } from './held-log.js';
 
-if (process.env.OUTBOX_TEST_LOG !== 'all') holdLogUnlessFileFails();
+holdLog();
 
 // For each file: several share a process, in which a module is loaded once.
 afterAll(() => endAllChildren());
