@@ -21,8 +21,8 @@ jobs:
           - name: Brokers
             command: >-
               npm run update-pins -- --peers &&
-              .ci/run test/brokers/ test/formats/ test/core/inbox/order/ test/application/patched-nest
-              test/system/e2e/over-brokers/ test/system/faults/
+              .ci/run test/brokers/ test/formats/ test/application/ test/core/event/ test/core/inbox/ test/core/telemetry/
+              test/operations/search/ test/system/e2e/ test/system/faults/
     runs-on: ubuntu-latest
     container:
       image: node:22-bookworm

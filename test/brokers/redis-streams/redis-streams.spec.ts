@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { createRequire } from 'node:module';
 import { Redis } from 'ioredis';
 import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -12,6 +13,10 @@ import { mayLackRedis, REDIS_FLAVOURS, type RedisFlavour, startRedisServer } fro
 
 const NOWHERE = 'redis://127.0.0.1:1';
 const open = new AbortController().signal;
+
+it('the tests load the ioredis that their project names', () => {
+  expect(Redis).toBe(createRequire(import.meta.url)(process.env.IOREDIS_PACKAGE ?? 'ioredis').Redis);
+});
 
 for (const flavour of REDIS_FLAVOURS) {
   describe.skipIf(mayLackRedis(flavour))(`RedisStreamsTransport on ${flavour}`, () => declareTests(flavour));

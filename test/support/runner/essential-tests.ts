@@ -28,6 +28,7 @@ export const ESSENTIAL_TESTS: readonly string[] = [
   'brokers/kafka/kafka-clients',
   'brokers/shared/handler-setups',
   'brokers/sqs/sqs-answers',
+  'core/inbox/inbox-concurrency',
   'core/inbox/inbox-failures',
   'core/inbox/inbox-sqlite',
   'http/routes/inbox-signature',

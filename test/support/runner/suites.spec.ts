@@ -74,6 +74,16 @@ describe('the test commands', { timeout: 120_000 }, () => {
       ofJobs.push(...(await listedBy(files.split(' '))));
     expect(ofJobs.toSorted()).toEqual(all);
   });
+
+  it("the weekly workflow runs each of the library's test files that imports the brokers' helpers", async () => {
+    const [, { command }] = parse(read('.github/workflows/compat.yml')).jobs.compat.strategy.matrix.include;
+    const weekly = await listedBy(command.split('.ci/run ')[1].split(' '));
+    const withBroker = all.filter((line) =>
+      /support\/(brokers|kafka-cluster)\.js/.test(read(line.replace(/^.*\] /, ''))),
+    );
+    expect(withBroker).not.toEqual([]);
+    expect(withBroker.filter((line) => !weekly.includes(line))).toEqual([]);
+  });
 });
 
 describe('the library suite', () => {
