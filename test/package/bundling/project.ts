@@ -15,8 +15,16 @@ const APPLICATION = fileURLToPath(new URL('application', import.meta.url));
 /** Below the repository, so that the application and the library find the packages of the workspace. */
 const PROJECTS = fileURLToPath(new URL('.tmp', import.meta.url));
 
-/** Nest imports these on demand, and they are not installed. */
-const MISSING_PEERS_OF_NEST = ['@nestjs/websockets', 'mqtt'];
+/** Nest and Terminus import these on demand, and they are not installed. */
+const MISSING_PEERS_OF_NEST = [
+  '@nestjs/websockets',
+  'mqtt',
+  '@grpc/grpc-js',
+  '@mikro-orm/core',
+  '@nestjs/axios',
+  '@nestjs/mongoose',
+  '@nestjs/sequelize',
+];
 /** An ES module has no `require`, which bundled CommonJS packages need for Node's own modules. */
 const REQUIRE =
   "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);";
