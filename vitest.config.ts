@@ -24,6 +24,8 @@ const TESTS = ['test/**/*.spec.ts', 'bench/test/**/*.spec.ts', 'apps/*/test/**/*
 const EXCLUDED = [
   '**/node_modules/**',
   '**/dist/**',
+  // Running tests write applications, with their specs, into hidden folders.
+  'test/**/.*/**',
   'test/package/compat/template/**',
   'test/package/grown/application/**',
   ...testsOfOtherSuite(process.argv.slice(2)),

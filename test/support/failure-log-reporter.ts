@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,13 +6,9 @@ import type { Reporter } from 'vitest/reporters';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Where `holdLog()` writes. Without it, every log is printed as it is written. */
+    /** Where `holdLog()` writes each log, under the id of its test file. Without it, every log is printed as it is written. */
     logFolder: string | undefined;
   }
-}
-
-export function logFileOf(folder: string, testFile: string): string {
-  return join(folder, createHash('sha256').update(testFile).digest('hex'));
 }
 
 /**
@@ -36,13 +31,14 @@ export default class FailureLogReporter implements Reporter {
     for (const module of modules) {
       const hasThrown = unhandledErrors.some((error) => error.VITEST_TEST_PATH === module.moduleId);
       if (hasThrown || !['passed', 'skipped'].includes(module.state())) this.printLog(module);
+      else rmSync(join(this.folder, module.id), { force: true });
     }
   }
 
-  private printLog({ moduleId, relativeModuleId }: TestModule): void {
-    const file = logFileOf(this.folder, moduleId);
+  private printLog({ id, project, relativeModuleId }: TestModule): void {
+    const file = join(this.folder, id);
     if (!existsSync(file)) return;
-    process.stdout.write(`\nThe log of ${relativeModuleId}:\n${readFileSync(file, 'utf8')}\n`);
+    process.stdout.write(`\nThe log of ${relativeModuleId} (${project.name}):\n${readFileSync(file, 'utf8')}\n`);
     rmSync(file);
   }
 }

@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
-import { aroundAll, beforeEach, expect, inject } from 'vitest';
-import { logFileOf } from './failure-log-reporter.js';
+import { join } from 'node:path';
+import { aroundAll, beforeEach, inject } from 'vitest';
 
 const STREAMS = [process.stdout, process.stderr];
 
@@ -13,21 +13,23 @@ const STREAMS = [process.stdout, process.stderr];
 export function holdLog(): void {
   const folder = inject('logFolder');
   if (folder === undefined) return;
-  const file = logFileOf(folder, String(expect.getState().testPath));
   let heading = '';
-  const hold = (chunk: string | Uint8Array, ...rest: unknown[]): boolean => {
-    appendFileSync(file, Buffer.concat([Buffer.from(heading), Buffer.from(chunk)]));
-    heading = '';
-    const callback = rest.at(-1);
-    if (typeof callback === 'function') process.nextTick(callback);
-    return true;
-  };
+  const appendingTo =
+    (file: string) =>
+    (chunk: string | Uint8Array, ...rest: unknown[]): boolean => {
+      appendFileSync(file, Buffer.concat([Buffer.from(heading), Buffer.from(chunk)]));
+      heading = '';
+      const callback = rest.at(-1);
+      if (typeof callback === 'function') process.nextTick(callback);
+      return true;
+    };
 
   beforeEach(({ task }) => {
     heading = `--- ${task.fullTestName}\n`;
   });
-  aroundAll(async (runFile) => {
-    for (const stream of STREAMS) stream.write = hold;
+  // biome-ignore lint/correctness/noEmptyPattern: Vitest reads the names of fixtures from this pattern.
+  aroundAll(async (runFile, {}, { id }) => {
+    for (const stream of STREAMS) stream.write = appendingTo(join(folder, id));
     await runFile();
     // `write` is inherited, so deleting the own property brings it back.
     for (const stream of STREAMS) Reflect.deleteProperty(stream, 'write');
