@@ -13,6 +13,8 @@ const HELD_BACK: Readonly<Record<string, string>> = {
   '@types/node': '20.19',
   // TypeDoc and the tests use the compiler API of this version. The alias `typescript-7` compiles the library.
   typescript: '6',
+  // Earlier releases computed their stored digests with this version, and a test compares with it.
+  canonicalize: '2.1.0',
   'amqplib-0.10': '0.10.5',
   'ioredis-5': '5',
   'typescript-7': '7',
