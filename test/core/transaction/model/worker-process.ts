@@ -80,7 +80,11 @@ export class WorkerProcess {
   private async start(): Promise<Started> {
     const database = await createMigratedDatabase();
     // pg deprecates concurrent queries on one client, which the programs send on purpose.
-    const child = fork(this.entry, [database.url, this.mode], { execArgv: ['--expose-gc', '--no-deprecation'] });
+    const child = fork(this.entry, [database.url, this.mode], {
+      execArgv: ['--expose-gc', '--no-deprecation'],
+      silent: true,
+    });
+    for (const output of [child.stdout, child.stderr]) output?.on('data', (chunk) => process.stderr.write(chunk));
     this.started = { child, database };
     await nextMessage(child);
     return this.started;
