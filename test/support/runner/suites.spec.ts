@@ -123,6 +123,7 @@ it('a file without a recorded duration starts first, and the longest one next', 
     config: { root: ROOT },
     cache: { getFileTestResults: () => undefined, getFileStats: () => undefined },
   };
+  // The casts are needed because these objects have only the members that a sequencer reads.
   const sorted = await new LongestFirst(vitest as never).sort(
     files.map((moduleId) => ({ moduleId, project })) as never,
   );
