@@ -11,6 +11,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { exportPassword, shellWords, suggestedCommands } from '../../cli/shell.js';
 import { byHand } from '../../support/by-hand.js';
+import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import {
   noted,
@@ -244,11 +245,18 @@ describe('a replay without a destination', () => {
   const OVERDUE = `update outbox_delivery set available_at = now() - interval '2 minutes';
     update outbox_destination set progressed_at = null`;
 
+  /** A dispatcher records its progress a moment after a delivery, which would undo OVERDUE. */
+  const untilProgressIsRecorded = ({ database }: Leftovers) =>
+    eventually(async () =>
+      expect(await database.query('select sum(delivered)::int from outbox_destination')).toEqual([{ sum: 4 }]),
+    );
+
   it.each([
     ['retired', true],
     ['removed', false],
   ])('warns about a %s one, and status prints the command that discards its events', async (_, isRetired) => {
     const app = await startWithLeftovers(new MemoryTransport());
+    await untilProgressIsRecorded(app);
     await app.withoutOld(async (next) => {
       if (isRetired) await app.cli(...RETIRE);
       expect(await app.cli(...REPLAY, '--dry-run')).toMatchObject({ code: 0, err: expect.stringContaining(WARNING) });
@@ -287,6 +295,7 @@ describe('a replay without a destination', () => {
 
   it('does not make status suggest retiring one whose first dispatcher has yet to start', async () => {
     const app = await startWithLeftovers(new MemoryTransport());
+    await untilProgressIsRecorded(app);
     await app.cli(...REPLAY, ...CONFIRMED);
     await app.database.query(`${OVERDUE}; delete from outbox_destination where destination = 'old'`);
     expect(await app.cli('status')).toMatchObject({ code: 1, out: expect.not.stringContaining('retire') });
