@@ -1,0 +1,10 @@
+# Tests of version 0.7.0 that are expected to fail. See docs/contributing/releasing.md.
+# The kinds and reasons are model-labelled.
+
+- kind: internal
+  reason: >-
+    The pages for contributors link to the library's sources, which the package does not contain.
+  tests:
+    - file: test/docs/snippets.spec.ts
+      test: the snippets and links of the documentation > every link leads to a page or a file that exists
+      failure: links to ../../libs/outbox/src/
