@@ -53,6 +53,7 @@ import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
 import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
 import { TransactionContext } from './core/transaction/transaction-context.js';
 import { MAX_BODY_BYTES } from './http/routes/enable-inbox-routes.js';
+import { reportHiddenRoutes } from './http/routes/hidden-routes.js';
 import { HttpAdapter } from './http/routes/http-adapter.js';
 import { RawBodyWatch, refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
 import { type InboxDatabase, inboxDatabaseOf } from './operations/choose-inbox-database.js';
@@ -185,7 +186,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         new InboxHandlers(discovery, { ...services, service }, dataSource, database.table),
       [DiscoveryService, service],
     ),
-    provide(InboxStarter, createStarter, [InboxHandlers, SchemaStartup]),
+    provide(InboxStarter, createStarter, [InboxHandlers, SchemaStartup, ApplicationConfig]),
     provide(MAX_BODY_BYTES, ({ options }) => options.maxBodyBytes),
     provide(
       RequestReceiver,
@@ -286,10 +287,11 @@ async function createStarter(
   internals: Internals,
   handlers: InboxHandlers,
   startup: SchemaStartup,
+  config: ApplicationConfig,
 ): Promise<InboxStarter> {
   attachToGolevelup(internals.creator, handlers);
   await superviseServers(internals.modules, handlers, ADAPTERS);
-  return new InboxStarter(internals, handlers, startup);
+  return new InboxStarter(internals, handlers, startup, config);
 }
 
 function queuesOf(modules: ModulesContainer): EventQueue[] {
@@ -305,6 +307,7 @@ class InboxStarter implements OnModuleInit {
     private readonly internals: Internals,
     private readonly handlers: InboxHandlers,
     private readonly startup: SchemaStartup,
+    private readonly config: ApplicationConfig,
   ) {
     this.rawBodies = new RawBodyWatch(internals.host);
     startup.expect(tablesOf(internals, 'InboxModule'));
@@ -326,6 +329,7 @@ class InboxStarter implements OnModuleInit {
     const routes = all.filter(({ method }) => method.isRoute).map(({ handler }) => handler);
     const routesWithoutVerifier = routes.filter(({ source }) => !source?.().verify).map(({ where }) => where);
     refuseUnverifiableRoutes(routesWithoutVerifier, options);
+    reportHiddenRoutes(all, { modules, host, config: this.config });
     if (routes.length > 0) warnAboutBodyParser(host);
     this.rawBodies.warnAbout(routes.map(({ where }) => where));
 

@@ -342,8 +342,8 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
         warnAboutModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
         const destinations = withFeatureDestinations(options?.destinations, features, modules);
         const routes = features.map((feature) => feature.routes);
-        const { listeners, unrouted, forms } = explorer;
-        const discovered = { features: routes, destinations, listeners, unrouted, forms };
+        const { listeners, unrouted, lost, forms } = explorer;
+        const discovered = { features: routes, destinations, listeners, unrouted, lost, forms };
         const resolved = resolveOptions(options, discovered, new InProcessTransport());
         explorer.warnAboutTypeNames(resolved.routes);
         return resolved;

@@ -358,10 +358,19 @@ function matchRoutes(routes: readonly RouteOptions[], event: object, headers: Ev
   return [...new Set(matching.flatMap(({ to }) => to))];
 }
 
-export function adviseOnRoute(type: string, { unroutedListeners }: ResolvedOptions): string {
+export function adviseOnRoute(type: string, options: ResolvedOptions): string {
+  const { unroutedListeners, lostListeners, listenerDefaults } = options;
+  const lost = lostListeners.find(({ types }) => types.includes(type));
+  if (lost !== undefined) return lost.message;
   const listener = unroutedListeners.find(({ events }) =>
     events.some((event) => requireEventDefinition(event).type === type),
   );
-  if (listener === undefined) return 'Add it to "routes" of OutboxModule, or add its listener to "providers".';
+  if (listener === undefined) {
+    const routes =
+      listenerDefaults === undefined
+        ? 'Add it to "routes" of OutboxModule. For a listener, set the "listeners" option instead, and add the class to "listeners.classes" if it runs in another process, or to "providers" if it runs in this one.'
+        : 'If its listener runs in another process, add that class to "listeners.classes" of OutboxModule. Otherwise, add the listener to "providers", or the event to "routes".';
+    return `${routes} A route with "to: []" only stores the event: no destination gets it, and no listener in another process.`;
+  }
   return `${listener.where} listens to it, but OutboxModule has no "listeners" option. Add listeners: true, or listeners: { transport: new InProcessTransport() } if you import InboxModule.`;
 }

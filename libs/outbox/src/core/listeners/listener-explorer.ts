@@ -6,6 +6,7 @@ import type { OutboxRootOptions } from '../config/module-options.js';
 import type { DeclaredListener, RouteTable } from '../config/resolve-routing.js';
 import type { EventQueue } from '../event/handlers.js';
 import { type FormedListener, groupForms } from '../inbox/discovery/describe-handler.js';
+import { findLostDeclarations, type LostDeclaration } from '../inbox/discovery/lost-declarations.js';
 import {
   classesBehind,
   findReplacedListeners,
@@ -30,6 +31,8 @@ export class ListenerExplorer implements OnModuleInit {
   readonly listeners: readonly DeclaredListener[];
   /** The listeners that the `listeners` option would route, if it is not set. */
   readonly unrouted: readonly DeclaredListener[];
+  /** The listeners whose decorators have no effect, so that nothing routes their events. */
+  readonly lost: readonly LostDeclaration[];
   /** The decorator options of each consumer's listeners, including listeners that are routed manually. */
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
   private readonly declared: readonly FoundListener[];
@@ -50,6 +53,9 @@ export class ListenerExplorer implements OnModuleInit {
     );
     const classes = typeof options?.listeners === 'object' ? options.listeners?.classes : undefined;
     this.listed = Array.isArray(classes) ? classes : [];
+    this.lost = [...this.provided, ...this.listed]
+      .flatMap(findLostDeclarations)
+      .filter(({ declaration }) => declaration.decorator !== '@Inbox');
     this.replaced = findReplacedListeners(discovery)
       .filter(({ method }) => !this.listed.includes(method.controller))
       .flatMap((one) => this.describeReplaced(one));
@@ -127,7 +133,8 @@ export class ListenerExplorer implements OnModuleInit {
       const declared = this.listenersOf(listed);
       if (declared.length > 0) return declared;
       throw new ConfigurationError(
-        `listeners.classes[${index}] has no @OnOutboxEvent method and no background route. Remove it, or check for a circular import.`,
+        findLostDeclarations(listed)[0]?.message ??
+          `listeners.classes[${index}] has no @OnOutboxEvent method and no background route. Remove it, or check for a circular import.`,
       );
     });
     return [...ofListed, ...this.replaced];

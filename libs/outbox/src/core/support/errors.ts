@@ -113,7 +113,9 @@ export class LimitExceededError extends OutboxError {
 /**
  * No route names this event type, so it would not be delivered; nothing was sent to PostgreSQL.
  *
- * What to do: add the event to `routes` of OutboxModule; `to: []` keeps it in the event log only.
+ * What to do: if its listener runs in another process, add that class to `listeners.classes` of OutboxModule. Otherwise,
+ * add the listener to `providers`, or the event to `routes`. A route with `to: []` only stores the event in the event log:
+ * no destination gets it, and no listener that this process does not know.
  */
 export class UnroutedEventError extends OutboxError {
   constructor(message: string) {

@@ -10,7 +10,8 @@ import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
 import { type ConsumerDeclaration, findConsumer } from '../nest/consumer.decorator.js';
 import { hasOtherInterceptors } from '../nest/inbox.interceptor.js';
 import { inboxDecoratorsOf, inboxParametersOf, parameterEntriesOf } from '../nest/parameter.decorators.js';
-import { type HandlerMethod, throwIfNack } from './handler-method.js';
+import { type HandlerMethod, isCalled, throwIfNack } from './handler-method.js';
+import { explainLoss } from './lost-declarations.js';
 import 'reflect-metadata';
 import {
   REDIRECT_METADATA,
@@ -38,7 +39,8 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
   const surplus = classes.size === 0 ? undefined : declared?.find((type) => !classes.has(type));
   if (surplus !== undefined) {
     throw new ConfigurationError(
-      `${handler.where} names the type "${surplus}" in "events", but its @InboxEvent has no class for it. Add the class there, or receive the message with @InboxEnvelope().`,
+      explainLoss(handler) ??
+        `${handler.where} names the type "${surplus}" in "events", but its @InboxEvent has no class for it. Add the class there, or receive the message with @InboxEnvelope().`,
     );
   }
   const named = declaration.events?.flatMap((event) => findEventDefinition(event) ?? []) ?? [];
@@ -73,7 +75,8 @@ function requireConsumer(handler: HandlerMethod): ConsumerDeclaration {
   const declaration = consumerOf(handler);
   if (declaration !== undefined) return declaration;
   throw new ConfigurationError(
-    `${handler.where} is guarded by InboxGuard, but has no consumer name. Add @InboxConsumer('name'), or use @Inbox('name') for both.`,
+    explainLoss(handler) ??
+      `${handler.where} is guarded by InboxGuard, but has no consumer name. Add @InboxConsumer('name'), or use @Inbox('name') for both.`,
   );
 }
 
@@ -118,6 +121,7 @@ export interface FormedListener {
   readonly consumer: string;
   readonly where: string;
   readonly form: ListenerForm;
+  readonly isBackgroundRoute: boolean;
 }
 
 /**
@@ -132,8 +136,9 @@ export function groupForms(listeners: readonly FormedListener[]): ReadonlyMap<st
     for (const earlier of group) {
       const conflict = conflictOf(earlier.form, form);
       if (conflict === undefined) continue;
+      const own = earlier.isBackgroundRoute && listener.isBackgroundRoute ? 'name and its own path' : 'name';
       throw new ConfigurationError(
-        `${earlier.where} and ${where} are both consumer "${consumer}", and so share one destination, but ${conflict}. Give each its own name.`,
+        `${earlier.where} and ${where} are both consumer "${consumer}", and so share one destination, but ${conflict}. Give each its own ${own}.`,
       );
     }
     groups.set(consumer, [...group, listener]);
@@ -186,11 +191,11 @@ function problemOf(handler: HandlerMethod): string | undefined {
   const hasOwnForm = !declaration.form.transaction || declaration.form.batch !== undefined;
   if (!declaration.background) {
     return hasOwnForm && (isRoute || subscription)
-      ? 'is a listener with "batch" or "transaction: false", and cannot also be a route or a broker handler.'
+      ? 'is a listener with "batch" or "transaction: false", and cannot also be a route or a broker handler. Move that to a second method with its own consumer name.'
       : undefined;
   }
   if (subscription !== undefined)
-    return 'has "background", which is for HTTP routes. A broker keeps its messages itself.';
+    return 'has "background", which is for HTTP routes. A broker keeps its messages itself. Remove the option.';
   if (!isRoute) return undefined;
 
   const parameters = parameterEntriesOf(controller, name);
@@ -219,11 +224,16 @@ export function refuseUnsafeMethods(methods: readonly HandlerMethod[]): void {
     refuseUnusedConsumerName(controller, methods);
 }
 
-function refuseUnguarded({ where, method, controller, name }: HandlerMethod): void {
+function refuseUnguarded(handler: HandlerMethod): void {
+  const { where, method, controller, name } = handler;
   const usesInbox = findConsumer(method) !== undefined || inboxParametersOf(controller.prototype, name) !== undefined;
   if (!usesInbox) return;
+  const advice = isCalled(handler)
+    ? "Put @UseGuards(InboxGuard) above its other decorators, or @Inbox('name') if it has no consumer name yet."
+    : "For a listener, add @OnOutboxEvent('name', EventClass). For a route, add @Post() and @Inbox('name').";
   throw new ConfigurationError(
-    `${where} is an inbox handler, but InboxGuard does not guard it, so every delivery would be processed again. Use @Inbox('name'), or add @UseGuards(InboxGuard).`,
+    explainLoss(handler) ??
+      `${where} is an inbox handler, but InboxGuard does not guard it, so every delivery would be processed again. ${advice}`,
   );
 }
 
@@ -271,12 +281,18 @@ function findRespondingDecorator({ controller, name, method }: HandlerMethod): s
  *
  * @throws ConfigurationError naming both.
  */
-export function refuseSharedEvents(handlers: readonly GuardedHandler[]): void {
-  for (const [index, handler] of handlers.entries()) {
-    const rival = handlers.slice(index + 1).find((other) => sharesEvents(handler, other));
+export function refuseSharedEvents(
+  handlers: readonly { readonly method: HandlerMethod; readonly handler: GuardedHandler }[],
+): void {
+  for (const [index, { method, handler }] of handlers.entries()) {
+    const rival = handlers.slice(index + 1).find((other) => sharesEvents(handler, other.handler));
     if (rival === undefined) continue;
+    const advice =
+      method.isRoute && rival.method.isRoute
+        ? 'A request reaches only one route, so handle the events in one method, or give each its own name and its own path.'
+        : 'Give each its own name, or handle the events in one method.';
     throw new ConfigurationError(
-      `${handler.where} and ${rival.where} are both consumer "${handler.consumer}" of the same event type; one of them would only see duplicates. Give each its own name, or name different types with @InboxEvent or "events".`,
+      `${handler.where} and ${rival.handler.where} are both consumer "${handler.consumer}" of the same event type; one of them would only see duplicates. ${advice}`,
     );
   }
 }

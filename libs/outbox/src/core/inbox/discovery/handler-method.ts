@@ -70,7 +70,15 @@ export function isRegisteredAs({ method, isOfController }: HandlerMethod, patter
   return isOfController && patterns.includes(pattern) && Reflect.getMetadata(EXTRAS_METADATA, method) === extras;
 }
 
-function describeMethod(controller: HandlerMethod['controller'], name: string): Omit<HandlerMethod, 'isOfController'> {
+/** Whether the method receives messages. A guard on a class also covers its helper methods, which do not. */
+export function isCalled({ isRoute, isInProcess, subscription }: Omit<HandlerMethod, 'isOfController'>): boolean {
+  return isRoute || isInProcess || subscription !== undefined;
+}
+
+export function describeMethod(
+  controller: HandlerMethod['controller'],
+  name: string,
+): Omit<HandlerMethod, 'isOfController'> {
   // MetadataScanner lists only names whose value is a function.
   const method = (controller.prototype as Record<string, object>)[name] as object;
   const golevelup = findGolevelupHandler(method);
@@ -116,7 +124,7 @@ function isInboxGuard(guard: unknown): boolean {
   );
 }
 
-function isClass(value: unknown): value is HandlerMethod['controller'] {
+export function isClass(value: unknown): value is HandlerMethod['controller'] {
   return typeof value === 'function' && typeof value.prototype === 'object' && value.prototype !== null;
 }
 

@@ -14,7 +14,8 @@ import {
   refuseSharedEvents,
   refuseUnsafeMethods,
 } from './describe-handler.js';
-import { discoverMethods, type HandlerMethod } from './handler-method.js';
+import { HandlerCheck } from './handler-check.js';
+import { discoverMethods, type HandlerMethod, isCalled } from './handler-method.js';
 import type { ProviderWrapper } from './overridden-class.js';
 import { findReplacedListeners, isImplemented, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
 
@@ -30,6 +31,7 @@ export class InboxHandlers {
   /** Identifies this inbox even if instrumentation has wrapped it in a proxy. */
   private readonly identity = Symbol('inbox');
   private readonly methods: readonly HandlerMethod[];
+  private readonly check: HandlerCheck;
   /** By class, then by method. Empty until `register()`. */
   private readonly byClass = new Map<unknown, Map<unknown, GuardedHandler>>();
   private registered: readonly RegisteredHandler[] | undefined;
@@ -44,6 +46,7 @@ export class InboxHandlers {
     private readonly table: string,
   ) {
     this.methods = discoverMethods(discovery, new MetadataScanner());
+    this.check = new HandlerCheck(discovery, this.methods);
     for (const { method, where, isRoute, subscription } of this.guardedMethods) {
       addInboxInterceptor(method);
       if (!isRoute && subscription?.isRequest === false) addBrokerErrorFilter(method, where);
@@ -73,6 +76,7 @@ export class InboxHandlers {
     const replaced = findReplacedListeners(this.discovery);
     // A method that overrides a listener inherits its parameter decorators, but not its guard.
     refuseUnsafeMethods(this.methods.filter((method) => !replaced.some((one) => isReplacementOf(one, method))));
+    this.check.refuseOpenRoutes();
     // A process that replaces a listener need not have its inbox.
     const callable = replaced
       .filter((one) => !one.isOptional || isImplemented(one))
@@ -88,13 +92,19 @@ export class InboxHandlers {
         replaced: replaced.find((one) => one.method === method),
       }));
     const called = own.filter(({ method }) => isCalled(method));
-    refuseSharedEvents(called.map(({ handler }) => handler));
+    refuseSharedEvents(called);
     for (const { method } of called) checkListener(method);
-    groupForms(called.flatMap(({ handler: { consumer, where, form } }) => (form ? { consumer, where, form } : [])));
+    groupForms(
+      called.flatMap(({ handler: { consumer, where, form, isBackground } }) =>
+        form ? { consumer, where, form, isBackgroundRoute: isBackground } : [],
+      ),
+    );
     for (const { method, handler } of own) {
       const ofClass = this.byClass.get(method.controller) ?? new Map<unknown, GuardedHandler>();
       this.byClass.set(method.controller, ofClass.set(method.method, handler));
     }
+    // The check covers the whole application, so only the first inbox to register reports.
+    if (inboxes.every(({ registered }) => registered === undefined)) this.check.report();
     this.registered = called;
   }
 
@@ -162,11 +172,6 @@ export class InboxHandlers {
   }
 }
 
-/** Whether the method receives messages. A guard on a class also covers its helper methods, which do not. */
-function isCalled({ isRoute, isInProcess, subscription }: HandlerMethod): boolean {
-  return isRoute || isInProcess || subscription !== undefined;
-}
-
 /** The inbox that a handler names, else the only inbox, else the default DataSource's inbox. */
 function wantedInbox(named: InjectionToken | undefined, inboxes: readonly InjectionToken[]): InjectionToken {
   return named ?? (inboxes.length === 1 ? inboxes[0] : undefined) ?? DataSource;
@@ -185,6 +190,6 @@ function chooseInbox(
   const chosen = wantedInbox(named, inboxes);
   if (inboxes.includes(chosen)) return chosen;
   throw new ConfigurationError(
-    `${where} uses the DataSource ${nameOfToken(chosen)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Set one of them as "dataSource" of @InboxConsumer.`,
+    `${where} uses the DataSource ${nameOfToken(chosen)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Set one of them as "dataSource" in the options of the handler's decorator.`,
   );
 }

@@ -48,10 +48,17 @@ export interface ConsumerDeclaration extends InboxConsumerOptions {
   readonly form?: ListenerForm | undefined;
 }
 
+/** One decorator on a member of a class, as it was written. */
+export interface MemberDeclaration extends Pick<ConsumerDeclaration, 'consumer' | 'events' | 'source'> {
+  readonly decorator: '@Inbox' | '@OnOutboxEvent' | '@DurableHandler';
+  readonly member: string | symbol;
+}
+
 /** Above GitHub's 25 MB. A background route stores such a body in one row, and holds several copies in memory. */
 export const MAX_ROUTE_BYTES = 32 * 1_048_576;
 const ROUTE_OPTIONS = Object.keys(OPTION_NAMES).filter((name) => name !== 'background');
 const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
+const MEMBERS = Symbol('nestjs-transactional-outbox:declared-members');
 
 /**
  * Names the consumer for which a handler, or all guarded handlers of a controller, process events. Events are
@@ -61,11 +68,15 @@ const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
  */
 export function InboxConsumer(consumer: string, options: InboxConsumerOptions = {}): MethodDecorator & ClassDecorator {
   warnAboutUnknownOptions(`@Inbox('${consumer}')`, options, OPTION_NAMES);
-  return DeclareConsumer(consumer, options);
+  return DeclareConsumer('@Inbox', consumer, options);
 }
 
 /** `@InboxConsumer` for options that another decorator has already checked for unknown names. */
-export function DeclareConsumer(consumer: string, options: InboxConsumerOptions): MethodDecorator & ClassDecorator {
+export function DeclareConsumer(
+  decorator: MemberDeclaration['decorator'],
+  consumer: string,
+  options: InboxConsumerOptions,
+): MethodDecorator & ClassDecorator {
   return (target: object, member?: string | symbol, descriptor?: PropertyDescriptor) => {
     const where = member === undefined ? (target as { name?: string }).name : String(member);
     if (typeof consumer !== 'string' || consumer.trim() === '' || consumer.length > MAX_CONSUMER_CHARACTERS) {
@@ -79,6 +90,9 @@ export function DeclareConsumer(consumer: string, options: InboxConsumerOptions)
     // A listener keeps its options if it is declared again, for example as a route.
     const form = backgroundForm(consumer, options) ?? (method && findConsumer(method)?.form);
     Reflect.defineMetadata(CONSUMER, { form, ...options, consumer } satisfies ConsumerDeclaration, method ?? target);
+    if (member === undefined) return;
+    const declared: MemberDeclaration = { decorator, member, consumer, events: options.events, source: options.source };
+    Reflect.defineMetadata(MEMBERS, [...memberDeclarationsOf(target), declared], target);
   };
 }
 
@@ -90,6 +104,14 @@ export function Inbox(consumer: string, options?: InboxConsumerOptions): MethodD
 /** The `@InboxConsumer` declaration of this method or class, including one that the class inherits. */
 export function findConsumer(target: object): ConsumerDeclaration | undefined {
   return Reflect.getMetadata(CONSUMER, target) as ConsumerDeclaration | undefined;
+}
+
+/**
+ * The declarations on the own members of a prototype, or on the static members of a class, from the lowest decorator up.
+ * Unlike the metadata of a method, they remain when other code replaces the method.
+ */
+export function memberDeclarationsOf(target: object): readonly MemberDeclaration[] {
+  return Reflect.getOwnMetadata(MEMBERS, target) ?? [];
 }
 
 function backgroundForm(consumer: string, options: InboxConsumerOptions): ListenerForm | undefined {

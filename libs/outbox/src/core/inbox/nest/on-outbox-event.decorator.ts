@@ -55,7 +55,7 @@ export function OnOutboxEvent(
   );
 }
 
-/** Marks a listener. Without `events`, it takes the classes of its event parameter. */
+/** Marks a listener. A durable handler has no `events`, and takes the classes of its event parameter. */
 export function Listener(
   consumer: string,
   options: OnOutboxEventOptions = {},
@@ -66,7 +66,7 @@ export function Listener(
   const declaration: ConsumerDeclaration = { ...options, consumer, events, form, background: false };
   return applyDecorators(
     UseGuards(InboxGuard),
-    DeclareConsumer(consumer, declaration),
+    DeclareConsumer(events === undefined ? '@DurableHandler' : '@OnOutboxEvent', consumer, declaration),
     (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
       Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
     },

@@ -1,0 +1,119 @@
+import { Logger } from '@nestjs/common';
+import { type DiscoveryService, HttpAdapterHost } from '@nestjs/core';
+import { ConfigurationError } from '../../support/errors.js';
+import { hasInboxInterceptor } from '../nest/inbox.interceptor.js';
+import { inboxParametersOf } from '../nest/parameter.decorators.js';
+import { consumerOf } from './describe-handler.js';
+import { describeMethod, type HandlerMethod, isCalled } from './handler-method.js';
+import { findLostDeclarations, isMock, type LostDeclaration, quoteTypes, typeNamesOf } from './lost-declarations.js';
+import type { ProviderWrapper } from './overridden-class.js';
+import { classesBehind } from './replaced-listeners.js';
+
+/** Ensures that each method that is declared as a handler can get its events, or that the startup says why it cannot. */
+export class HandlerCheck {
+  private readonly wrappers: readonly ProviderWrapper[];
+  private readonly lost: readonly LostDeclaration[];
+
+  /** Create it when `methods` are discovered. A spy or an instrumentation that replaces a method later does no harm. */
+  constructor(
+    discovery: DiscoveryService,
+    private readonly methods: readonly HandlerMethod[],
+  ) {
+    this.wrappers = [...discovery.getControllers(), ...discovery.getProviders()];
+    this.lost = [...new Set(this.wrappers.map(({ metatype }) => metatype))].flatMap(findLostDeclarations);
+  }
+
+  /** @throws ConfigurationError if a decorator has removed InboxGuard from a route that Nest registers. */
+  refuseOpenRoutes(): void {
+    const open = this.lost.find((lost) => {
+      const method = this.methods.find(({ controller, name }) => controller === lost.controller && name === lost.name);
+      return lost.cause === 'wrapped' && lost.isUnprotected && method?.isRoute && method.isOfController;
+    });
+    if (open !== undefined && this.servesHttp()) throw new ConfigurationError(open.message);
+  }
+
+  /** Logs one error for each handler that misses events. Call it when the providers exist. */
+  report(): void {
+    const lost = [...this.lost, ...this.lostByCustomProviders()].filter((one) => !this.isHarmless(one));
+    const misplaced = this.methods.flatMap((method) => (method.isGuarded && this.problemOfProvider(method)) || []);
+    for (const problem of [...lost.map(({ message }) => message), ...misplaced]) new Logger('Inbox').error(problem);
+  }
+
+  /** The classes behind `useFactory` and `useValue` are known only from their instances. */
+  private lostByCustomProviders(): LostDeclaration[] {
+    const classes = new Set(this.wrappers.map(classOfInstance));
+    for (const { metatype } of this.wrappers) classes.delete(metatype);
+    return [...classes].flatMap(findLostDeclarations).filter(({ declaration }) => declaration.decorator !== '@Inbox');
+  }
+
+  private isHarmless(lost: LostDeclaration): boolean {
+    const { cause, controller, name, isUnprotected } = lost;
+    // An application can add a route or a pattern while it starts.
+    if (cause === 'never called') return isCalled(describeMethod(controller, name));
+    if (cause === 'overridden')
+      return this.replacesBaseClass(lost) || (!isUnprotected && this.isHandledElsewhere(lost));
+    return cause === 'mocked';
+  }
+
+  /** A subclass that stands for the listener's class gets its events. See replaced-listeners.ts. */
+  private replacesBaseClass({ controller, name, declaration }: LostDeclaration): boolean {
+    const isListener = (type: unknown): boolean =>
+      typeof type === 'function' &&
+      typeof type.prototype?.[name] === 'function' &&
+      describeMethod(type, name).isInProcess;
+    return (
+      declaration.decorator !== '@Inbox' &&
+      this.wrappers
+        .filter((one) => [one.metatype, classOfInstance(one), one.isAlias && one.inject?.[0]].includes(controller))
+        .flatMap(classesBehind)
+        .some(isListener)
+    );
+  }
+
+  /** Whether another method, such as that of the base class, takes the same events under the same name. */
+  private isHandledElsewhere({ declaration, types }: LostDeclaration): boolean {
+    return this.methods.some(
+      (other) =>
+        isCalled(other) &&
+        consumerOf(other)?.consumer === declaration.consumer &&
+        types.every((type) => typesOf(other).includes(type)),
+    );
+  }
+
+  /** For a handler whose decorators are intact: what is wrong with the way in which its class is provided. */
+  private problemOfProvider(method: HandlerMethod): string | undefined {
+    const { controller, name, where, isRoute, isInProcess, isOfController } = method;
+    const wrapper = this.wrappers.find(({ metatype }) => metatype === controller);
+    const isDispatched = isInProcess || (isRoute && Boolean(consumerOf(method)?.background));
+    const events = quoteTypes(typesOf(method));
+    if (isDispatched && wrapper?.isTransient && wrapper.isDependencyTreeStatic()) {
+      return `${where} would get ${events} on an object whose constructor has not run, because its class is transient. Remove Scope.TRANSIENT, or move the method to a singleton provider.`;
+    }
+    if (!isRoute || !this.servesHttp()) return undefined;
+    if (!isOfController) {
+      if (isDispatched || method.subscription || this.isInheritedByController(method)) return undefined;
+      return `${where} will not get ${events}, because Nest registers only the routes of controllers. List ${controller.name} in "controllers".`;
+    }
+    // Nest takes a route's path from the prototype, but its guards from the function that the instance has.
+    const own: unknown = Object.getOwnPropertyDescriptor(Object(wrapper?.instance), name)?.value;
+    if (typeof own !== 'function' || isMock(own) || hasInboxInterceptor(own)) return undefined;
+    return `${where} will not get ${events} through the inbox, which verifies and deduplicates them, because a property of the instance hides the method, as after bind() in the constructor. Remove that property.`;
+  }
+
+  private isInheritedByController({ method }: HandlerMethod): boolean {
+    return this.methods.some((other) => other.isOfController && other.method === method);
+  }
+
+  /** False in a worker or a script, which can import controllers without registering their routes. */
+  private servesHttp(): boolean {
+    return this.wrappers.some(({ token, instance }) => token === HttpAdapterHost && Boolean(instance?.httpAdapter));
+  }
+}
+
+function classOfInstance({ instance }: ProviderWrapper): unknown {
+  return Object.getPrototypeOf(instance ?? {})?.constructor;
+}
+
+function typesOf(method: HandlerMethod): string[] {
+  return typeNamesOf(consumerOf(method)?.events ?? inboxParametersOf(method.controller.prototype, method.name) ?? []);
+}

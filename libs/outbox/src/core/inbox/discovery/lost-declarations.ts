@@ -1,0 +1,165 @@
+import { type EventClass, findEventDefinition } from '../../event/definition.js';
+import { findConsumer, type MemberDeclaration, memberDeclarationsOf } from '../nest/consumer.decorator.js';
+import { inboxParametersOf } from '../nest/parameter.decorators.js';
+import { describeMethod, type HandlerMethod, isCalled, isClass } from './handler-method.js';
+
+type Class = HandlerMethod['controller'];
+type Events = readonly (EventClass | string)[];
+
+/** A decorator that declares a handler, but does not have its full effect on the method that the class ends up with. */
+export interface LostDeclaration {
+  readonly controller: Class;
+  readonly name: string;
+  readonly declaration: MemberDeclaration;
+  readonly cause: 'not a method' | 'mocked' | 'overridden' | 'wrapped' | 'stacked' | 'never called';
+  /** The event types that the method misses. Empty if it names none. */
+  readonly types: readonly string[];
+  /** Whether requests or broker messages still reach the method, without the inbox. */
+  readonly isUnprotected: boolean;
+  /** Names the method, its events, the cause and the fix. */
+  readonly message: string;
+}
+
+/** The decorators of one member, on the nearest class that has any. */
+interface DeclaredMember {
+  readonly controller: Class;
+  readonly owner: object;
+  readonly declarations: readonly MemberDeclaration[];
+  readonly top: MemberDeclaration;
+}
+
+interface Diagnosis {
+  readonly declaration: MemberDeclaration;
+  readonly cause: LostDeclaration['cause'];
+  readonly explanation: string;
+  /** Default: those of the declaration. */
+  readonly events?: Events;
+  readonly isUnprotected?: boolean;
+}
+
+/** Compares the handlers that a class and its base classes declare with the methods that it has. */
+export function findLostDeclarations(type: unknown): LostDeclaration[] {
+  if (!isClass(type)) return [];
+  return [type.prototype, type].flatMap((target) =>
+    declaredMembersOf(type, target).flatMap((member) => {
+      const diagnosis = diagnose(member);
+      return diagnosis === undefined ? [] : describeLoss(type, diagnosis);
+    }),
+  );
+}
+
+/** The message for a method whose declaration is lost, for an error that would otherwise describe only a symptom. */
+export function explainLoss({ controller, name }: HandlerMethod): string | undefined {
+  return findLostDeclarations(controller).find((lost) => lost.name === name && lost.cause !== 'never called')?.message;
+}
+
+export function typeNamesOf(events: Events): string[] {
+  const names = events.map((event) => (typeof event === 'string' ? event : findEventDefinition(event)?.type));
+  return [...new Set(names)].filter((name) => name !== undefined);
+}
+
+/** `"order.placed", "order.paid"`, or `its events` for a handler that accepts every type. */
+export function quoteTypes(types: Iterable<string> = []): string {
+  return [...types].map((type) => `"${type}"`).join(', ') || 'its events';
+}
+
+/** Recognizes the spies of Jest, Vitest, node:test, Sinon and Jasmine. */
+export function isMock(method: object): boolean {
+  return ['mock', 'isSinonProxy', 'and'].some((mark) => Reflect.get(method, mark) !== undefined);
+}
+
+function declaredMembersOf(controller: Class, target: object): DeclaredMember[] {
+  const members = new Map<string | symbol, DeclaredMember>();
+  for (const owner of chainOf(target).reverse()) {
+    const all = memberDeclarationsOf(owner);
+    for (const top of all) {
+      members.set(top.member, { controller, owner, top, declarations: all.filter((one) => one.member === top.member) });
+    }
+  }
+  return [...members.values()];
+}
+
+function chainOf(target: object | null): object[] {
+  return target === null ? [] : [target, ...chainOf(Object.getPrototypeOf(target))];
+}
+
+function diagnose(member: DeclaredMember): Diagnosis | undefined {
+  const { controller, owner, declarations, top } = member;
+  const name = top.member;
+  const holder = chainOf(controller.prototype).find((one) => Object.hasOwn(one, name));
+  // Do not call a getter.
+  const value: unknown = holder && Object.getOwnPropertyDescriptor(holder, name)?.value;
+  if (typeof owner === 'function' || typeof name === 'symbol' || typeof value !== 'function') {
+    const explanation = `it is static, has a symbol as its name, or is a getter, as after a decorator that binds it. Move ${top.decorator} to an ordinary method.`;
+    return { declaration: top, cause: 'not a method', explanation };
+  }
+  const method = describeMethod(controller, name);
+  const listener = declarations.filter(({ decorator }) => decorator !== '@Inbox').at(-1);
+  const lostListener = method.isInProcess ? undefined : listener;
+  const declaration = findConsumer(value) === undefined && isCalled(method) ? top : lostListener;
+  if (declaration === undefined && findConsumer(value) !== undefined) {
+    return isCalled(method) ? diagnoseStack(member) : neverCalled(top);
+  }
+  // With @Inbox on its class, an override is a handler in its own right.
+  if (holder !== owner && lostListener === undefined && method.isGuarded && isCalled(method)) return undefined;
+  const isUnprotected = isCalled(method) && !method.isGuarded && declarations.some((one) => one.decorator === '@Inbox');
+  const cause = isMock(value) ? 'mocked' : holder === owner ? 'wrapped' : 'overridden';
+  const lost = declaration ?? top;
+  return { declaration: lost, cause, isUnprotected, explanation: explainReplacement(cause, lost, owner) };
+}
+
+function explainReplacement(cause: Diagnosis['cause'], { decorator }: MemberDeclaration, owner: object): string {
+  const base = owner.constructor.name;
+  if (cause === 'mocked') {
+    return 'a spy has replaced the method on the prototype. Create the spy after the application has started.';
+  }
+  if (cause === 'overridden') {
+    return `it overrides a method of ${base} without that method's ${decorator}. Repeat all decorators of that method on the override. If ${base} is provided too, give the override its own consumer name.`;
+  }
+  const others = decorator === '@Inbox' ? ' and the decorator of the route or pattern' : '';
+  return `another decorator has replaced the method without copying its metadata. Move that decorator below ${decorator}${others}, or make it copy the metadata.`;
+}
+
+function neverCalled(declaration: MemberDeclaration): Diagnosis {
+  const explanation =
+    'it has @Inbox, but is neither a route nor a broker handler. Put @Post() or @EventPattern() above its other decorators. For a listener, replace @Inbox with @OnOutboxEvent.';
+  return { declaration, cause: 'never called', explanation };
+}
+
+/** Of several decorators, only the top one counts. That is harmless if it covers what the others declare. */
+function diagnoseStack({ controller, declarations, top }: DeclaredMember): Diagnosis | undefined {
+  if (declarations.length === 1) return undefined;
+  const listener = declarations.find(({ decorator }) => decorator === '@OnOutboxEvent');
+  const taken = typeNamesOf(eventsOf(controller, top));
+  const all = [...new Set([...declarations].reverse().flatMap(({ events = [] }) => events))];
+  // Without types, a route accepts every event, but nothing is routed to a listener.
+  const events = taken.length === 0 && !listener ? [] : typeNamesOf(all).filter((type) => !taken.includes(type));
+  const otherSource = declarations.find(({ source }) => source !== undefined && source !== top.source);
+  if (events.length === 0) {
+    const explanation =
+      'only the top one of its decorators counts, and that has another source. Give each source its own method and path.';
+    return otherSource && { declaration: otherSource, cause: 'stacked', explanation };
+  }
+  const list = all.map((event) => (typeof event === 'string' ? `'${event}'` : event.name)).join(', ');
+  const fix =
+    top.decorator === '@Inbox'
+      ? `Keep one @Inbox, and give it the option events: [${list}]`
+      : `Keep one @OnOutboxEvent, and list all events in it: @OnOutboxEvent('${top.consumer}', ${list})`;
+  const explanation = `only the top one of its decorators counts. ${fix}. If the method has @InboxEvent, list them there too.`;
+  return { declaration: listener ?? top, cause: 'stacked', events, explanation };
+}
+
+function eventsOf(controller: Class, { events, member }: MemberDeclaration): Events {
+  return events ?? inboxParametersOf(controller.prototype, String(member)) ?? [];
+}
+
+function describeLoss(controller: Class, diagnosis: Diagnosis): LostDeclaration {
+  const { declaration, cause, explanation, isUnprotected = false } = diagnosis;
+  const name = String(declaration.member);
+  const types = typeNamesOf(diagnosis.events ?? eventsOf(controller, declaration));
+  const harm = isUnprotected
+    ? `would get ${quoteTypes(types)} without verification or deduplication`
+    : `will not get ${quoteTypes(types)} as "${declaration.consumer}"`;
+  const message = `${controller.name}.${name} ${harm}, because ${explanation}`;
+  return { controller, name, declaration, cause, types, isUnprotected, message };
+}

@@ -1,0 +1,126 @@
+import { Controller, Post } from '@nestjs/common';
+import { Test, type TestingModuleBuilder } from '@nestjs/testing';
+import { Inbox, InboxEvent, OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { inboxImports, OrderPaid, OrderPlaced } from '../inbox-app.js';
+import { calls, handler, type Program, Timed, usePrograms } from './handler-app.js';
+
+const start = usePrograms();
+const onPlaced = OnOutboxEvent('mail', OrderPlaced);
+const route = [Post('events'), Inbox('billing')];
+const Base = handler('Base', [onPlaced]);
+const Override = handler('Override', [], { base: Base });
+
+const TimedWithMetadata: MethodDecorator = (target, member, descriptor: PropertyDescriptor) => {
+  const original = descriptor.value;
+  Timed()(target, member, descriptor);
+  for (const key of Reflect.getMetadataKeys(original))
+    Reflect.defineMetadata(key, Reflect.getMetadata(key, original), descriptor.value);
+};
+
+it.each<[string, Program, string[]]>([
+  [
+    'a wrapper that copies the metadata',
+    {
+      providers: [handler('Mail', [TimedWithMetadata, onPlaced])],
+      controllers: [handler('Billing', [TimedWithMetadata, ...route])],
+    },
+    ['Billing', 'Mail'],
+  ],
+  ['an inherited listener', { providers: [class Mail extends Base {}] }, ['Base']],
+  [
+    'an override with other events',
+    { providers: [handler('Mail', [onPlaced], { base: handler('Paid', [OnOutboxEvent('mail', OrderPaid)]) })] },
+    ['Mail'],
+  ],
+  ['an override beside its base class', { providers: [Base, Override] }, ['Base']],
+  ['an override in place of its base class', { providers: [{ provide: Base, useClass: Override }] }, ['Override']],
+  ['an override behind an alias', { providers: [Override, { provide: Base, useExisting: Override }] }, ['Override']],
+  ['an override from a factory', { providers: [{ provide: Base, useFactory: () => new Override() }] }, ['Override']],
+  [
+    'an override in a class with @Inbox',
+    {
+      controllers: [
+        handler('Billing', [Post('events')], { base: handler('Base', route), onClass: [Controller(), Inbox('audit')] }),
+      ],
+    },
+    ['Billing'],
+  ],
+  [
+    'a route that is also a listener',
+    { controllers: [handler('Both', [...route, onPlaced], { parameters: [InboxEvent(OrderPlaced)] })] },
+    ['Both', 'Both'],
+  ],
+  ['a listener in another process', { outbox: { listeners: { classes: [Base] } } }, []],
+  [
+    'the provider of a background route',
+    { providers: [handler('Billing', [Post('events'), Inbox('billing', { background: true })])] },
+    [],
+  ],
+])('an application with %s gets no error at startup', async (_, program, expected) => {
+  const app = await start(program);
+  await app.send();
+  await app.emit();
+  await app.drain();
+  expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: expected });
+});
+
+it('a listener that instrumentation wraps before init() runs, and is not reported', async () => {
+  const Mail = handler('Mail', [onPlaced]);
+  const app = await start({
+    providers: [Mail],
+    prepare: () => Object.assign(Mail.prototype, { take: () => calls.push('traced') }),
+  });
+  await app.emit();
+  await app.drain();
+  expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['traced'] });
+});
+
+it('a worker starts with a wrapped route, which it does not register', async () => {
+  const { database } = await start({});
+  const controllers = [handler('Billing', [Post('events'), Timed(), Inbox('billing')])];
+  const worker = await Test.createTestingModule({
+    imports: inboxImports(database, { database }),
+    controllers,
+  }).compile();
+  onTestFinished(() => worker.close());
+  await expect(worker.init()).resolves.toBe(worker);
+});
+
+describe('a unit test', () => {
+  async function linesOf({ providers, controllers }: Program, override = (builder: TestingModuleBuilder) => builder) {
+    const lines: string[] = [];
+    const log = (line: string) => lines.push(line);
+    const builder = Test.createTestingModule({ imports: [OutboxTestingModule], providers, controllers });
+    const module = await override(builder)
+      .setLogger({ log: () => undefined, warn: log, error: log })
+      .compile();
+    await (await module.init()).close();
+    return lines;
+  }
+
+  it('gets no line for a spy on the prototype', async () => {
+    const [Mail, Billing] = [handler('Mail', [onPlaced]), handler('Billing', route)];
+    for (const { prototype } of [Mail, Billing]) vi.spyOn(prototype, 'take');
+    expect(await linesOf({ providers: [Mail], controllers: [Billing] })).toEqual([]);
+  });
+
+  it('gets no line for overrideProvider()', async () => {
+    expect(
+      await linesOf({ providers: [Base] }, (builder) => builder.overrideProvider(Base).useClass(Override)),
+    ).toEqual([]);
+    expect(
+      await linesOf({ providers: [Base] }, (builder) => builder.overrideProvider(Base).useValue({ take: vi.fn() })),
+    ).toEqual([]);
+    expect(
+      await linesOf({ providers: [{ provide: 'mail', useClass: Base }] }, (builder) =>
+        builder.overrideProvider('mail').useClass(Override),
+      ),
+    ).toEqual([]);
+  });
+
+  it('gets no line for a controller in "providers"', async () => {
+    expect(await linesOf({ providers: [handler('Billing', route)] })).toEqual([]);
+  });
+});

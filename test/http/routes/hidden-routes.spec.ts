@@ -1,0 +1,102 @@
+import { All, Controller, Get, Module, Next, Post, type Type, Version, VersioningType } from '@nestjs/common';
+import { RouterModule } from '@nestjs/core';
+import { Inbox } from 'nestjs-transactional-outbox';
+import { describe, expect, it } from 'vitest';
+import { calls, handler, type Program, source, usePrograms } from '../../core/inbox/discovery/handler-app.js';
+
+const start = usePrograms();
+const paid = (decorators = [Post('stripe')], controller = Controller()) =>
+  handler('Paid', [...decorators, Inbox('billing', { source, events: ['invoice.paid'] })], { onClass: [controller] });
+const refunded = (decorators = [Post('stripe')], controller = Controller()) =>
+  handler('Refunded', [...decorators, Inbox('billing', { source, events: ['charge.refunded'] })], {
+    onClass: [controller],
+  });
+const versions = () => [paid([Post('stripe'), Version('1')]), refunded([Post('stripe'), Version('2')])];
+
+function moduleAt(path: string, controller: Type): Program['imports'] {
+  @Module({ controllers: [controller] })
+  class Feature {}
+  return [Feature, RouterModule.register([{ path, module: Feature }])];
+}
+
+describe('an inbox route behind another route on Express', () => {
+  @Controller()
+  class Both extends refunded() {
+    @Post('stripe')
+    @Inbox('billing', { source, events: ['invoice.paid'] })
+    onPaid() {
+      calls.push('Paid');
+    }
+  }
+
+  it.each<[string, Program]>([
+    ['a method of the same controller', { controllers: [Both] }],
+    ['another controller', { controllers: [paid(), refunded()] }],
+    ['another controller, without enableInboxRoutes', { controllers: [paid(), refunded()], bodyParser: true }],
+    ['another spelling of the path', { controllers: [paid([Post()], Controller('/Stripe/')), refunded()] }],
+    [
+      'a background route with another name',
+      { controllers: [handler('Paid', [Post('stripe'), Inbox('audit', { source, background: true })]), refunded()] },
+    ],
+    ['another version, while versioning is off', { controllers: versions() }],
+    ['the path that RouterModule gives it', { controllers: [paid()], imports: moduleAt('stripe', refunded([Post()])) }],
+    ['a route with a parameter', { controllers: [paid([Post(':provider')]), refunded()] }],
+    ['an ordinary wildcard route', { controllers: [handler('Fallback', [All('*path')]), refunded()] }],
+  ])('is reported: %s', async (_, program) => {
+    const app = await start(program);
+    expect(app.errors).toEqual([
+      expect.stringMatching(
+        /\.take will not get "charge.refunded", because Express gives its requests to (Both.onPaid|Paid.take|Fallback.take)/,
+      ),
+    ]);
+    await app.send('/stripe', 'charge.refunded');
+    expect(calls).not.toContain('Refunded');
+  });
+
+  it.each<[string, Program, string?, object?]>([
+    ['it has its own path', { controllers: [paid(), refunded([Post('refunds')])] }, '/refunds'],
+    ['it has a second path', { controllers: [paid(), refunded([Post(['stripe', 'refunds'])])] }, '/refunds'],
+    ['it precedes the wildcard', { controllers: [refunded(), handler('Fallback', [All('*path')])] }],
+    ['the other has another method', { controllers: [handler('Page', [Get('stripe')]), refunded()] }],
+    [
+      'the other has another host',
+      { controllers: [paid(undefined, Controller({ host: 'eu.example.com' })), refunded()] },
+    ],
+    ['RouterModule gives it a prefix', { controllers: [paid()], imports: moduleAt('eu', refunded()) }, '/eu/stripe'],
+    ['its URI has a version', { controllers: versions(), prepare: (app) => app.enableVersioning() }, '/v2/stripe'],
+    [
+      'a header selects its version',
+      {
+        controllers: versions(),
+        prepare: (app) => app.enableVersioning({ type: VersioningType.HEADER, header: 'version' }),
+      },
+      '/stripe',
+      { version: '2' },
+    ],
+    [
+      'only the other has the global prefix',
+      {
+        controllers: [paid([Post(':provider')]), refunded()],
+        prepare: (app) => app.setGlobalPrefix('api', { exclude: ['stripe'] }),
+      },
+    ],
+    ['the platform is Fastify', { platform: 'fastify', controllers: [paid([Post(':provider')]), refunded()] }],
+  ])('gets its events and no error if %s', async (...[, program, path = '/stripe', headers = {}]) => {
+    const app = await start(program);
+    await app.send(path, 'charge.refunded', headers);
+    expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['Refunded'] });
+  });
+
+  it('gets its events and no error if the other calls next()', async () => {
+    @Controller()
+    class Passing {
+      @All('*path')
+      pass(@Next() next: () => void) {
+        next();
+      }
+    }
+    const app = await start({ controllers: [Passing, refunded()] });
+    await app.send('/stripe', 'charge.refunded');
+    expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['Refunded'] });
+  });
+});
