@@ -185,7 +185,7 @@ export class TrackedTransaction implements Opener {
   async proveCommit<T>(commit: () => Promise<T>, hasEnded = (): boolean => true): Promise<T> {
     this.hasTriedCommit = true;
     this.requireCommittable();
-    if (runsOnPostgres(this.dataSource)) this.proof ??= commitProofFor(this.runner, this);
+    if (runsOnPostgres(this.dataSource)) this.proof ??= commitProofFor(this.runner, this, this.observed);
     const { proof } = this;
     if (proof?.prepare) await proof.prepare();
     let result: T;

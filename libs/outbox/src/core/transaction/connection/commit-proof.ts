@@ -1,4 +1,5 @@
 import type { QueryRunner } from 'typeorm';
+import { ConnectionError } from '../../support/errors.js';
 import { notCommittedError, swallowedError } from '../transaction-errors.js';
 import { ConnectionState } from './connection-state.js';
 import { clientOf, hasState, IN_FAILED_TRANSACTION, type PgClient, type PgResult } from './pg-client.js';
@@ -18,17 +19,32 @@ export interface CommitProof {
 }
 
 /**
- * Undefined for a runner that has lost its connection.
+ * Undefined for a runner that has never had a connection, such as a mock.
  *
  * @param options.isOwned the library has begun the transaction, so no other code would end it later.
+ * @param observed the transaction as the server has reported it, if its responses can be observed.
  */
-export function commitProofFor(runner: QueryRunner, options: { readonly isOwned: boolean }): CommitProof | undefined {
-  const client = runner.isReleased ? undefined : clientOf(runner);
+export function commitProofFor(
+  runner: QueryRunner,
+  options: { readonly isOwned: boolean },
+  observed: ObservedTransaction | undefined,
+): CommitProof | undefined {
+  const client = clientOf(runner);
   if (client === undefined) return undefined;
+  if (runner.isReleased) return proofWithoutConnection(observed);
   const { observer } = ConnectionState.of(client);
   return observer.isReliable && observer.isOpen
     ? new ObservedProof(client, observer, options)
     : new QueriedProof(client, runner);
+}
+
+/** A released runner sends nothing, so only an earlier COMMIT on its client can have committed. */
+function proofWithoutConnection(observed: ObservedTransaction | undefined): CommitProof {
+  const cause = new ConnectionError('the connection was lost or released before the COMMIT.');
+  return {
+    confirm: () => (observed?.outcome === 'committed' ? undefined : Promise.reject(notCommittedError(cause))),
+    hasCommitted: async () => false,
+  };
 }
 
 export function rollbackErrorOf({ wasAborted, error }: ObservedTransaction): Error {
