@@ -6,5 +6,5 @@ import { type Destination, SOURCE } from './destination.js';
 export function transportTo(destination: Destination, environment: Environment): Transport {
   const { SHIPPING_URL, INVENTORY_URL, WEBHOOK_SECRET } = environment;
   const url = destination === 'shipping' ? SHIPPING_URL : INVENTORY_URL;
-  return new HttpTransport({ url, secret: WEBHOOK_SECRET, source: SOURCE });
+  return new HttpTransport({ url, secret: WEBHOOK_SECRET, source: SOURCE, requireInbox: true });
 }

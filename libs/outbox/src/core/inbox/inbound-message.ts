@@ -1,11 +1,17 @@
+import { isNativeError } from 'node:util/types';
 import type { EntityManager } from 'typeorm';
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt } from '../event/handlers.js';
-import { ConfigurationError, InboxRefusedError, TransactionNotCommittedError } from '../support/errors.js';
+import {
+  ConfigurationError,
+  DeliveryError,
+  InboxRefusedError,
+  TransactionNotCommittedError,
+} from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import { rollbackOf } from '../transaction/outer-transaction.js';
 import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
-import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry } from './failure.js';
+import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry, warnOnce } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
 import { declaredTypeOf, type InboxSource, isRealType } from './inbox-source.js';
@@ -14,6 +20,13 @@ import type { ExecutionContext } from '@nestjs/common';
 
 /** How a message ended for its handler, unless it failed. */
 export type Outcome = 'processed' | 'duplicate' | 'ignored';
+
+/** For a protocol in which a handler can report a failure through its response, without throwing. */
+export interface ResponseWatch {
+  handlerBegins(message: InboundMessage, manager: EntityManager): void;
+  /** Called when the handler has returned. True rolls its transaction back. */
+  asksForRetry(message: InboundMessage): boolean;
+}
 
 /** What a message needs from the protocol that brought it. Each adapter provides one. */
 export interface Sender {
@@ -27,6 +40,7 @@ export interface Sender {
   readonly isBatch?: boolean;
   /** Replaces the transaction of one event: for a batch, a listener without a transaction, or a background route. */
   readonly apply?: ApplyEvent | undefined;
+  readonly watch?: ResponseWatch;
 
   /**
    * Authenticates and parses the message. Returns a promise only if the source verifies asynchronously.
@@ -52,7 +66,7 @@ export interface Sender {
 }
 
 type MessageState =
-  'arrived' | 'verifying' | 'admitted' | 'ignored' | 'rejected' | 'processing' | 'waiting' | 'settled';
+  'arrived' | 'verifying' | 'admitted' | 'ignored' | 'rejected' | 'processing' | 'waiting' | 'declined' | 'settled';
 
 /**
  * One message on its way to one handler, whichever protocol brought it. It is settled only after the commit, or when there
@@ -65,6 +79,7 @@ type MessageState =
  * rejected:   it cannot be read or is not authentic.
  * processing: `process()` has been called in one of the four previous states. An admitted event runs in its transaction.
  * waiting:    it failed, and a broker's RetryLoop has it. `arriveAgain()` starts the next attempt.
+ * declined:   its handler has asked for a retry through the response, and was rolled back. The sender keeps the event.
  * settled:    it was processed, recognized as a duplicate, ignored or parked.
  *
  * A failure that is thrown to a waiting caller leads back to the state before `processing`, so an interceptor can retry.
@@ -83,6 +98,8 @@ export class InboundMessage {
   stoppedBy: unknown;
   /** Whether the handler ran in a transaction of the application, such as an interceptor's, which commits later. */
   isJoined = false;
+  /** False once an outer interceptor, such as a timeout, no longer waits for the handler. */
+  isAwaited = true;
 
   private rollback: ReturnType<typeof rollbackOf> | undefined;
   private verification: Promise<void> | undefined;
@@ -233,6 +250,7 @@ export class InboundMessage {
     const endWatch = this.sender.hasTimeout ? undefined : inbox.health.watchForStall(where);
     this.isJoined = inbox.service.currentManager() !== undefined;
     let handlerError: unknown;
+    let declined: { readonly result: unknown } | undefined;
     let events = [event];
     let applied: InboxResult<unknown>;
     try {
@@ -240,9 +258,15 @@ export class InboundMessage {
         this.input = input;
         this.rollback = this.isJoined && input.manager ? rollbackOf(input.manager) : undefined;
         events = [input.envelope].flat();
+        if (input.manager) this.sender.watch?.handlerBegins(this, input.manager);
         try {
           const result = await callHandler();
+          if (this.sender.watch?.asksForRetry(this)) {
+            declined = { result };
+            throw new DeliveryError(`${where} set a status that asks for a retry.`);
+          }
           this.handler.checkResult?.(result);
+          warnIfError(this.handler, result);
           return result;
         } catch (error) {
           handlerError = error;
@@ -252,6 +276,12 @@ export class InboundMessage {
         }
       });
     } catch (error) {
+      if (declined !== undefined) {
+        // An error would reach Nest's exception filters, which would replace the handler's response.
+        this.state = 'declined';
+        inbox.health.handlerReached(consumer);
+        return declined.result;
+      }
       const failure = { error, handler: this.handler, event, isFromHandler: error === handlerError };
       const { isBatch, isHttp } = this.sender;
       logFailure(isBatch ? { ...failure, event: undefined } : failure, { events, isHttp });
@@ -294,6 +324,16 @@ export class InboundMessage {
       `${this.handler.where} was called without an inbox transaction and was not run. InboxModule must be imported at startup, not loaded lazily.`,
     );
   }
+}
+
+/** The warning omits the error's message, which can quote the payload. */
+function warnIfError(handler: GuardedHandler, result: unknown): void {
+  if (!(result instanceof Error || isNativeError(result))) return;
+  warnOnce(
+    handler,
+    'returned error',
+    `returned an error (${result.name}) instead of throwing it, so its event counts as processed. Throw the error to make the event fail.`,
+  );
 }
 
 function noTypeError(): InboxRefusedError {

@@ -62,6 +62,13 @@ export function commitCheckOf({ queryRunner }: EntityManager): () => boolean {
   return () => scope?.activeOrOutcome() === 'committed';
 }
 
+/** Returns a function that tells whether its caller belongs to the running call, and not merely to the same transaction. */
+export function callerCheckOf({ queryRunner }: EntityManager): () => boolean {
+  const call = queryRunner && scopeOn(queryRunner);
+  const isWithin = (scope: typeof call): boolean => scope !== undefined && (scope === call || isWithin(scope.parent));
+  return () => isWithin(queryRunner && scopeOn(queryRunner));
+}
+
 /** A live view of the statements that TypeORM sends in one transaction. */
 interface StatementActivity {
   readonly sent: number;

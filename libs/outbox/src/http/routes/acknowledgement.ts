@@ -7,6 +7,9 @@ const REPLACEMENT_STATUS = new WeakMap<PlatformResponse, number | 'allowed'>();
 /** For a request whose route is not certain yet: whether it would reach an inbox route now. */
 const IS_EVENT = new WeakMap<PlatformResponse, () => boolean>();
 
+/** Each response whose `writeHead` is wrapped, and the function that observes it. */
+const OBSERVERS = new WeakMap<PlatformResponse, ((status: number) => void) | undefined>();
+
 /**
  * Keeps filters and interceptors from responding 2xx to an unprocessed event, which senders treat as delivered.
  *
@@ -17,7 +20,20 @@ export function withholdAcknowledgement(response: PlatformResponse, isEvent?: ()
   if (REPLACEMENT_STATUS.has(response)) return;
   if (isEvent !== undefined) IS_EVENT.set(response, isEvent);
   REPLACEMENT_STATUS.set(response, 500);
+  interceptStatus(response);
+}
+
+/** Calls `observer` just before the headers are written, with the status that the application has chosen. */
+export function observeStatus(response: PlatformResponse, observer: (status: number) => void): void {
+  interceptStatus(response);
+  OBSERVERS.set(response, observer);
+}
+
+function interceptStatus(response: PlatformResponse): void {
+  if (OBSERVERS.has(response)) return;
+  OBSERVERS.set(response, undefined);
   rewriteStatus(response, (status) => {
+    OBSERVERS.get(response)?.(status);
     const replacement = REPLACEMENT_STATUS.get(response);
     if (status >= 300 || typeof replacement !== 'number' || IS_EVENT.get(response)?.() === false) return status;
     new Logger('Inbox').error(
@@ -38,4 +54,9 @@ export function allowAcknowledgement(response: PlatformResponse): void {
 
 export function noteFailureStatus(response: PlatformResponse, status: number): void {
   if (status >= 400 && REPLACEMENT_STATUS.get(response) !== 'allowed') REPLACEMENT_STATUS.set(response, status);
+}
+
+/** The handler has asked for a retry and was rolled back, so no later code may turn its status into a success. */
+export function insistOnStatus(response: PlatformResponse, status: number): void {
+  REPLACEMENT_STATUS.set(response, status);
 }

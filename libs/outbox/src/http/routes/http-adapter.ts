@@ -33,6 +33,7 @@ import {
 import { applyBehindMiddleware } from './behind-middleware.js';
 import { hasInboxParser } from './enable-inbox-routes.js';
 import { headerOf, type InboundRequest, type ReadSettings, readRequest } from './inbound-request.js';
+import { RouteResponse } from './route-response.js';
 
 export class HttpAdapter extends RequestReceiver implements CanActivate {
   private readonly verifier: WebhookVerifier;
@@ -63,7 +64,7 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
       this.storeFor(handler);
       if (this.handlers.instanceOf(handler.controller) !== undefined) continue;
       throw new ConfigurationError(
-        `${handler.where} runs in the background, so its controller must not be request-scoped.`,
+        `${handler.where} runs in the background, so its controller must not be request-scoped. Move the method to a singleton controller.`,
       );
     }
   }
@@ -159,6 +160,7 @@ export class HttpSender implements Sender {
   readonly hasTimeout = true;
   readonly isHttp = true;
   readonly rejectsOtherTypes: boolean;
+  readonly watch: RouteResponse;
 
   constructor(
     private readonly handler: GuardedHandler,
@@ -171,6 +173,7 @@ export class HttpSender implements Sender {
   ) {
     // A route with a source ignores other types: providers send all types to one URL, and disable a failing URL.
     this.rejectsOtherTypes = handler.source === undefined;
+    this.watch = new RouteResponse(handler, response);
   }
 
   read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent> {
@@ -193,6 +196,7 @@ export class HttpSender implements Sender {
   /** If the handler did not run, the status is 200, regardless of the route's own status code. */
   succeed(outcome: Outcome): void {
     allowAcknowledgement(this.response);
+    this.watch.isRecorded = outcome !== 'ignored';
     if (outcome === 'processed') return;
     this.platform.status(this.response, 200);
     this.platform.setHeader(this.response, OUTCOME_HEADER, outcome);

@@ -65,6 +65,11 @@ export interface HttpTransportOptions {
    */
   readonly connections?: number;
   /**
+   * Counts a 2xx response as delivered only if it comes from a route with `@Inbox`, and retries any other. Do not set it
+   * for a receiver without such a route. Default false.
+   */
+  readonly requireInbox?: boolean;
+  /**
    * Returns a custom outcome for a response, or undefined for the built-in one. `delivered` does not count if the
    * response breaks off.
    */
@@ -98,6 +103,7 @@ const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
   maxRetryAfterMs: true,
   unreachableDelayMs: true,
   connections: true,
+  requireInbox: true,
   classify: true,
   onAttempt: true,
   ssrfGuard: { allow: 'opaque' },
@@ -136,6 +142,7 @@ export function resolveHttpOptions(options: HttpTransportOptions, closing: Abort
         ? undefined
         : wholeOption('unreachableDelayMs', options.unreachableDelayMs, 1000),
     connections: wholeOption('connections', options.connections ?? 32, 1),
+    requireInbox: resolveRequireInbox(options),
     classify: options.classify ? isolated(options.classify) : () => undefined,
     onAttempt: options.onAttempt && ignoringErrors(options.onAttempt),
     keptResponseBytes: options.onAttempt ? RESPONSE_START_BYTES : 0,
@@ -160,6 +167,12 @@ function resolveEndpoint({ url, endpoint }: HttpTransportOptions): HttpTransport
   if (endpoint === undefined) return undefined;
   if (typeof url === 'function' && typeof endpoint === 'function') return isolated(endpoint);
   throw new ConfigurationError('HttpTransport: "endpoint" must be a function, and requires a "url" function.');
+}
+
+/** A text from an environment variable must not turn the check on or off by accident. */
+function resolveRequireInbox({ requireInbox = false }: HttpTransportOptions): boolean {
+  if (typeof requireInbox === 'boolean') return requireInbox;
+  throw new ConfigurationError('HttpTransport: "requireInbox" must be true or false.');
 }
 
 /** `secret: process.env.NAME` with the variable unset must not turn into unsigned requests. */

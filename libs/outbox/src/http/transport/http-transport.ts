@@ -16,7 +16,7 @@ import { type Credentials, loadCredentials } from './credentials.js';
 import { type Ending, type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { classifyFailure } from './http-attempt.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
-import { classifyResponse } from './response-outcome.js';
+import { classifyResponse, retryWithoutReceipt } from './response-outcome.js';
 import { createAgent } from './undici.js';
 
 const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
@@ -245,7 +245,7 @@ function defaultLabel({ origin, pathname, search }: URL): string {
   return `${origin}#${digest.slice(0, DIGEST_LENGTH)}`;
 }
 
-type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs'>;
+type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs' | 'requireInbox'>;
 
 /**
  * Maps the result of a request to the outcome of its event.
@@ -277,7 +277,9 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
       mayBeOutage: true,
     };
   }
-  return outcome;
+  return outcome.kind === 'delivered' && options.requireInbox
+    ? (retryWithoutReceipt(head, origin) ?? outcome)
+    : outcome;
 }
 
 /** The outcome of a request that was never sent. Trying again costs the event no attempt. */

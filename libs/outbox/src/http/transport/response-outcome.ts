@@ -48,6 +48,16 @@ export function classifyResponse(response: HttpResponseHead, origin: string, max
   return { kind: 'retry', error: `${error}.`, mayBeOutage: status !== 425 };
 }
 
+/** For `requireInbox`: the outcome of a 2xx response that no inbox has confirmed. Undefined for any other response. */
+export function retryWithoutReceipt({ status, headers }: HttpResponseHead, origin: string): PublishOutcome | undefined {
+  if (status >= 300 || headers['inbox-receipt'] || headers['inbox-outcome']) return undefined;
+  return {
+    kind: 'retry',
+    error: `${origin} responded ${status} without the header inbox-receipt or inbox-outcome, which "requireInbox" requires. Check that the URL leads to a route with @Inbox, and that no proxy removes these headers.`,
+    mayBeOutage: true,
+  };
+}
+
 /** The three forms of a date that RFC 9110 requires a recipient to accept. All are in UTC. */
 const HTTP_DATES = [
   // Sun, 06 Nov 1994 08:49:37 GMT

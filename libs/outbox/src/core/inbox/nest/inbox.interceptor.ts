@@ -8,7 +8,18 @@ import {
   type NestInterceptor,
 } from '@nestjs/common';
 import { EXCEPTION_FILTERS_METADATA, INTERCEPTORS_METADATA } from '@nestjs/common/constants.js';
-import { defer, from, isObservable, lastValueFrom, mergeMap, type Observable, of, throwError, toArray } from 'rxjs';
+import {
+  defer,
+  finalize,
+  from,
+  isObservable,
+  lastValueFrom,
+  mergeMap,
+  type Observable,
+  of,
+  throwError,
+  toArray,
+} from 'rxjs';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { describeError, logLine } from '../../support/log-text.js';
 import { messageOf, messagesOf, rememberMethod } from '../inbound-message.js';
@@ -30,7 +41,13 @@ export class InboxInterceptor implements NestInterceptor {
       return values.at(-1);
     };
     // A broker request is replied to with all of the Observable's values. Only the last is kept for duplicates.
-    return defer(() => message.process(callHandler)).pipe(
+    return defer(() => {
+      message.isAwaited = true;
+      return message.process(callHandler);
+    }).pipe(
+      finalize(() => {
+        message.isAwaited = false;
+      }),
       mergeMap((result) => (context.getType() === 'rpc' && values.length > 1 ? from(values) : of(result))),
     );
   }

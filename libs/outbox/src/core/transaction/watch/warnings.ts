@@ -33,9 +33,14 @@ const ROUTES: Readonly<Record<SeparateWrite['through'], string>> = {
 
 export function separateWriteWarning(call: WatchedCall, emitted: string | undefined, write: SeparateWrite): string {
   const event = call.event ?? emitted;
-  const harm =
-    call.kind === 'handler' ? 'A retry can repeat this write' : `This write and ${event} do not commit together`;
+  const harm = call.kind === 'handler' ? harmToHandler(write) : `This write and ${event} do not commit together`;
   return `${call.name} wrote to ${write.table} ${ROUTES[write.through]}. ${harm}. ${adviceOn(write, call, event)}. If the write is meant to be independent, run it in outsideTransaction(() => …).`;
+}
+
+function harmToHandler({ through }: SeparateWrite): string {
+  return through === "caller's transaction"
+    ? 'If the caller rolls back, this write is lost, and the event still counts as processed'
+    : 'A retry can repeat this write';
 }
 
 function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: string | undefined): string {
@@ -46,12 +51,15 @@ function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: stri
     const use = kind === 'method' ? `@EmitsEvent(${event}, map, { dataSource: token })` : '@InjectOutbox(token)';
     return `Give that DataSource an outbox with OutboxModule.forRoot({ dataSource: token, … }), and use it: ${use}`;
   }
-  if (through === "caller's transaction" && kind !== 'handler') return adviceToJoin(kind, event);
+  if (through === "caller's transaction") return adviceToJoin(kind, event);
   // Moving the event to the runner would separate it from the writes of repositories, in another branch or in a caller.
   return 'Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … })';
 }
 
 function adviceToJoin(kind: WatchedCall['kind'], event: string | undefined): string {
+  if (kind === 'handler') {
+    return "Write through the handler's own manager, which @InboxTransaction() provides, or open the caller's transaction with outbox.transaction(), which the handler joins";
+  }
   return kind === 'method'
     ? "Pass the manager of the caller's transaction as an argument of the method, which then joins that transaction"
     : `Remove outbox.transaction(), make all of its writes through the manager of the caller's transaction, and emit with it: await outbox.emit(manager, createEvent(${event}, { … }))`;

@@ -1,0 +1,226 @@
+import type { ServerResponse } from 'node:http';
+import {
+  HttpCode,
+  type INestApplication,
+  InternalServerErrorException,
+  UseFilters,
+  UseInterceptors,
+} from '@nestjs/common';
+import { OutboxService } from 'nestjs-transactional-outbox';
+import { catchError, defer, from, lastValueFrom, map, mergeWith, of, tap } from 'rxjs';
+import { DataSource, type EntityManager } from 'typeorm';
+import { describe, expect, it, vi } from 'vitest';
+import { type Program, usePrograms } from '../../core/inbox/discovery/handler-app.js';
+import { orderPlaced, PLATFORMS } from '../../core/inbox/inbox-app.js';
+import { gate } from '../../support/gate.js';
+import { filter, inTransaction, interceptor, NOTHING, ONCE, type Reply, route } from './scripted-route.js';
+
+const startProgram = usePrograms();
+const BODY = { error: 'try again' };
+const setting = (status: number) => (reply: Reply) => reply.status(status) && BODY;
+const sending = (status: number) => (reply: Reply) => void reply.status(status).send(BODY);
+const failing = () => Promise.reject(new Error('the carrier is down'));
+const linesAbout = (lines: string[]) => lines.filter((line) => line.includes('Shipping.take'));
+
+describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
+  const start = (program: Program) => startProgram({ platform, ...program });
+
+  it.each([500, 503, 429])('rolls back if it sets the status %i, and processes the retry', async (status) => {
+    const onError = vi.fn();
+    const app = await start({
+      controllers: route(vi.fn().mockImplementationOnce(setting(status))),
+      prepare: (nest) => nest.useGlobalFilters(filter(onError)),
+    });
+    const event = orderPlaced();
+    const answer = await app.deliver(event);
+    expect([answer.status, answer.json, answer.headers.get('inbox-receipt')]).toEqual([status, BODY, null]);
+    expect(await app.counts()).toEqual(NOTHING);
+    expect(await app.deliver(event)).toMatchObject({ status: 201 });
+    expect(await app.counts()).toEqual(ONCE);
+    expect(linesAbout(app.warnings)).toEqual([expect.stringContaining('its status asks for a retry')]);
+    expect(onError).not.toHaveBeenCalled();
+  });
+
+  it.each<[string, Program]>([
+    ['it sends the response itself', { controllers: route(sending(500)) }],
+    [
+      'an interceptor of its method sets the status',
+      {
+        controllers: route(
+          failing,
+          UseInterceptors(interceptor((next, reply) => next.handle().pipe(catchError(() => of(setting(500)(reply)))))),
+        ),
+      },
+    ],
+    ['it has joined a transaction', { controllers: route(setting(500)), prepare: inTransaction }],
+    [
+      'it has joined a transaction, and sends the response itself',
+      { controllers: route(sending(500)), prepare: inTransaction },
+    ],
+    [
+      'aroundHandler replaces errors',
+      { controllers: route(setting(500)), inbox: { aroundHandler: (_, next) => next().catch(failing) } },
+    ],
+    [
+      'it has a filter, and a global interceptor then sets 200',
+      {
+        controllers: route(setting(500), UseFilters(filter(sending(200)))),
+        prepare: (nest) =>
+          nest.useGlobalInterceptors(interceptor((next, reply) => next.handle().pipe(tap(() => reply.status(200))))),
+      },
+    ],
+  ])('rolls back and responds 500 if %s', async (_, program) => {
+    const app = await start(program);
+    const event = orderPlaced();
+    // The second request waits for the transaction of the first, and would be a duplicate after a commit.
+    expect([await app.deliver(event), await app.deliver(event)]).toMatchObject([
+      { status: 500, json: BODY },
+      { status: 500, json: BODY },
+    ]);
+    expect(await app.counts()).toEqual(NOTHING);
+  });
+
+  it.each<[string, Program['controllers'], number, string]>([
+    ['sets the status 422', route(setting(422)), 422, 'throw an HttpException'],
+    ['always has the status 503', route(undefined, HttpCode(503)), 503, 'may come from other code'],
+    [
+      'returns an exception',
+      route(() => new InternalServerErrorException()),
+      platform === 'express' ? 201 : 500,
+      'returned an error (InternalServerErrorException)',
+    ],
+  ])('commits with one warning if it %s', async (_, controllers, status, warning) => {
+    const app = await start({ controllers });
+    expect([await app.send(), await app.send()]).toMatchObject([{ status }, { status }]);
+    expect(await app.counts()).toEqual({ shipments: 2, records: 2 });
+    expect(linesAbout(app.warnings)).toEqual([expect.stringContaining(warning)]);
+  });
+
+  it('commits if it sends 200 early, although the sender gets 500', async () => {
+    const app = await start({ controllers: route(sending(200)) });
+    expect(await app.send()).toMatchObject({ status: 500 });
+    await expect.poll(app.counts).toEqual(ONCE);
+  });
+
+  describe('that is slower than a timeout', () => {
+    const timeout = (expired: Promise<void>) =>
+      interceptor((next) => next.handle().pipe(mergeWith(from(expired.then(failing)))));
+    const respondLate = (expired: Promise<void>) =>
+      interceptor((next, reply) => {
+        void expired.then(() => sending(504)(reply));
+        return next.handle();
+      });
+
+    function slowRoute() {
+      const [began, mayEnd] = [gate(), gate()];
+      const controllers = route(() => {
+        began.open();
+        return mayEnd.opened;
+      });
+      return { controllers, expired: began.opened, end: mayEnd.open };
+    }
+
+    it.each<[string, (nest: INestApplication, expired: Promise<void>) => unknown]>([
+      [
+        'an interceptor',
+        (nest, expired) => nest.useGlobalInterceptors(timeout(expired)).useGlobalFilters(filter(sending(504))),
+      ],
+      [
+        'middleware',
+        (nest, expired) =>
+          nest.use((_: unknown, response: ServerResponse, next: () => void) => {
+            void expired.then(() => response.writeHead(504).end());
+            next();
+          }),
+      ],
+      [
+        'an interceptor in the same transaction',
+        (nest, expired) => {
+          inTransaction(nest);
+          nest.useGlobalInterceptors(respondLate(expired));
+        },
+      ],
+    ])('commits after %s has responded', async (_, addTimeout) => {
+      const { controllers, expired, end } = slowRoute();
+      const app = await start({ controllers, prepare: (nest) => addTimeout(nest, expired) });
+      expect(await app.send()).toMatchObject({ status: 504 });
+      end();
+      await expect.poll(app.counts).toEqual(ONCE);
+    });
+
+    it('commits while a filter has set its status, but has not responded yet', async () => {
+      const { controllers, expired, end } = slowRoute();
+      const mayRespond = gate();
+      const slowFilter = filter(async (reply) => {
+        reply.status(504);
+        setImmediate(end);
+        await mayRespond.opened;
+        reply.send(BODY);
+      });
+      const app = await start({
+        controllers,
+        prepare: (nest) => nest.useGlobalInterceptors(timeout(expired)).useGlobalFilters(slowFilter),
+      });
+      const answer = app.send();
+      try {
+        await expect.poll(app.counts).toEqual(ONCE);
+      } finally {
+        mayRespond.open();
+      }
+      expect(await answer).toMatchObject({ status: 504 });
+    });
+  });
+
+  describe('that writes through the manager of an interceptor, which then rolls back', () => {
+    type Work = (manager: EntityManager) => Promise<unknown>;
+
+    async function startWith(transaction: (nest: INestApplication, work: Work) => Promise<unknown>) {
+      let outer: EntityManager;
+      const app = await start({
+        controllers: route(() => outer.query('insert into shipments default values')),
+        prepare: (nest) =>
+          nest.useGlobalInterceptors(
+            interceptor((next) =>
+              defer(() =>
+                transaction(nest, (manager) => {
+                  outer = manager;
+                  return lastValueFrom(next.handle().pipe(map(failing)));
+                }),
+              ),
+            ),
+          ),
+      });
+      await app.send();
+      return { counts: await app.counts(), lines: linesAbout([...app.errors, ...app.warnings]) };
+    }
+
+    it.each<[string, Parameters<typeof startWith>[0]]>([
+      ['dataSource.transaction()', (nest, work) => nest.get(DataSource).transaction(work)],
+      [
+        'a query runner',
+        async (nest, work) => {
+          const runner = nest.get(DataSource).createQueryRunner();
+          await runner.startTransaction();
+          await work(runner.manager).catch(() => runner.rollbackTransaction());
+          await runner.release();
+        },
+      ],
+    ])('is warned that the write is lost with %s', async (_, transaction) => {
+      expect(await startWith(transaction)).toEqual({
+        counts: ONCE,
+        lines: [
+          expect.stringMatching(
+            /this write is lost, and the event still counts.*@InboxTransaction\(\).*outbox\.transaction\(\)/,
+          ),
+        ],
+      });
+    });
+
+    it('records nothing with outbox.transaction(), as that warning advises', async () => {
+      expect(await startWith((nest, work) => nest.get(OutboxService).transaction(work))).toEqual({
+        counts: NOTHING,
+        lines: [],
+      });
+    });
+  });
+});
