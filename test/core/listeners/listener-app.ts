@@ -52,7 +52,7 @@ export interface Setup extends ModuleMetadata {
   readonly outbox?: Partial<OutboxRootOptions>;
   readonly inbox?: InboxModuleOptions;
   /** Further options of the DataSource. */
-  readonly typeOrm?: { readonly poolSize?: number; readonly extra?: object };
+  readonly typeOrm?: { readonly url?: string; readonly poolSize?: number; readonly extra?: object };
 }
 
 /** Explicit in-process destinations for ItemSold. */

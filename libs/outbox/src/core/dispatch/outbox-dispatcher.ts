@@ -182,7 +182,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     this.hasHandedOver = true;
     const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
-    await finishCancelRequests(this.parts.dataSource, Math.max(deadlineMs - monotonicMs(), 0));
+    await finishCancelRequests(this.parts.dataSource, deadlineMs - monotonicMs());
   }
 
   private isTicking = false;

@@ -56,7 +56,7 @@ export class InboxShutdown implements BeforeApplicationShutdown, OnApplicationSh
     const deadlineMs = monotonicMs() + this.options.shutdownGraceMs;
     const count = await this.unfinished.finish(this.options.shutdownGraceMs);
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished handlers or hooks', { count }));
-    if (this.dataSource) await finishCancelRequests(this.dataSource, Math.max(deadlineMs - monotonicMs(), 0));
+    if (this.dataSource) await finishCancelRequests(this.dataSource, deadlineMs - monotonicMs());
   }
 
   beforeApplicationShutdown(): void {

@@ -8,7 +8,7 @@ import { ContentionError, DatabaseOutageError, logFailure, maskReceived } from '
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
-import { hasCommitted, setCommitCheck, statedLimitOf } from '../support/abandonment.js';
+import { hasCommitted, setCommitCheck, statedLimitOf, wasCutOff } from '../support/abandonment.js';
 import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
@@ -62,7 +62,12 @@ export class Listener {
       const event = hasSeveralEvents ? undefined : context.event;
       this.failures.report(phrase, { handler: this.handler, event, attempt: context.attempt.number, error }, mask);
     };
-    const message = new InboundMessage(this.handler, this.senderFor(context, apply));
+    let lastError: unknown;
+    const fail: Sender['fail'] = ({ error }) => {
+      lastError = error;
+      return Promise.reject(error);
+    };
+    const message = new InboundMessage(this.handler, this.senderFor(context, apply, fail));
     const reportUnfinished = (): void => {
       if (hasCommitted(signal)) report(UNFINISHED_AFTER_COMMIT, signal.reason);
     };
@@ -70,23 +75,23 @@ export class Listener {
     try {
       await this.callHandler(message, data, context);
       if (message.isJoined) await message.confirmCommit();
+      if (context.outcome === undefined) throw interceptedError(where, lastError);
+      return context.outcome;
     } catch (thrown) {
+      if (wasCutOff(signal)) throw signal.reason;
       const error = this.enhancers.explain(thrown, where) ?? thrown;
-      const isCommitted = context.outcome !== undefined && !message.isJoined;
+      const committed = message.isJoined ? undefined : context.outcome;
       const failure = hasSeveralEvents ? 'batch failed' : 'listener failed';
-      report(isCommitted ? 'interceptor failed after the listener committed' : failure, error);
-      if (!isCommitted) throw toDeliveryError(error);
+      report(committed ? 'interceptor failed after the listener committed' : failure, error);
+      if (!committed) throw toDeliveryError(error);
+      return committed;
     } finally {
       signal.removeEventListener('abort', reportUnfinished);
       setCommitCheck(signal, undefined);
     }
-    if (context.outcome === undefined) {
-      throw new ConfigurationError(`${where} was called without its guard, and its event was not recorded.`);
-    }
-    return context.outcome;
   }
 
-  private senderFor(context: InProcessContext, apply: ApplyEvent): Sender {
+  private senderFor(context: InProcessContext, apply: ApplyEvent, fail: Sender['fail']): Sender {
     return {
       hasTimeout: statedLimitOf(context.attempt.signal) !== undefined,
       isBatch: this.form.batch !== undefined,
@@ -108,9 +113,19 @@ export class Listener {
       succeed(outcome) {
         if (outcome !== 'ignored') context.outcome = outcome;
       },
-      fail: ({ error }) => Promise.reject(error),
+      fail,
     };
   }
+}
+
+/** For a call that resolved although its event was not processed. @param cause the listener's error, if it has failed. */
+function interceptedError(where: string, cause: unknown): ConfigurationError {
+  return new ConfigurationError(
+    cause === undefined
+      ? `An interceptor of ${where} did not call the listener, or did not wait for it. Return the Observable of next.handle(), and let its errors pass.`
+      : `${where} failed, and an interceptor caught the error. Rethrow errors in the interceptors of its class.`,
+    cause,
+  );
 }
 
 function withKey(consumer: string, { attempt, event }: InProcessContext): ListenerAttempt {

@@ -1,7 +1,7 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
 import { addQuotableValues, quotableValues } from '../../event/quotable-values.js';
 import { maskText, sensitiveValues } from '../../event/sensitive.js';
-import { abandon, hasCommitted, markStatedLimit } from '../../support/abandonment.js';
+import { abandon, abandonRunningWork, hasCommitted, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeErrorInDetail } from '../../support/log-text.js';
@@ -271,6 +271,8 @@ async function callTransport(
   };
   const interrupted = (): string => `interrupted, outcome unknown: ${describeReason(lease.reason)}`;
   const onCutOff = (): void => {
+    // As at `timeoutMs`, a listener that returns early on the abort must not commit half of its work.
+    if (stated !== undefined) abandonRunningWork(call.signal);
     timers.push(setTimeout(() => giveUp(interrupted()), LAST_WAIT_MS));
   };
   const onInterruption = (): void => {

@@ -261,7 +261,9 @@ export function interruptStatement(manager: EntityManager): void {
   const pool = dataSource && poolOf(dataSource);
   if (client?.readyForQuery !== false || dataSource === undefined || pool === undefined) return;
   ConnectionState.of(client).hasTimedOut = true;
-  const error = new ConnectionError('the listener exceeded its time limit, so its transaction was rolled back.');
+  const error = new ConnectionError(
+    'the listener exceeded its time limit or the grace period of a shutdown, so its transaction was rolled back.',
+  );
   cancelAndClose(pool, client, error)
     .then(() => new BackendProbe(pool, client, databaseTimeoutMs(dataSource)).terminate())
     .catch(() => undefined); // no client could be constructed, so the backend ends with its statement

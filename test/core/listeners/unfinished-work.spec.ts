@@ -1,0 +1,177 @@
+import { once } from 'node:events';
+import { type CallHandler, UseInterceptors } from '@nestjs/common';
+import { type OnOutboxEventOptions, OutboxDispatcher, OutboxService } from 'nestjs-transactional-outbox';
+import { catchError, of } from 'rxjs';
+import { DataSource, type QueryRunner } from 'typeorm';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { mayLackPgBouncer, startPgBouncer } from '../../support/pgbouncer.js';
+import { query } from './batch-app.js';
+import { type Setup, sell, useApplications } from './listener-app.js';
+import { automatic, recordingListener } from './recording-listener.js';
+
+const { start, logs } = useApplications();
+const LONG = { timeoutMs: 600_000 };
+const INSERT = 'insert into imported default values';
+
+/** `observer` is a second application on the same database, which outlives the first. */
+async function startImport(options: OnOutboxEventOptions, typeOrm?: Setup['typeOrm']) {
+  const listener = recordingListener('import', options);
+  const observer = await start({});
+  await query(observer, 'create table imported (id serial)');
+  const app = await start({
+    outbox: { ...automatic(), dispatcher: { schedule: false, shutdownGraceMs: 50 } },
+    inbox: { shutdownGraceMs: 50 },
+    providers: [listener.provider],
+    typeOrm,
+  });
+  await sell(app);
+  return {
+    app,
+    observer,
+    listener,
+    dispatch: () => app.get(OutboxDispatcher).dispatchOnce(),
+    state: async () => ({
+      rows: await query(observer, 'select id from imported'),
+      queued: await query(observer, 'select attempts from outbox_delivery'),
+    }),
+    waitingIn: (event: string) =>
+      query(observer, `select from pg_stat_activity where datname = current_database() and wait_event = '${event}'`),
+  };
+}
+
+const ROLLED_BACK = { rows: [], queued: [{ attempts: 0 }] };
+
+describe('when the grace period of a shutdown ends', () => {
+  async function returnAtAbort(options: OnOutboxEventOptions) {
+    const { app, listener, dispatch, state } = await startImport(options);
+    await new Promise<void>((hasWritten) => {
+      listener.work = async ({ signal }) => {
+        await query(app, INSERT);
+        hasWritten();
+        await once(signal, 'abort');
+      };
+      void dispatch();
+    });
+    await app.close();
+    return state();
+  }
+
+  it('a listener with timeoutMs that returns early is rolled back, and spends no attempt', async () => {
+    expect(await returnAtAbort(LONG)).toEqual(ROLLED_BACK);
+    expect(logs.join('\n')).not.toContain('listener failed');
+  });
+
+  it.each([{}, { ...LONG, transaction: false }])('a listener with the options %j keeps its work', async (options) => {
+    expect((await returnAtAbort(options)).rows).toHaveLength(1);
+  });
+
+  async function expectCanceled(typeOrm?: Setup['typeOrm']) {
+    const { app, listener, dispatch, state, waitingIn } = await startImport(LONG, typeOrm);
+    listener.work = () => query(app, `${INSERT}; select pg_sleep(600)`);
+    void dispatch();
+    await expect.poll(() => waitingIn('PgSleep')).toHaveLength(1);
+    await app.close();
+    await expect.poll(() => waitingIn('PgSleep')).toHaveLength(0);
+    expect(await state()).toEqual(ROLLED_BACK);
+    expect(logs.join('\n')).not.toMatch(/listener failed|open cancel requests/);
+  }
+
+  it('the statement of a listener with timeoutMs is canceled', () => expectCanceled());
+
+  it.skipIf(mayLackPgBouncer)('that statement is canceled through PgBouncer, which keeps running', async () => {
+    const { url } = Object((await start({})).get(DataSource).options);
+    const bouncer = await startPgBouncer(url, 'pool_mode = transaction');
+    onTestFinished(() => bouncer.close());
+    const typeOrm = { url: bouncer.through(url) };
+    await expectCanceled(typeOrm);
+    expect(await query(await start({ typeOrm }), 'select 1 as alive')).toEqual([{ alive: 1 }]);
+  });
+
+  it('a COMMIT that was already sent is not canceled', async () => {
+    const { app, observer, listener, dispatch, state, waitingIn } = await startImport(LONG);
+    await query(
+      observer,
+      `create function hold() returns trigger language plpgsql as $$ begin perform pg_advisory_xact_lock(1); return null; end $$;
+      create constraint trigger hold after insert on imported initially deferred for each row execute function hold()`,
+    );
+    listener.work = () => query(app, INSERT);
+    const holder = observer.get(DataSource).createQueryRunner();
+    await holder.query('select pg_advisory_lock(1)');
+    void dispatch();
+    await expect.poll(() => waitingIn('advisory')).toHaveLength(1);
+    const closed = app.close();
+    await expect.poll(() => logs.join('\n')).toContain('shutting down with unfinished listeners');
+    await holder.query('select pg_advisory_unlock(1)');
+    await holder.release();
+    await closed;
+    await expect.poll(async () => (await state()).rows).toHaveLength(1);
+  });
+});
+
+it('a listener that returns an error succeeds, with one warning', async () => {
+  const { app, listener, dispatch } = await startImport({});
+  app.get(listener.provider).onEvent = () => new RangeError('card 4242');
+  await sell(app);
+  expect(await dispatch()).toMatchObject({ delivered: 2 });
+  expect(logs.filter((line) => line.includes('Recorder.onEvent returned an error (RangeError)'))).toHaveLength(1);
+  expect(logs.join('\n')).not.toContain('card 4242');
+});
+
+it.each([
+  [
+    'catches its error',
+    (next: CallHandler) => next.handle().pipe(catchError(() => of(null))),
+    /an interceptor caught the error.*the mailbox is full/,
+  ],
+  ['does not call it', () => of(null), /An interceptor of Recorder.onEvent did not call the listener/],
+])('the dead letter and the log of a listener say that an interceptor of its class %s', async (_, intercept, text) => {
+  const listener = recordingListener('mail', { maxAttempts: 1 });
+  UseInterceptors({ intercept: (_context, next) => intercept(next) })(listener.provider);
+  listener.work = () => Promise.reject(new Error('the mailbox is full'));
+  const app = await start({ outbox: automatic(), providers: [listener.provider] });
+  await sell(app);
+  expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ dead: 1 });
+  expect(await query(app, 'select last_error from outbox_delivery')).toEqual([
+    { last_error: expect.stringMatching(text) },
+  ]);
+  expect(logs.find((line) => line.includes('listener failed'))).toMatch(text);
+});
+
+describe.each(['commitTransaction', 'query'] as const)(
+  'if the connection is lost, and a wrapper skips %s() on the released runner',
+  (method) => {
+    async function startWithWrapper() {
+      const started = await startImport({});
+      const { driver } = started.app.get(DataSource);
+      const create = driver.createQueryRunner.bind(driver);
+      const runners: QueryRunner[] = [];
+      driver.createQueryRunner = (mode) => {
+        const runner = create(mode);
+        const original = runner[method];
+        runners.push(runner);
+        return Object.assign(runner, {
+          [method]: async (...args: unknown[]) =>
+            runner.isReleased ? undefined : Reflect.apply(original, runner, args),
+        });
+      };
+      async function writeAndDisconnect() {
+        const [{ pid }] = await started.app.get(DataSource).query(`${INSERT} returning pg_backend_pid() as pid`);
+        await query(started.observer, `select pg_terminate_backend(${pid})`);
+        await expect.poll(() => runners.every(({ isReleased }) => isReleased)).toBe(true);
+      }
+      return { ...started, writeAndDisconnect };
+    }
+
+    it('outbox.transaction() rejects', async () => {
+      const { app, writeAndDisconnect } = await startWithWrapper();
+      await expect(app.get(OutboxService).transaction(writeAndDisconnect)).rejects.toThrow('did not commit');
+    });
+
+    it("a listener's event stays queued", async () => {
+      const { listener, dispatch, state, writeAndDisconnect } = await startWithWrapper();
+      listener.work = writeAndDisconnect;
+      expect(await dispatch()).toMatchObject({ delivered: 0 });
+      expect(await state()).toEqual({ rows: [], queued: [expect.anything()] });
+    });
+  },
+);
