@@ -87,6 +87,11 @@ describe('an inbox route behind another route on Express', () => {
     expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['Refunded'] });
   });
 
+  it('is not advised to precede another inbox route, which would then miss its events', async () => {
+    const { errors } = await start({ controllers: [paid([All('stripe')]), refunded()] });
+    expect(errors).toEqual([expect.stringContaining('Handle the events of both in one method')]);
+  });
+
   it('gets its events and no error if the other calls next()', async () => {
     @Controller()
     class Passing {

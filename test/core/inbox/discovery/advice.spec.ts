@@ -126,9 +126,9 @@ const REPORTED: Mistake[] = [
   ],
   [
     'two @Inbox with different sources',
-    /Give each source its own method and path/,
+    /its own method and consumer name, and each route its own path/,
     (isFixed) => {
-      const audit = Inbox('audit', { source: { ...source }, events: ['order.placed'] });
+      const audit = Inbox('audit', { source: { ...source }, events: ['order.paid'] });
       return isFixed
         ? { controllers: [handler('Audit', [Post('other'), audit]), handler('Billing', [post, inbox])] }
         : billing([post, inbox, audit]);
@@ -180,7 +180,7 @@ const REPORTED: Mistake[] = [
   ],
   [
     'a route that its constructor binds',
-    /a property of the instance hides the method/,
+    /Do not bind the method/,
     (isFixed) => {
       class Binding {
         constructor() {
@@ -223,6 +223,59 @@ const REPORTED: Mistake[] = [
     'a transient durable handler',
     /Remove Scope.TRANSIENT/,
     (isFixed) => durableMail(Injectable(transient(isFixed)), durable),
+    ['Mail'],
+  ],
+  [
+    'a transient controller',
+    /Remove Scope.TRANSIENT/,
+    (isFixed) => billing([post, inbox], { onClass: [Controller(transient(isFixed))] }),
+    ['Billing'],
+  ],
+  [
+    'an overridden listener beside a route with its name',
+    OVERRIDDEN,
+    (isFixed) => ({
+      ...mail(isFixed ? [onPlaced] : [], { base: handler('Base', [onPlaced]) }),
+      ...billing([post, Inbox(isFixed ? 'billing' : 'mail', { events: [OrderPlaced] })]),
+    }),
+    ['Billing', 'Mail'],
+  ],
+  [
+    'an override whose class lacks its source',
+    /Repeat all decorators/,
+    (isFixed) =>
+      billing(isFixed ? [post, inbox] : [post], {
+        base: handler('Base', [post, inbox]),
+        onClass: [Controller(), Inbox('audit')],
+      }),
+    ['Billing'],
+  ],
+  [
+    'a background route above a listener',
+    /Give each decorator its own method/,
+    (isFixed) =>
+      isFixed ? { ...mail([onPlaced]), ...billing([post, background]) } : billing([post, background, onPlaced]),
+    ['Billing', 'Mail'],
+  ],
+  [
+    '@Inbox above one for all types',
+    /Without "events", it accepts every type/,
+    (isFixed) => billing([post, ...(isFixed ? [] : [inbox]), Inbox('billing', { source })]),
+    ['Billing', 'Billing'],
+  ],
+  [
+    'two names for one listener',
+    /as "audit".* Remove one decorator/,
+    (isFixed) => mail(isFixed ? [onPlaced] : [onPlaced, OnOutboxEvent('audit', OrderPlaced)]),
+    ['Mail'],
+  ],
+  [
+    'a wrapped listener from useValue',
+    /provide it with useClass/,
+    (isFixed) => {
+      const Mail = handler('Mail', wrapped(isFixed));
+      return { providers: [isFixed ? { provide: 'mail', useClass: Mail } : { provide: 'mail', useValue: new Mail() }] };
+    },
     ['Mail'],
   ],
 ];
@@ -451,6 +504,20 @@ describe('a handler that cannot get its events', () => {
   it('is only reported if it is a broker handler that has lost its guard', async () => {
     const { errors } = await start(billing([EventPattern('order.placed'), Timed(), inbox]));
     expect(errors).toEqual([expect.stringMatching(OPEN)]);
+  });
+
+  it('is reported if it is a broker handler that its constructor binds', async () => {
+    class Binding extends handler('Base', [EventPattern('order.placed'), inbox]) {
+      take = Object(this).take.bind(this);
+    }
+    expect((await start({ controllers: [Binding] })).errors).toEqual([
+      expect.stringContaining('Do not bind the method'),
+    ]);
+  });
+
+  it('is reported by an API process that only lists it', async () => {
+    const { errors } = await start({ outbox: { listeners: { classes: mail(stacked(false)).providers } } });
+    expect(errors).toEqual([expect.stringMatching(STACKED)]);
   });
 
   it('is reported without InboxModule, and prevents no start when the startup checks refuse', async () => {

@@ -120,6 +120,10 @@ describe('a unit test', () => {
     ).toEqual([]);
   });
 
+  it('gets no line for a fake subclass under another token', async () => {
+    expect(await linesOf({ providers: [{ provide: 'mail', useClass: Override }] })).toEqual([]);
+  });
+
   it('gets no line for a controller in "providers"', async () => {
     expect(await linesOf({ providers: [handler('Billing', route)] })).toEqual([]);
   });

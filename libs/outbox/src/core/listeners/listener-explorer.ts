@@ -90,6 +90,7 @@ export class ListenerExplorer implements OnModuleInit {
         `${missed.where} would receive no events, because its class is provided with useFactory or useValue. List the class in "providers", or use useClass.`,
       );
     }
+    this.reportLostRemoteListeners();
     const remote = this.listeners.filter(({ isProvided }) => !isProvided).map(({ where }) => where);
     if (remote.length === 0) return;
     new Logger('OutboxListeners').log(
@@ -105,6 +106,17 @@ export class ListenerExplorer implements OnModuleInit {
           `${where} names "${name}" with a string, for which it will receive no events. Pass the event classes to @OnOutboxEvent; there are no wildcards.`,
         );
       }
+    }
+  }
+
+  /** This process queues no events for them. The inbox reports those of provided classes. */
+  private reportLostRemoteListeners(): void {
+    for (const { controller, name, cause, declaration, message } of this.lost) {
+      const hasBase = this.listeners.some(
+        (one) => one.consumer === declaration.consumer && one.where.endsWith(`.${name}`),
+      );
+      if (this.provided.has(controller) || cause === 'mocked' || (cause === 'overridden' && hasBase)) continue;
+      new Logger('OutboxListeners').error(message);
     }
   }
 

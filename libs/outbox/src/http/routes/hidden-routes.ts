@@ -58,9 +58,10 @@ export function reportHiddenRoutes(handlers: readonly RegisteredHandler[], appli
     const rivals = own.map(rivalOf);
     const [rival] = rivals;
     if (rival === undefined || rivals.includes(undefined)) continue;
-    const advice = own.some((address) => covers(address, rival))
-      ? 'Handle the events of both in one method with @Inbox, or give each method its own path and have the sender use both.'
-      : `Declare ${method.where} first. If they are in different controllers, register ${method.controller.name} first.`;
+    const advice =
+      rival.method.isGuarded || own.some((address) => covers(address, rival))
+        ? 'Handle the events of both in one method with @Inbox, or give them paths that do not overlap and have the sender use both.'
+        : `Declare ${method.where} first. If they are in different controllers, register ${method.controller.name} first.`;
     new Logger('Inbox').error(
       `${method.where} will not get ${quoteTypes(handler.types)}, because Express gives its requests to ${rival.method.where} (${RequestMethod[rival.verb]} ${rival.path}). ${advice}`,
     );

@@ -141,7 +141,7 @@ function memoryInboxProviders(
       provide: RequestReceiver,
       useFactory: (host: HttpAdapterHost, queue: MemoryEventQueue, ...inboxes: InboxHandlers[]): RequestReceiver => {
         // Register here instead of in a lifecycle hook, because most unit tests never call init().
-        for (const inbox of inboxes) inbox.register();
+        for (const inbox of inboxes) inbox.register({ isUnitTest: true });
         const adapters = inboxes.map((inbox) => new HttpAdapter(inbox, host, () => [queue]));
         return { receive: (context) => adapters.map((adapter) => adapter.receive(context)).find(Boolean) };
       },

@@ -32,10 +32,18 @@ export class HandlerCheck {
     if (open !== undefined && this.servesHttp()) throw new ConfigurationError(open.message);
   }
 
-  /** Logs one error for each handler that misses events. Call it when the providers exist. */
-  report(): void {
-    const lost = [...this.lost, ...this.lostByCustomProviders()].filter((one) => !this.isHarmless(one));
-    const misplaced = this.methods.flatMap((method) => (method.isGuarded && this.problemOfProvider(method)) || []);
+  /**
+   * Logs one error for each handler that misses events. Call it when the providers exist.
+   *
+   * @param options.isUnitTest a subclass that overrides a handler is then taken for a fake.
+   */
+  report({ isUnitTest }: { readonly isUnitTest: boolean }): void {
+    const lost = [...this.lost, ...this.lostByCustomProviders()].filter(
+      (one) => !this.isHarmless(one) && !(isUnitTest && one.cause === 'overridden'),
+    );
+    const misplaced = this.methods.flatMap(
+      (method) => (method.isGuarded && isCalled(method) && this.problemOfProvider(method)) || [],
+    );
     for (const problem of [...lost.map(({ message }) => message), ...misplaced]) new Logger('Inbox').error(problem);
   }
 
@@ -43,7 +51,13 @@ export class HandlerCheck {
   private lostByCustomProviders(): LostDeclaration[] {
     const classes = new Set(this.wrappers.map(classOfInstance));
     for (const { metatype } of this.wrappers) classes.delete(metatype);
-    return [...classes].flatMap(findLostDeclarations).filter(({ declaration }) => declaration.decorator !== '@Inbox');
+    return [...classes]
+      .flatMap(findLostDeclarations)
+      .filter(({ declaration }) => declaration.decorator !== '@Inbox')
+      .map((lost) => ({
+        ...lost,
+        message: `${lost.message} Unless the class is its own token, provide it with useClass.`,
+      }));
   }
 
   private isHarmless(lost: LostDeclaration): boolean {
@@ -70,13 +84,13 @@ export class HandlerCheck {
     );
   }
 
-  /** Whether another method, such as that of the base class, takes the same events under the same name. */
-  private isHandledElsewhere({ declaration, types }: LostDeclaration): boolean {
-    return this.methods.some(
-      (other) =>
-        isCalled(other) &&
-        consumerOf(other)?.consumer === declaration.consumer &&
-        types.every((type) => typesOf(other).includes(type)),
+  /** Whether the base class is provided too, or another listener takes the same events under the same name. */
+  private isHandledElsewhere({ controller, name, declaration, types }: LostDeclaration): boolean {
+    const namesakes = this.methods.filter((one) => isCalled(one) && consumerOf(one)?.consumer === declaration.consumer);
+    return namesakes.some((other) =>
+      declaration.decorator === '@Inbox'
+        ? other.name === name && Object.prototype.isPrototypeOf.call(other.controller, controller)
+        : other.isInProcess && types.every((type) => typesOf(other).includes(type)),
     );
   }
 
@@ -86,18 +100,19 @@ export class HandlerCheck {
     const wrapper = this.wrappers.find(({ metatype }) => metatype === controller);
     const isDispatched = isInProcess || (isRoute && Boolean(consumerOf(method)?.background));
     const events = quoteTypes(typesOf(method));
-    if (isDispatched && wrapper?.isTransient && wrapper.isDependencyTreeStatic()) {
-      return `${where} would get ${events} on an object whose constructor has not run, because its class is transient. Remove Scope.TRANSIENT, or move the method to a singleton provider.`;
+    if ((isDispatched || isOfController) && wrapper?.isTransient && wrapper.isDependencyTreeStatic()) {
+      return `${where} would get ${events} on an object whose constructor has not run, because its class is transient. Remove Scope.TRANSIENT, or move the method to a singleton.`;
     }
-    if (!isRoute || !this.servesHttp()) return undefined;
+    if (!(isRoute && this.servesHttp()) && method.subscription === undefined) return undefined;
     if (!isOfController) {
       if (isDispatched || method.subscription || this.isInheritedByController(method)) return undefined;
       return `${where} will not get ${events}, because Nest registers only the routes of controllers. List ${controller.name} in "controllers".`;
     }
-    // Nest takes a route's path from the prototype, but its guards from the function that the instance has.
-    const own: unknown = Object.getOwnPropertyDescriptor(Object(wrapper?.instance), name)?.value;
-    if (typeof own !== 'function' || isMock(own) || hasInboxInterceptor(own)) return undefined;
-    return `${where} will not get ${events} through the inbox, which verifies and deduplicates them, because a property of the instance hides the method, as after bind() in the constructor. Remove that property.`;
+    // Nest takes a path or a pattern from the prototype, but its guards from the function that the instance has.
+    const own: unknown = wrapper?.instance?.[name];
+    if (typeof own !== 'function' || own === Reflect.get(controller.prototype, name)) return undefined;
+    if (isMock(own) || hasInboxInterceptor(own)) return undefined;
+    return `${where} will not get ${events} through the inbox, which verifies and deduplicates them, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`;
   }
 
   private isInheritedByController({ method }: HandlerMethod): boolean {

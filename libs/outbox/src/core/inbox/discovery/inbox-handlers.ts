@@ -68,7 +68,7 @@ export class InboxHandlers {
    *
    * @throws ConfigurationError if the inbox could not protect a handler.
    */
-  register(): void {
+  register({ isUnitTest = false } = {}): void {
     if (this.registered !== undefined) return;
     const inboxes = this.allInboxes();
     this.refuseSecondInbox(inboxes);
@@ -104,7 +104,7 @@ export class InboxHandlers {
       this.byClass.set(method.controller, ofClass.set(method.method, handler));
     }
     // The check covers the whole application, so only the first inbox to register reports.
-    if (inboxes.every(({ registered }) => registered === undefined)) this.check.report();
+    if (inboxes.every(({ registered }) => registered === undefined)) this.check.report({ isUnitTest });
     this.registered = called;
   }
 

@@ -33,7 +33,7 @@ interface Diagnosis {
   readonly cause: LostDeclaration['cause'];
   readonly explanation: string;
   /** Default: those of the declaration. */
-  readonly events?: Events;
+  readonly events?: Events | undefined;
   readonly isUnprotected?: boolean;
 }
 
@@ -96,16 +96,16 @@ function diagnose(member: DeclaredMember): Diagnosis | undefined {
   const method = describeMethod(controller, name);
   const listener = declarations.filter(({ decorator }) => decorator !== '@Inbox').at(-1);
   const lostListener = method.isInProcess ? undefined : listener;
-  const declaration = findConsumer(value) === undefined && isCalled(method) ? top : lostListener;
-  if (declaration === undefined && findConsumer(value) !== undefined) {
+  if (lostListener === undefined && findConsumer(value) !== undefined) {
     return isCalled(method) ? diagnoseStack(member) : neverCalled(top);
   }
-  // With @Inbox on its class, an override is a handler in its own right.
-  if (holder !== owner && lostListener === undefined && method.isGuarded && isCalled(method)) return undefined;
+  // With @Inbox on its class, an override is a handler in its own right, unless it has lost its source.
+  const isOwnHandler = method.isGuarded && isCalled(method) && (!top.source || findConsumer(controller)?.source);
+  if (holder !== owner && lostListener === undefined && isOwnHandler) return undefined;
   const isUnprotected = isCalled(method) && !method.isGuarded && declarations.some((one) => one.decorator === '@Inbox');
   const cause = isMock(value) ? 'mocked' : holder === owner ? 'wrapped' : 'overridden';
-  const lost = declaration ?? top;
-  return { declaration: lost, cause, isUnprotected, explanation: explainReplacement(cause, lost, owner) };
+  const declaration = lostListener ?? top;
+  return { declaration, cause, isUnprotected, explanation: explainReplacement(cause, declaration, owner) };
 }
 
 function explainReplacement(cause: Diagnosis['cause'], { decorator }: MemberDeclaration, owner: object): string {
@@ -128,25 +128,39 @@ function neverCalled(declaration: MemberDeclaration): Diagnosis {
 
 /** Of several decorators, only the top one counts. That is harmless if it covers what the others declare. */
 function diagnoseStack({ controller, declarations, top }: DeclaredMember): Diagnosis | undefined {
-  if (declarations.length === 1) return undefined;
-  const listener = declarations.find(({ decorator }) => decorator === '@OnOutboxEvent');
-  const taken = typeNamesOf(eventsOf(controller, top));
-  const all = [...new Set([...declarations].reverse().flatMap(({ events = [] }) => events))];
-  // Without types, a route accepts every event, but nothing is routed to a listener.
-  const events = taken.length === 0 && !listener ? [] : typeNamesOf(all).filter((type) => !taken.includes(type));
-  const otherSource = declarations.find(({ source }) => source !== undefined && source !== top.source);
-  if (events.length === 0) {
-    const explanation =
-      'only the top one of its decorators counts, and that has another source. Give each source its own method and path.';
-    return otherSource && { declaration: otherSource, cause: 'stacked', explanation };
+  const lower = declarations.slice(0, -1);
+  if (lower.length === 0) return undefined;
+  const stacked = (declaration: MemberDeclaration, fix: string, events?: Events): Diagnosis => ({
+    declaration,
+    cause: 'stacked',
+    events,
+    explanation: `only the top one of its decorators counts. ${fix}`,
+  });
+  const listener = lower.find(({ decorator }) => decorator === '@OnOutboxEvent');
+  const separate = lower.find(
+    (one) => (one.source && one.source !== top.source) || (one === listener && top.background),
+  );
+  if (separate !== undefined) {
+    return stacked(separate, 'Give each decorator its own method and consumer name, and each route its own path.');
   }
-  const list = all.map((event) => (typeof event === 'string' ? `'${event}'` : event.name)).join(', ');
-  const fix =
-    top.decorator === '@Inbox'
-      ? `Keep one @Inbox, and give it the option events: [${list}]`
-      : `Keep one @OnOutboxEvent, and list all events in it: @OnOutboxEvent('${top.consumer}', ${list})`;
-  const explanation = `only the top one of its decorators counts. ${fix}. If the method has @InboxEvent, list them there too.`;
-  return { declaration: listener ?? top, cause: 'stacked', events, explanation };
+  const taken = typeNamesOf(eventsOf(controller, top));
+  // Without types, a route accepts every event, but nothing is routed to a listener.
+  if (taken.length === 0 && listener === undefined) return undefined;
+  const unlimited = lower.find((one) => one.decorator === top.decorator && eventsOf(controller, one).length === 0);
+  if (unlimited !== undefined) return stacked(unlimited, 'Keep one @Inbox. Without "events", it accepts every type.');
+
+  const all = [...new Set([top, ...lower].flatMap(({ events = [] }) => events))];
+  const missed = typeNamesOf(all).filter((type) => !taken.includes(type));
+  if (missed.length > 0) return stacked(listener ?? top, adviseToMerge(top, all), missed);
+  const renamed = lower.find((one) => one.decorator === top.decorator && one.consumer !== top.consumer);
+  return renamed && stacked(renamed, 'Remove one decorator, or give each consumer name its own handler.');
+}
+
+function adviseToMerge({ decorator, consumer }: MemberDeclaration, events: Events): string {
+  const quote = (type: string): string => (decorator === '@Inbox' ? `'${type}'` : `<the class of ${type}>`);
+  const list = events.map((event) => (typeof event === 'string' ? quote(event) : event.name)).join(', ');
+  const form = decorator === '@Inbox' ? `events: [${list}]` : `@OnOutboxEvent('${consumer}', ${list})`;
+  return `Keep one ${decorator} with its options, and list all events in it: ${form}. If the method has @InboxEvent, list them there too.`;
 }
 
 function eventsOf(controller: Class, { events, member }: MemberDeclaration): Events {

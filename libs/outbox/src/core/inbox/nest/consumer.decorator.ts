@@ -49,7 +49,7 @@ export interface ConsumerDeclaration extends InboxConsumerOptions {
 }
 
 /** One decorator on a member of a class, as it was written. */
-export interface MemberDeclaration extends Pick<ConsumerDeclaration, 'consumer' | 'events' | 'source'> {
+export interface MemberDeclaration extends Pick<ConsumerDeclaration, 'consumer' | 'events' | 'source' | 'background'> {
   readonly decorator: '@Inbox' | '@OnOutboxEvent' | '@DurableHandler';
   readonly member: string | symbol;
 }
@@ -91,7 +91,7 @@ export function DeclareConsumer(
     const form = backgroundForm(consumer, options) ?? (method && findConsumer(method)?.form);
     Reflect.defineMetadata(CONSUMER, { form, ...options, consumer } satisfies ConsumerDeclaration, method ?? target);
     if (member === undefined) return;
-    const declared: MemberDeclaration = { decorator, member, consumer, events: options.events, source: options.source };
+    const declared: MemberDeclaration = { ...options, decorator, member, consumer };
     Reflect.defineMetadata(MEMBERS, [...memberDeclarationsOf(target), declared], target);
   };
 }
