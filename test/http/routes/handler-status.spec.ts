@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import {
   HttpCode,
@@ -140,12 +141,51 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
           nest.useGlobalInterceptors(respondLate(expired));
         },
       ],
+      [
+        'an interceptor behind middleware with a transaction',
+        (nest, expired) =>
+          nest
+            .useGlobalInterceptors(timeout(expired))
+            .useGlobalFilters(filter(sending(504)))
+            .use((_: unknown, response: ServerResponse, next: () => void) => {
+              void nest.get(OutboxService).transaction(() => {
+                next();
+                return once(response, 'finish');
+              });
+            }),
+      ],
     ])('commits after %s has responded', async (_, addTimeout) => {
       const { controllers, expired, end } = slowRoute();
       const app = await start({ controllers, prepare: (nest) => addTimeout(nest, expired) });
       expect(await app.send()).toMatchObject({ status: 504 });
       end();
       await expect.poll(app.counts).toEqual(ONCE);
+    });
+
+    it('commits after the timer of an interceptor on its method has responded', async () => {
+      const mayEnd = gate();
+      const app = await start({
+        controllers: route(() => mayEnd.opened, UseInterceptors(respondLate(Promise.resolve()))),
+      });
+      expect(await app.send()).toMatchObject({ status: 504 });
+      mayEnd.open();
+      await expect.poll(app.counts).toEqual(ONCE);
+    });
+
+    it('commits while an outer transaction holds back the response of the timeout', async () => {
+      const { controllers, expired, end } = slowRoute();
+      const race = interceptor((next, reply) =>
+        from(Promise.race([lastValueFrom(next.handle()), expired.then(() => setting(504)(reply))])),
+      );
+      const app = await start({
+        controllers,
+        prepare(nest) {
+          inTransaction(nest, end);
+          nest.useGlobalInterceptors(race);
+        },
+      });
+      expect(await app.send()).toMatchObject({ status: 504 });
+      expect(await app.counts()).toEqual(ONCE);
     });
 
     it('commits while a filter has set its status, but has not responded yet', async () => {

@@ -2,6 +2,7 @@ import type { EntityManager } from 'typeorm';
 import { clientOf, poolOf } from './connection/pg-client.js';
 import { isExhausted } from './connection/reserve-pool.js';
 import { RESTORE_SQL } from './scope/local-settings.js';
+import { currentScopes } from './scope/scope.js';
 import { scopeOn } from './typeorm/runner-hooks.js';
 
 // What the inbox needs to know about the transaction around a handler.
@@ -66,7 +67,14 @@ export function commitCheckOf({ queryRunner }: EntityManager): () => boolean {
 export function callerCheckOf({ queryRunner }: EntityManager): () => boolean {
   const call = queryRunner && scopeOn(queryRunner);
   const isWithin = (scope: typeof call): boolean => scope !== undefined && (scope === call || isWithin(scope.parent));
-  return () => isWithin(queryRunner && scopeOn(queryRunner));
+  return () => currentScopes().some(isWithin);
+}
+
+/** True once the commit of the manager's transaction has begun, or its connection is released. */
+export function isPastRollback({ queryRunner }: EntityManager): boolean {
+  return (
+    queryRunner !== undefined && (queryRunner.isReleased || scopeOn(queryRunner)?.transaction.hasTriedCommit === true)
+  );
 }
 
 /** A live view of the statements that TypeORM sends in one transaction. */

@@ -4,6 +4,7 @@ import type { EntityManager } from 'typeorm';
 import { warnOnce } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import type { InboundMessage, ResponseWatch } from '../../core/inbox/inbound-message.js';
+import { hasOtherInterceptors } from '../../core/inbox/nest/inbox.interceptor.js';
 import { logLine } from '../../core/support/log-text.js';
 import type { PlatformResponse } from '../../core/support/rewrite-status.js';
 import { callerCheckOf, commitCheckOf } from '../../core/transaction/outer-transaction.js';
@@ -45,7 +46,8 @@ export class RouteResponse implements ResponseWatch {
     this.hasJoinedCommit = isJoined ? commitCheckOf(manager) : undefined;
   }
 
-  asksForRetry({ isAwaited, event }: InboundMessage): boolean {
+  asksForRetry(message: InboundMessage): boolean {
+    const { event } = message;
     const { handler, raw, written } = this;
     const status = written?.status ?? raw.statusCode;
     if (status < 400) return false;
@@ -57,7 +59,7 @@ export class RouteResponse implements ResponseWatch {
       );
       return false;
     }
-    if (!(written?.isByHandler ?? (isAwaited && !raw.headersSent && status !== this.initialStatus))) {
+    if (!this.isOfHandler(status, message)) {
       warnOnce(
         handler,
         'foreign status',
@@ -69,6 +71,17 @@ export class RouteResponse implements ResponseWatch {
     const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type, status };
     new Logger('Inbox').warn(logLine('handler rolled back, because its status asks for a retry', fields));
     return true;
+  }
+
+  private isOfHandler(status: number, { isAwaited, isJoined }: InboundMessage): boolean {
+    const mayBeTimeout = status === 503 || status === 504;
+    if (this.written !== undefined) {
+      // The timer of an interceptor on the method has the handler's async context.
+      return this.written.isByHandler && !(mayBeTimeout && hasOtherInterceptors(this.handler.method));
+    }
+    // An outer transaction holds back the response of a timeout until the handler has ended.
+    if (mayBeTimeout && isJoined) return false;
+    return isAwaited && !this.raw.headersSent && status !== this.initialStatus;
   }
 
   private beforeHeaders(status: number): void {
