@@ -65,9 +65,12 @@ describe('when the grace period of a shutdown ends', () => {
     expect((await returnAtAbort(options)).rows).toHaveLength(1);
   });
 
-  async function expectCanceled(typeOrm?: Setup['typeOrm']) {
+  async function expectCanceled(
+    typeOrm?: Setup['typeOrm'],
+    wait = (statement: Promise<unknown>): unknown => statement,
+  ) {
     const { app, listener, dispatch, state, waitingIn } = await startImport(LONG, typeOrm);
-    listener.work = () => query(app, `${INSERT}; select pg_sleep(600)`);
+    listener.work = () => wait(query(app, `${INSERT}; select pg_sleep(600)`));
     void dispatch();
     await expect.poll(() => waitingIn('PgSleep')).toHaveLength(1);
     await app.close();
@@ -77,6 +80,9 @@ describe('when the grace period of a shutdown ends', () => {
   }
 
   it('the statement of a listener with timeoutMs is canceled', () => expectCanceled());
+
+  it('a statement that the listener has not awaited is canceled', () =>
+    expectCanceled(undefined, (statement) => void Promise.allSettled([statement])));
 
   it.skipIf(mayLackPgBouncer)('that statement is canceled through PgBouncer, which keeps running', async () => {
     const { url } = Object((await start({})).get(DataSource).options);

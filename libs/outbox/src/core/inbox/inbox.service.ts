@@ -24,6 +24,7 @@ import { interruptStatement } from '../transaction/connection/connection-watchdo
 import { explainFailure, withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
+import { isPastRollback } from '../transaction/outer-transaction.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
 import type { WatchedCall } from '../transaction/watch/warnings.js';
 import { watchCall } from '../transaction/watch/watched-calls.js';
@@ -323,7 +324,13 @@ function handlerCall(consumer: string, method?: { readonly where: string }): Wat
 
 /** Runs `work`, but rejects on `abandon(signal)`, so that the transaction is rolled back. */
 function untilAbandoned<T>(manager: EntityManager, work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
-  return signal === undefined ? work() : unlessAbandoned(work, () => interruptStatement(manager), signal);
+  if (signal === undefined) return work();
+  return unlessAbandoned(
+    work,
+    () => interruptStatement(manager),
+    () => isPastRollback(manager),
+    signal,
+  );
 }
 
 /**

@@ -123,7 +123,7 @@ function interceptedError(where: string, cause: unknown): ConfigurationError {
   return new ConfigurationError(
     cause === undefined
       ? `An interceptor of ${where} did not call the listener, or did not wait for it. Return the Observable of next.handle(), and let its errors pass.`
-      : `${where} failed, and an interceptor caught the error. Rethrow errors in the interceptors of its class.`,
+      : `${where} failed, and an interceptor caught the error, which it should rethrow`,
     cause,
   );
 }

@@ -5,7 +5,7 @@ import { setMaxListeners } from 'node:events';
 
 const reasons = new WeakMap<AbortSignal, unknown>();
 const statedLimits = new WeakMap<AbortSignal, StatedLimit>();
-/** For each call that a shutdown has cut off: whether that has rejected its work. */
+/** For each call that a shutdown has cut off: whether that has interrupted its work. */
 const cutOffs = new WeakMap<AbortSignal, boolean>();
 const commitChecks = new WeakMap<AbortSignal, () => boolean>();
 
@@ -39,43 +39,42 @@ export function abandon(signal: AbortSignal, reason: unknown = signal.reason): v
   signal.dispatchEvent(new Event('abandon'));
 }
 
-/** Abandons a call at shutdown. Unlike at a time limit, work that has already ended is left to commit. */
+/** Abandons a call at shutdown. Unlike at a time limit, a commit that has begun is left to finish. */
 export function abandonRunningWork(signal: AbortSignal): void {
   if (reasons.has(signal)) return;
   cutOffs.set(signal, false);
   abandon(signal);
 }
 
-/** True if `abandonRunningWork` has rejected the work of the call, so that its failure is not the listener's fault. */
+/** True if `abandonRunningWork` has interrupted the work of the call, so that its failure is not the listener's fault. */
 export function wasCutOff(signal: AbortSignal): boolean {
   return cutOffs.get(signal) === true;
 }
 
-/** Settles as `work` does, or rejects with the reason when the call is abandoned. Then it also calls `onAbandon`. */
-export function unlessAbandoned<T>(work: () => Promise<T>, onAbandon: () => void, signal: AbortSignal): Promise<T> {
+/**
+ * Settles as `work` does, or rejects with the reason when the call is abandoned. Then it also calls `onAbandon`.
+ *
+ * @param isCommitting see `abandonRunningWork`.
+ */
+export function unlessAbandoned<T>(
+  work: () => Promise<T>,
+  onAbandon: () => void,
+  isCommitting: () => boolean,
+  signal: AbortSignal,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     const giveUp = (): void => {
       if (cutOffs.has(signal)) cutOffs.set(signal, true);
       reject(reasons.get(signal));
     };
     if (reasons.has(signal)) return giveUp();
-    let hasEnded = false;
     // Keep the listener after `work` ends, because COMMIT or ROLLBACK can hang too. It is freed with the signal.
     setMaxListeners(0, signal);
     signal.addEventListener('abandon', () => {
-      if (hasEnded && cutOffs.has(signal)) return;
+      if (cutOffs.has(signal) && isCommitting()) return;
       onAbandon();
       giveUp();
     });
-    work().then(
-      (result) => {
-        hasEnded = true;
-        resolve(result);
-      },
-      (error: unknown) => {
-        hasEnded = true;
-        reject(error);
-      },
-    );
+    work().then(resolve, reject);
   });
 }
