@@ -112,7 +112,7 @@ export class HandlerCheck {
     const own: unknown = wrapper?.instance?.[name];
     if (typeof own !== 'function' || own === Reflect.get(controller.prototype, name)) return undefined;
     if (isMock(own) || hasInboxInterceptor(own)) return undefined;
-    return `${where} will not get ${events} through the inbox, which verifies and deduplicates them, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`;
+    return `${where} would get ${events} without verification or deduplication, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`;
   }
 
   private isInheritedByController({ method }: HandlerMethod): boolean {

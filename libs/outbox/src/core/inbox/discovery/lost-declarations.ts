@@ -117,7 +117,7 @@ function explainReplacement(cause: Diagnosis['cause'], { decorator }: MemberDecl
     return `it overrides a method of ${base} without that method's ${decorator}. Repeat all decorators of that method on the override. If ${base} is provided too, give the override its own consumer name.`;
   }
   const others = decorator === '@Inbox' ? ' and the decorator of the route or pattern' : '';
-  return `another decorator has replaced the method without copying its metadata. Move that decorator below ${decorator}${others}, or make it copy the metadata.`;
+  return `another decorator has replaced the method without copying its metadata. Move that decorator below ${decorator}${others}, or make it copy the metadata. If it retries the method, remove it instead, because it would repeat writes within one transaction.`;
 }
 
 function neverCalled(declaration: MemberDeclaration): Diagnosis {
@@ -160,7 +160,7 @@ function adviseToMerge({ decorator, consumer }: MemberDeclaration, events: Event
   const quote = (type: string): string => (decorator === '@Inbox' ? `'${type}'` : `<the class of ${type}>`);
   const list = events.map((event) => (typeof event === 'string' ? quote(event) : event.name)).join(', ');
   const form = decorator === '@Inbox' ? `events: [${list}]` : `@OnOutboxEvent('${consumer}', ${list})`;
-  return `Keep one ${decorator} with its options, and list all events in it: ${form}. If the method has @InboxEvent, list them there too.`;
+  return `Keep one ${decorator} with its options, and list all events in it: ${form}. If the method has @InboxEvent, list them there too. To keep different names or options, use one method for each, and one path for each route.`;
 }
 
 function eventsOf(controller: Class, { events, member }: MemberDeclaration): Events {

@@ -58,7 +58,7 @@ function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: stri
 
 function adviceToJoin(kind: WatchedCall['kind'], event: string | undefined): string {
   if (kind === 'handler') {
-    return "Write through the handler's own manager, which @InboxTransaction() provides, or open the caller's transaction with outbox.transaction(), which the handler joins";
+    return "Write through the handler's own manager, which @InboxTransaction() provides, or open the caller's transaction with outbox.transaction(), which the handler joins. If @Transactional has opened it, set currentManager in InboxModule";
   }
   return kind === 'method'
     ? "Pass the manager of the caller's transaction as an argument of the method, which then joins that transaction"
