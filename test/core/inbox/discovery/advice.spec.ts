@@ -502,12 +502,12 @@ describe('a handler that cannot get its events', () => {
   });
 
   it('is only reported if it is a broker handler that has lost its guard', async () => {
-    const { errors } = await start(billing([EventPattern('order.placed'), Timed(), inbox]));
+    const { errors } = await start(billing([EventPattern('order.placed') as MethodDecorator, Timed(), inbox]));
     expect(errors).toEqual([expect.stringMatching(OPEN)]);
   });
 
   it('is reported if it is a broker handler that its constructor binds', async () => {
-    class Binding extends handler('Base', [EventPattern('order.placed'), inbox]) {
+    class Binding extends handler('Base', [EventPattern('order.placed') as MethodDecorator, inbox]) {
       take = Object(this).take.bind(this);
     }
     expect((await start({ controllers: [Binding] })).errors).toEqual([
