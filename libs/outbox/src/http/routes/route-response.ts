@@ -20,6 +20,8 @@ import { insistOnStatus, observeStatus } from './acknowledgement.js';
  * written:   the status is the handler's if it was written from the handler's async context.
  * given up:  an outer interceptor has stopped waiting, so an exception filter may have set the status.
  * pending:   the status is the handler's if it has changed since the handler began.
+ *
+ * In two setups, a 503 or 504 of a timeout would pass these tests, so it never counts as the handler's. See `isOfHandler`.
  */
 export class RouteResponse implements ResponseWatch {
   /** Set when the inbox has recorded the event. A transaction of the application may still have to commit it. */
