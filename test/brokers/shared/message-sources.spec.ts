@@ -79,12 +79,13 @@ it('an in-process delivery rejects if the handler ran without the inbox guard', 
     instanceOf: () => ({}),
     wrapperOf: () => undefined,
   };
-  const inProcess = new InProcessHandlers(handlers as never, { prepare: () => async () => undefined } as never, {
+  const caller = { prepare: () => async () => undefined, watch: { explain: () => undefined } };
+  const inProcess = new InProcessHandlers(handlers as never, caller as never, {
     limit: 1,
     ceiling: 1,
   });
   await expect(inProcess.handle('shipping', { type: 'order.placed', payload: {} } as never)).rejects.toThrow(
-    /without its guard/,
+    /did not call the listener/,
   );
 });
 
