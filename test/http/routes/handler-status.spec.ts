@@ -154,6 +154,16 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
               });
             }),
       ],
+      [
+        "code in another request's transaction",
+        (nest, expired) =>
+          nest.use((_: unknown, response: ServerResponse, next: () => void) => {
+            void expired.then(() =>
+              nest.get(OutboxService).transaction(async () => void response.writeHead(504).end()),
+            );
+            next();
+          }),
+      ],
     ])('commits after %s has responded', async (_, addTimeout) => {
       const { controllers, expired, end } = slowRoute();
       const app = await start({ controllers, prepare: (nest) => addTimeout(nest, expired) });

@@ -42,9 +42,7 @@ export class RouteResponse implements ResponseWatch {
 
   handlerBegins({ isJoined }: InboundMessage, manager: EntityManager): void {
     this.initialStatus = this.raw.statusCode;
-    this.isInHandler = isJoined
-      ? callerCheckOf(manager)
-      : () => this.handler.inbox.service.currentManager() !== undefined;
+    this.isInHandler = isJoined ? callerCheckOf(manager) : () => this.isInTransactionOf(manager);
     this.hasJoinedCommit = isJoined ? commitCheckOf(manager) : undefined;
   }
 
@@ -84,6 +82,12 @@ export class RouteResponse implements ResponseWatch {
     // An outer transaction holds back the response of a timeout until the handler has ended.
     if (mayBeTimeout && isJoined) return false;
     return isAwaited && !this.raw.headersSent && status !== this.initialStatus;
+  }
+
+  /** Compares the runners, because shared code, such as a limiter, can respond from the context of another request. */
+  private isInTransactionOf(manager: EntityManager): boolean {
+    const current = this.handler.inbox.service.currentManager();
+    return current !== undefined && (current === manager || current.queryRunner === manager.queryRunner);
   }
 
   private beforeHeaders(status: number): void {
