@@ -6,13 +6,12 @@ import {
   PATH_METADATA,
   VERSION_METADATA,
 } from '@nestjs/common/constants.js';
-import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
 import { type ApplicationConfig, type HttpAdapterHost, MetadataScanner, type ModulesContainer } from '@nestjs/core';
 import { RoutePathFactory } from '@nestjs/core/router/route-path-factory.js';
 import { type HandlerMethod, methodsOf } from '../../core/inbox/discovery/handler-method.js';
 import type { RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
 import { quoteTypes } from '../../core/inbox/discovery/lost-declarations.js';
-import { parameterEntriesOf } from '../../core/inbox/nest/parameter.decorators.js';
+import { takesNext } from './route-filters.js';
 
 /** One path, host and version under which Nest registers a method. Without a host or a version, it accepts any. */
 interface Address {
@@ -75,7 +74,9 @@ function addressesOf({ modules, config }: Application): Address[] {
     const modulePath: string | undefined =
       Reflect.getMetadata(MODULE_PATH + modules.applicationId, metatype) ?? Reflect.getMetadata(MODULE_PATH, metatype);
     return [...controllers.values()].flatMap(({ metatype: controller }) => {
-      const routes = methodsOf(controller, scanner).filter((method) => method.isRoute && !takesNext(method));
+      const routes = methodsOf(controller, scanner).filter(
+        (method) => method.isRoute && !takesNext(method.controller, method.name),
+      );
       return listed<string>(PATH_METADATA, Object(controller)).flatMap((ctrlPath) =>
         routes.flatMap((method) => addressesOfMethod(method, { modulePath, ctrlPath }, config)),
       );
@@ -104,10 +105,6 @@ function addressesOfMethod(
 
 function listed<Value>(key: string, target: object): (Value | undefined)[] {
   return [Reflect.getMetadata(key, target)].flat();
-}
-
-function takesNext({ controller, name }: HandlerMethod): boolean {
-  return Object.keys(parameterEntriesOf(controller, name)).some((key) => key.startsWith(`${RouteParamtypes.NEXT}:`));
 }
 
 /** Whether `one` certainly matches every request that `other` matches. */

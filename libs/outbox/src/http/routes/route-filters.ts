@@ -62,8 +62,7 @@ export class RouteFilters {
       if (method === undefined || !Reflect.hasMetadata(METHOD_METADATA, method)) continue;
       if (methodOf(method) === method) rememberMethod(method);
       this.controllers.set(methodOf(method), [...(this.controllers.get(methodOf(method)) ?? []), controller]);
-      const parameters = Object.keys(Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, name) ?? {});
-      if (parameters.some((key) => key.startsWith(`${RouteParamtypes.NEXT}:`))) this.takingNext.add(methodOf(method));
+      if (takesNext(controller, name)) this.takingNext.add(methodOf(method));
     }
   }
 
@@ -90,6 +89,11 @@ export class RouteFilters {
       (Reflect.getMetadata(VERSION_METADATA, controller) ?? versioning?.defaultVersion);
     return versioning && version ? this.adapter.applyVersionFilter(accept, version, versioning) : accept;
   }
+}
+
+export function takesNext(controller: object, name: string): boolean {
+  const parameters = Object.keys(Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, name) ?? {});
+  return parameters.some((key) => key.startsWith(`${RouteParamtypes.NEXT}:`));
 }
 
 const accept: Handler = () => true;
