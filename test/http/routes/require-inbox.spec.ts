@@ -129,6 +129,21 @@ it('requireInbox also applies to a 2xx response that "classify" accepts', async 
   expect(await senderTo(url, { requireInbox: true, classify: () => ({ kind: 'delivered' }) })()).toEqual(UNCONFIRMED);
 });
 
+it('requireInbox needs a second request for an inbox that sends no receipt', async () => {
+  const app = await start({
+    controllers: route(),
+    prepare: (nest) =>
+      use(nest, (response, next) => {
+        const setHeader = response.setHeader.bind(response);
+        response.setHeader = (name, value) => (name === 'inbox-receipt' ? response : setHeader(name, value));
+        next();
+      }),
+  });
+  const publish = senderTo(app.url);
+  expect([await publish(), await publish()]).toEqual([UNCONFIRMED, { kind: 'delivered', duplicate: true }]);
+  expect(await app.counts()).toEqual(ONCE);
+});
+
 it('requireInbox must be a boolean', () => {
   expect(() => senderTo('http://127.0.0.1', { requireInbox: 'true' as never })).toThrow('must be true or false');
 });
