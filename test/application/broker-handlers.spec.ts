@@ -8,7 +8,7 @@ import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transaction
 import { defer, lastValueFrom } from 'rxjs';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { RabbitmqMessage } from '../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-adapter.js';
+import { RabbitmqMessage } from '../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-message.js';
 import { TransactionContext } from '../../libs/outbox/src/core/transaction/transaction-context.js';
 import { Faults, InventoryHandlers, ShippingHandlers } from '../brokers/shared/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../core/inbox/inbox-app.js';

@@ -19,7 +19,8 @@ import { DataSource } from 'typeorm';
 import { atMostOnceAdapter } from './brokers/client-proxy/consumer/at-most-once-adapter.js';
 import { kafkaAdapter } from './brokers/kafka/consumer/kafka-adapter.js';
 import { rabbitmqAdapter } from './brokers/rabbitmq/consumer/rabbitmq-adapter.js';
-import { attachToGolevelup, refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/golevelup-adapter.js';
+import { attachToGolevelup } from './brokers/rabbitmq/golevelup/golevelup-adapter.js';
+import { refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/subscriber-settings.js';
 import { type BrokerAdapter, settlingAdapter } from './brokers/shared/broker-message.js';
 import { CrashGuard, CrashGuardModule } from './brokers/shared/crash-guard.js';
 import { refuseUnsafeServers, superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
@@ -289,7 +290,7 @@ async function createStarter(
   startup: SchemaStartup,
   config: ApplicationConfig,
 ): Promise<InboxStarter> {
-  attachToGolevelup(internals.creator, handlers);
+  attachToGolevelup(internals.creator, handlers, internals.modules);
   await superviseServers(internals.modules, handlers, ADAPTERS);
   return new InboxStarter(internals, handlers, startup, config);
 }
@@ -341,7 +342,7 @@ class InboxStarter implements OnModuleInit {
 
     const subscribed = all.map(({ method }) => method).filter(({ subscription }) => subscription !== undefined);
     await refuseUnsafeServers(modules, subscribed, ADAPTERS);
-    refuseUnsafeSubscribers(modules, subscribed);
+    refuseUnsafeSubscribers(modules, this.handlers);
 
     await prepareTables(this.internals, this.startup, 'InboxModule');
   }

@@ -1,9 +1,16 @@
-import { Transport } from '@nestjs/microservices';
+import { randomUUID } from 'node:crypto';
+import { ClientKafka, MessagePattern, type MicroserviceOptions, Transport } from '@nestjs/microservices';
 import { type Admin, Kafka, logLevel, type Producer } from 'kafkajs';
+import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { publishOne } from '../../core/transport/transport-events.js';
 import { type KafkaCluster, mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
+import { inboxController, publish, startConsumer } from '../settlement/consumer.js';
+import { on, type Queue } from '../settlement/queues.js';
+import { describeSettlementRule } from '../settlement/rule.js';
 import { describeInboxOver } from '../shared/inbox-over-brokers.js';
+import { closedAfterTest } from '../shared/server-harness.js';
 
 const TOPIC = 'outbox.event.order';
 const TOPICS = [TOPIC, 'order.placed', 'unreadable', 'order.asked', 'order.asked.reply'];
@@ -12,27 +19,64 @@ let admin: Admin;
 let producer: Producer;
 let transport: KafkaTransport;
 
+// Vitest skips these hooks if all tests are skipped.
+beforeAll(async () => {
+  cluster = await startKafkaCluster();
+  const kafka = new Kafka(clientOptions());
+  admin = kafka.admin();
+  producer = kafka.producer();
+  await Promise.all([admin.connect(), producer.connect()]);
+});
+afterAll(async () => {
+  await Promise.all([admin.disconnect(), producer.disconnect()]);
+  await cluster.close();
+});
+
+const clientOptions = () => ({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
+
+function consumerOf(groupId: string, options = {}): MicroserviceOptions {
+  return {
+    transport: Transport.KAFKA,
+    options: {
+      client: clientOptions(),
+      consumer: { groupId, maxWaitTimeInMs: 50 },
+      subscribe: { fromBeginning: true },
+      run: { autoCommit: false },
+      ...options,
+    },
+  };
+}
+
+async function lagOf(group: string, topic: string): Promise<number> {
+  const [committed] = await admin.fetchOffsets({ groupId: `${group}-server`, topics: [topic] });
+  const written = await admin.fetchTopicOffsets(topic);
+  return written.reduce((sum, { partition, high }) => {
+    const offset = committed?.partitions.find((one) => one.partition === partition)?.offset ?? '-1';
+    return sum + Number(high) - Math.max(0, Number(offset));
+  }, 0);
+}
+
+async function openTopic(): Promise<Queue> {
+  const topic = `test-${randomUUID()}`;
+  await cluster.createTopics([topic], { partitions: 1 });
+  return {
+    transport: closedAfterTest(new KafkaTransport({ kafka: clientOptions(), topic: () => topic })),
+    place: topic,
+    pattern: topic,
+    consumer: (options) => consumerOf(topic, options),
+    publishRaw: (value) => producer.send({ topic, messages: [{ value }] }),
+    remaining: () => lagOf(topic, topic),
+  };
+}
+
 describeInboxOver(
   'Kafka',
   {
     redelivers: true,
     async open() {
-      cluster = await startKafkaCluster();
-      const kafka = new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
-      admin = kafka.admin();
-      producer = kafka.producer();
-      await Promise.all([admin.connect(), producer.connect()]);
       await cluster.createTopics(TOPICS);
       transport = new KafkaTransport({ kafka: { brokers: cluster.brokers } });
-      return {
-        transport: Transport.KAFKA,
-        options: {
-          client: { brokers: cluster.brokers, logLevel: logLevel.NOTHING },
-          consumer: { groupId: 'shipping', maxWaitTimeInMs: 50 },
-          subscribe: { fromBeginning: true },
-          run: { autoCommit: false },
-        },
-      };
+      return consumerOf('shipping');
     },
     async publish(event) {
       const outcome = await publishOne(transport, event);
@@ -41,19 +85,51 @@ describeInboxOver(
     async publishRaw(body) {
       await producer.send({ topic: TOPIC, messages: [{ value: body }] });
     },
-    async unaccepted() {
-      const [committed] = await admin.fetchOffsets({ groupId: 'shipping-server', topics: [TOPIC] });
-      const written = await admin.fetchTopicOffsets(TOPIC);
-      return written.reduce((sum, { partition, high }) => {
-        const offset = committed?.partitions.find((one) => one.partition === partition)?.offset ?? '-1';
-        return sum + Number(high) - Math.max(0, Number(offset));
-      }, 0);
-    },
-    async close() {
-      await transport.close();
-      await Promise.all([admin.disconnect(), producer.disconnect()]);
-      await cluster.close();
-    },
+    unaccepted: () => lagOf('shipping', TOPIC),
+    close: () => transport.close(),
   },
   mayLackKafka,
 );
+
+describeSettlementRule({
+  name: 'Kafka',
+  mayLack: mayLackKafka,
+  open: openTopic,
+  sizeLimit: { parser: { maxMessageSize: 2000 } },
+});
+
+describe.skipIf(mayLackKafka)('on Kafka', () => {
+  it('a failed request gets its error, and is not parked', async () => {
+    const { consumer, place } = await openTopic();
+    await cluster.createTopics([`${place}.reply`], { partitions: 1 });
+    const shipping = inboxController('shipping', MessagePattern(place));
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const { parked } = await startConsumer(consumer(), [shipping]);
+    const group = { consumer: { groupId: place, maxWaitTimeInMs: 50 }, subscribe: { fromBeginning: true } };
+    const client = closedAfterTest(new ClientKafka({ client: clientOptions(), ...group }));
+    client.subscribeToResponseOf(place);
+    const outcome = await publishOne(new ClientProxyTransport({ client, method: 'send', pattern: () => place }));
+    expect(outcome).toMatchObject({ kind: 'retry', error: expect.stringContaining('Internal server error') });
+    expect(await parked.list()).toEqual([]);
+  });
+
+  it("a @MessagePattern handler's first event survives a failure and a restart without fromBeginning", async () => {
+    const queue = await openTopic();
+    const shipping = inboxController('shipping', MessagePattern(queue.place));
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const first = await startConsumer(queue.consumer({ subscribe: {} }), [shipping], { parkAfter: 1000 });
+    // The consumer looks up the end of the topic at some time after its start.
+    await expect.poll(() => publish(queue).then(() => shipping.work)).toHaveBeenCalled();
+    await first.close();
+    shipping.work.mockReset();
+    const { committed } = await startConsumer(queue.consumer({ subscribe: {} }), [shipping]);
+    await expect.poll(committed).toContain('shipping');
+  });
+
+  it('a handler whose regular expression yields to a topic gets a warning', async () => {
+    const { consumer, place } = await openTopic();
+    const controllers = [inboxController('audit', on(new RegExp(place))), inboxController('shipping', on(place))];
+    const { logged } = await startConsumer(consumer(), controllers);
+    await expect.poll(() => logged(/^warn/)).toEqual([expect.stringContaining(`add "${place}" to`)]);
+  });
+});

@@ -3,7 +3,7 @@ import { type ConsumeMessage, connect } from 'amqplib';
 import { CloudEventDeserializer } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { KafkaMessage } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-message.js';
-import { RabbitmqMessage } from '../../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-adapter.js';
+import { RabbitmqMessage } from '../../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-message.js';
 import type { ConsumedMessage } from '../../../libs/outbox/src/brokers/shared/message-server/message-context.js';
 import { MessageServer, readParts } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
 import { resolveLimits } from '../../../libs/outbox/src/brokers/shared/message-server/message-server-options.js';

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { atMostOnceAdapter } from '../../../libs/outbox/src/brokers/client-proxy/consumer/at-most-once-adapter.js';
 import { kafkaAdapter } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-adapter.js';
 import { rabbitmqAdapter } from '../../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-adapter.js';
-import { refuseUnsafeSubscribers } from '../../../libs/outbox/src/brokers/rabbitmq/golevelup/golevelup-adapter.js';
+import { refuseUnsafeSubscribers } from '../../../libs/outbox/src/brokers/rabbitmq/golevelup/subscriber-settings.js';
 import type { GuardedServer } from '../../../libs/outbox/src/brokers/shared/broker-message.js';
 import {
   type HandlerMethod,
@@ -25,7 +25,8 @@ it("an unsafe setting of golevelup's renamed connection is logged, and does not 
     readonly configuration = { defaultHandler: '', defaultSubscribeErrorBehavior: 'ACK' };
   }
   const handler = { where: 'Orders.on', golevelup: {} } as HandlerMethod; // Only these members are read.
-  refuseUnsafeSubscribers(modulesWith({ instance: new _AmqpConnection() }), [handler]);
+  const handlers = { all: [{ method: handler }], guardedMethods: [handler] };
+  refuseUnsafeSubscribers(modulesWith({ instance: new _AmqpConnection() }), handlers as never);
   expect(error.mock.calls).toEqual([[expect.stringContaining('Orders.on would lose events')]]);
 });
 

@@ -189,6 +189,7 @@ export interface AmqpMessage {
   readonly properties: {
     readonly contentType?: string;
     readonly messageId?: string;
+    readonly replyTo?: string;
     readonly headers?: Readonly<Record<string, unknown>>;
   };
 }

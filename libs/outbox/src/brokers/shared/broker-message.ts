@@ -8,6 +8,7 @@ import { describeError, logLine } from '../../core/support/log-text.js';
 import type { RawMessage } from '../../formats/message.js';
 import { readMessage } from '../../formats/read-message.js';
 import { readWithSource } from '../../formats/read-with-source.js';
+import type { Routing } from './routing/routing.js';
 
 /** The longest redelivery delay of a message that a closing process leaves to another one. */
 export const HANDOVER_MS = 5000;
@@ -31,6 +32,10 @@ export interface BrokerMessage {
   readonly closing?: AbortSignal | undefined;
   /** Aborts when this process can no longer settle the message. Default: `closing`. */
   readonly revoked?: AbortSignal | undefined;
+  /** True if nobody can get a reply. The message is then an event, even if Nest dispatches it as a request. */
+  readonly hasNoCaller?: boolean;
+  /** True if Nest would have kept the message from its handlers, which still holds for those without the inbox. */
+  readonly isOnlyForInbox?: boolean;
 
   /** The message as it was sent. */
   raw(): RawMessage;
@@ -38,6 +43,8 @@ export interface BrokerMessage {
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
   takesRejection?(failure: HandlerFailure): boolean;
+  /** Makes an acknowledgement by the application's code have no effect. */
+  reserveAcknowledgement?(): void;
 
   accept?(): void | Promise<void>;
   deliverAgain?(delayMs: number): void | Promise<void>;
@@ -95,6 +102,11 @@ export interface GuardedServer {
   readonly inboxes: ReadonlySet<InboxServices>;
   /** The handler under whose name a message is parked or counted when no handler has its pattern. */
   firstHandler(): GuardedHandler;
+  /** The guarded handlers that the server selects for this pattern or topic of a message. Without one, all of them. */
+  handlersFor(name?: string): GuardedHandler[];
+  /** Counts a message that no handler takes, and logs the first of its type. */
+  countSkip(type: string, source: string): void;
+  describeRouting(routing: Routing): void;
   /** Includes the server in the health check of its inboxes. */
   reportHealth(name: string, read: () => ServerState): void;
 }

@@ -8,7 +8,7 @@ import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { type Position, positionOf } from '../../core/inbox/stale-events.js';
 import { runIsolated } from '../../core/support/background.js';
-import { DeliveryError } from '../../core/support/errors.js';
+import { DeliveryError, type InboxRefusedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type RawMessage, withExactNumbers } from '../../formats/message.js';
@@ -22,6 +22,8 @@ const SEQUENCE_HINT = 'equence';
 
 /** Calls the handlers that still have to process the message, through their guards, interceptors and pipes. */
 type CallHandlers<T> = (data: unknown) => Promise<T>;
+
+export type NoteSkip = (type: string, source: string) => void;
 
 /**
  * Takes one broker message through all of its handlers, and then settles it with the broker. Each round has three steps:
@@ -44,6 +46,8 @@ export class RetryLoop implements Sender {
   private readonly crashWatch: CrashWatch;
   private place: Place | undefined;
   private isInOutage = false;
+  /** Set by `park()`. The body is then not parsed. */
+  private refusal: Error | undefined;
   /** Resolves with whether the current round may run. */
   private turn: Promise<boolean> | undefined;
 
@@ -51,6 +55,8 @@ export class RetryLoop implements Sender {
     private readonly broker: BrokerMessage,
     handlers: readonly [GuardedHandler, ...GuardedHandler[]],
     private readonly queues: AggregateQueues,
+    /** Called if every handler ignores the message. */
+    private readonly noteSkip?: NoteSkip,
   ) {
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.inbox = handlers[0].inbox;
@@ -69,10 +75,7 @@ export class RetryLoop implements Sender {
     let lastCall: PromiseSettledResult<T> | undefined;
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
-      // Join the aggregate's queue on arrival, because an asynchronous guard could reorder the messages.
-      if (broker.canWait) this.joinQueue(peekOrderedEvent(broker.raw()));
-      const hasSource = this.messages.some(({ handler }) => handler.source !== undefined);
-      const exactData = hasSource ? withExactNumbers(data, broker.raw().body) : data;
+      const exactData = this.refusal ? data : this.arrive(data);
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));
@@ -93,11 +96,20 @@ export class RetryLoop implements Sender {
     return lastCall?.value;
   }
 
+  /** Parks the message for each handler without calling it. @param event what is known of it, for the parked row. */
+  park(refusal: InboxRefusedError, event?: ReceivedEvent): Promise<void> {
+    this.refusal = refusal;
+    return this.run(undefined, async () => {
+      for (const message of this.messages) if (!message.hasReachedInbox) message.reject(refusal, event);
+    });
+  }
+
   isDue(handler: GuardedHandler): boolean {
     return this.messages.some((message) => message.handler === handler && !message.hasReachedInbox);
   }
 
   read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent> {
+    if (this.refusal) throw this.refusal;
     return readBrokerMessage(this.broker.raw(), source);
   }
 
@@ -132,6 +144,15 @@ export class RetryLoop implements Sender {
 
   private get retries(): readonly Retry[] {
     return this.messages.flatMap(({ retry }) => retry ?? []);
+  }
+
+  /** Returns the data for the handlers. */
+  private arrive(data: unknown): unknown {
+    const { broker } = this;
+    // Join the aggregate's queue on arrival, because an asynchronous guard could reorder the messages.
+    if (broker.canWait) this.joinQueue(peekOrderedEvent(broker.raw()));
+    const hasSource = this.messages.some(({ handler }) => handler.source !== undefined);
+    return hasSource ? withExactNumbers(data, broker.raw().body) : data;
   }
 
   private joinQueue(event: ReceivedEvent | undefined): boolean {
@@ -210,7 +231,10 @@ export class RetryLoop implements Sender {
 
   private async accept(): Promise<void> {
     await this.crashWatch.forgetCrashes();
-    if (this.messages.every(({ outcome }) => outcome === 'ignored')) this.inbox.health.countIgnored();
+    if (this.messages.every(({ outcome }) => outcome === 'ignored')) {
+      this.inbox.health.countIgnored();
+      this.noteSkip?.(String(this.messages[0]?.ignoredType), this.broker.raw().source);
+    }
     await tellBroker(this.broker, () => this.broker.accept?.());
   }
 

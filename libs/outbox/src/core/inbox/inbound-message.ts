@@ -88,6 +88,8 @@ export class InboundMessage {
   state: MessageState = 'arrived';
   /** Set once the message is `admitted`. */
   event: ReceivedEvent | undefined;
+  /** Set when the message is `ignored`. */
+  ignoredType: string | undefined;
   /** Set when the message is `rejected`. */
   rejection: HandlerFailure | undefined;
   /** Set when the message is `waiting`. */
@@ -214,7 +216,7 @@ export class InboundMessage {
     } else if (this.sender.rejectsOtherTypes) {
       this.reject(otherTypeError(consumer, event.type), event);
     } else if (isRealType(event.type)) {
-      this.state = 'ignored';
+      this.ignore(event.type);
     } else {
       this.reject(noTypeError(), event);
     }
@@ -223,8 +225,13 @@ export class InboundMessage {
   /** Rejects an unreadable message, or ignores it if it declares a type that the handler does not accept. */
   private classifyUnreadable(error: unknown): void {
     const type = declaredTypeOf(error);
-    if (isRealType(type) && this.handler.types?.has(type) === false) this.state = 'ignored';
+    if (isRealType(type) && this.handler.types?.has(type) === false) this.ignore(type);
     else this.reject(error);
+  }
+
+  private ignore(type: string): void {
+    this.state = 'ignored';
+    this.ignoredType = type;
   }
 
   private async processOnce(callHandler: () => Promise<unknown>): Promise<unknown> {

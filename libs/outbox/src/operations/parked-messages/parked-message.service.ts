@@ -183,12 +183,11 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
   return isIgnoredByAll;
 }
 
-/** Finds the handlers to try. A message parked without a type may be readable now, so any event handler may fit. */
+/** Finds the handlers to try. A message parked without a type may be readable now, so any handler may fit. */
 function candidatesFor({ consumer, eventType }: ParkedMessage, handlers: InboxHandlers): readonly RegisteredHandler[] {
   const own = handlers.all.filter(({ method, handler }) => method.subscription && handler.consumer === consumer);
   const takers = own.filter(({ handler }) => handler.types?.has(eventType ?? '') ?? true);
-  if (takers.length > 0 || isRealType(eventType)) return takers;
-  return own.filter(({ method }) => !method.subscription?.isRequest);
+  return takers.length > 0 || isRealType(eventType) ? takers : own;
 }
 
 /** The route that acknowledged the event or, if it has been renamed, the consumer's only route for the type. */

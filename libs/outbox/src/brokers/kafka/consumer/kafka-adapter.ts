@@ -5,6 +5,7 @@ import { isClassNamed } from '../../../core/support/class-name.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
+import { parkUndecoded } from '../../shared/parking/park-undecoded.js';
 import { failedCommitOf, type KafkaContext, KafkaMessage } from './kafka-message.js';
 import {
   type KafkaConsumer,
@@ -12,6 +13,7 @@ import {
   type KafkaDelivery,
   type KafkaServer,
   keepOriginalRecords,
+  parseErrorOf,
 } from './kafka-server.js';
 
 /** KafkaJS's default. */
@@ -46,6 +48,11 @@ function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
     `Kafka group "${server.groupId}"`,
     () => watch?.state ?? { state: 'down', reason: 'not running' },
   );
+  guarded.describeRouting({
+    // Every pattern is a topic, but one that is meant for another server may be an event type there.
+    isPlace: async () => undefined,
+    yieldsTo: (pattern, topic) => pattern instanceof RegExp && matchesTopic(pattern, topic),
+  });
 
   wrapMethod(server, 'bindEvents', (bindEvents) => (...args) => {
     const [consumer] = args;
@@ -63,7 +70,9 @@ function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
     const heartbeats = setInterval(() => delivery.heartbeat().catch(() => undefined), intervalMs).unref();
     try {
       await subscription.commitStartOffset(delivery);
-      return await handleMessage(...args);
+      const result = await handleMessage(...args);
+      if (parseErrorOf(delivery.message) !== undefined) await parkRefused(server, guarded, delivery);
+      return result;
     } finally {
       clearInterval(heartbeats);
     }
@@ -76,6 +85,31 @@ function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
   });
 
   if (server.parser) keepOriginalRecords(server.parser);
+}
+
+/** Parks a record that Nest has skipped for its size, unless it is a request or only for handlers without the inbox. */
+async function parkRefused({ consumer }: KafkaServer, guarded: GuardedServer, delivery: KafkaDelivery): Promise<void> {
+  const { topic, partition, message } = delivery;
+  const handlers = guarded.handlersFor(topic);
+  const { kafka_replyTopic: replyTopic, kafka_correlationId: correlationId } = message.headers ?? {};
+  const isRequest = replyTopic && correlationId && !hasTopic(guarded.eventPatterns, topic);
+  if (consumer === null || handlers.length === 0 || isRequest) return;
+  const context: KafkaContext = {
+    getMessage: () => message,
+    getTopic: () => topic,
+    getPartition: () => partition,
+    getConsumer: () => consumer,
+  };
+  const reason = `Nest did not decode the message (${describeError(parseErrorOf(message))}). Its limit is "parser.maxMessageSize".`;
+  await parkUndecoded(new KafkaMessage(context), handlers, guarded, reason);
+}
+
+function hasTopic(patterns: ReadonlySet<unknown>, topic: string): boolean {
+  return [...patterns].some((pattern) => matchesTopic(pattern, topic));
+}
+
+function matchesTopic(pattern: unknown, topic: string): boolean {
+  return pattern instanceof RegExp ? topic.search(pattern) >= 0 : String(pattern) === topic;
 }
 
 /**
@@ -145,18 +179,13 @@ class KafkaSubscription {
     return result;
   }
 
-  /** With `fromBeginning: false`, commits a partition's position before its first message is handled. */
+  /** For a topic that is read from its end, commits a partition's position before its first message is handled. */
   async commitStartOffset({ topic, partition, message }: KafkaDelivery): Promise<void> {
     const name = `${topic} ${partition}`;
-    if (this.fromBeginning !== false || this.committedPartitions.has(name) || !this.isGuarded(topic)) return;
+    const isFromBeginning = this.fromBeginning ?? hasTopic(this.guarded.eventPatterns, topic);
+    if (isFromBeginning || this.committedPartitions.has(name) || !hasTopic(this.guarded.patterns, topic)) return;
     await this.server.consumer?.commitOffsets([{ topic, partition, offset: message.offset }]);
     this.committedPartitions.add(name);
-  }
-
-  private isGuarded(topic: string): boolean {
-    return [...this.guarded.patterns].some((one) =>
-      one instanceof RegExp ? topic.search(one) >= 0 : String(one) === topic,
-    );
   }
 }
 

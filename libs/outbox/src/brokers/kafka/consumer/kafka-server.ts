@@ -30,7 +30,7 @@ export interface KafkaConsumer {
 export interface KafkaDelivery {
   readonly topic: string;
   readonly partition: number;
-  readonly message: { readonly offset: string };
+  readonly message: KafkaRecord & { readonly offset: string };
   /** Does nothing unless `heartbeatInterval` has passed since the last heartbeat. */
   heartbeat(): Promise<void>;
 }
@@ -70,13 +70,25 @@ export interface KafkaParser {
 /** Maps a parsed record to its original. The snapshot `parsed` reveals what a custom deserializer has replaced. */
 const ORIGINALS = new WeakMap<KafkaRecord, { readonly original: KafkaRecord; readonly parsed: KafkaRecord }>();
 
+const PARSE_ERRORS = new WeakMap<KafkaRecord, unknown>();
+
+/** Why the parser refused a record, if it did. Nest then skips the record. */
+export function parseErrorOf(record: KafkaRecord): unknown {
+  return PARSE_ERRORS.get(record);
+}
+
 /** Keeps unparsed records: Nest parses JSON values and headers, which rounds numbers and replaces invalid UTF-8. */
 export function keepOriginalRecords(parser: KafkaParser): void {
   wrapMethod(parser, 'parse', (parse) => (...args) => {
     const [original] = args;
-    const parsed = parse(...args);
-    ORIGINALS.set(parsed, { original, parsed: { value: parsed.value, headers: { ...parsed.headers } } });
-    return parsed;
+    try {
+      const parsed = parse(...args);
+      ORIGINALS.set(parsed, { original, parsed: { value: parsed.value, headers: { ...parsed.headers } } });
+      return parsed;
+    } catch (error) {
+      PARSE_ERRORS.set(original, error);
+      throw error;
+    }
   });
 }
 

@@ -21,12 +21,14 @@ import { requireWhole, warnAboutUnknownOptions } from '../../../core/support/opt
 import { monotonicMs, waitFor, withDeadline } from '../../../core/support/timing.js';
 import { ActiveConsumer, wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
-import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
+import { MessageServer, readParts, type WildcardSyntax } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
+import type { Activity } from '../../shared/message-server/server-activities.js';
 import { Link } from '../../shared/sending/link.js';
 import { connector } from '../nats-transport-options.js';
 import { JetStreamLease } from './jetstream-lease.js';
 import { type JetStreamServerOptions, OPTION_NAMES } from './jetstream-server-options.js';
+import { hasWildcard, subjectsOverlap } from './subjects.js';
 
 /** The client's shortest pull, used with `activeConsumer` because a delivery gap can close only between pulls. */
 const ACTIVE_PULL_MS = 1000;
@@ -42,9 +44,10 @@ interface Session {
  * A NestJS microservice server that consumes a JetStream stream through a durable consumer. A message is acknowledged after
  * its handlers, and the messages of a dead process are redelivered after `ackWaitMs`.
  *
- * A handler is selected by the event type or the subject.
+ * A handler is selected by the event type or the subject. If neither has one, `*` and `>` match the subject.
  */
 export class JetStreamServer extends MessageServer {
+  protected override readonly wildcardSyntax: WildcardSyntax = { isUsedIn: hasWildcard, matches: subjectsOverlap };
   private readonly durable: DurableConsumer;
   private readonly link: Link<Session>;
   /** The stream sequences of the messages in this process, by reply subject. */
@@ -53,6 +56,7 @@ export class JetStreamServer extends MessageServer {
   private readonly election: ActiveConsumer | undefined;
   private readonly gaps = new DeliveryGaps();
   private lastMissing = 0;
+  private streamSubjects: Promise<readonly string[] | undefined> | undefined;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: JetStreamServerOptions) {
@@ -96,6 +100,13 @@ export class JetStreamServer extends MessageServer {
 
   protected redeliveryTimeoutMs(): number {
     return this.durable.ackWaitMs;
+  }
+
+  protected override async readsPlace(pattern: string): Promise<boolean | undefined> {
+    this.streamSubjects ??= this.link.current && this.durable.readSubjects(this.link.current.manager);
+    const subjects = await this.streamSubjects;
+    if (subjects !== undefined) return subjects.some((subject) => subjectsOverlap(subject, pattern));
+    return hasWildcard(pattern) || pattern.startsWith('outbox.event.') || undefined;
   }
 
   protected async disconnect(): Promise<void> {
@@ -319,6 +330,12 @@ class DurableConsumer {
       max_messages: Math.min(count, config?.max_batch || count),
       expires: Math.min(waitMs, millis(config?.max_expires ?? 0) || waitMs),
     };
+  }
+
+  /** The subjects of the stream. Undefined if it copies other streams, or if the account may not read its settings. */
+  async readSubjects(manager: JetStreamManager): Promise<readonly string[] | undefined> {
+    const info = await manager.streams.info(this.options.stream).catch(() => undefined);
+    return info?.config.sources?.length || info?.config.subject_transform ? undefined : info?.config.subjects;
   }
 
   async bind(manager: JetStreamManager): Promise<Consumer> {

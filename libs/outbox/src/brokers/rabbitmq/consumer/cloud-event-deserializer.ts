@@ -1,3 +1,5 @@
+import { UNREADABLE } from '../../shared/routing/routing.js';
+
 /** A deserialized message: the pattern that selects its handler, and the handler's data. */
 interface IncomingPacket {
   readonly pattern: unknown;
@@ -27,9 +29,6 @@ export class CloudEventDeserializer {
     return { pattern: channel ?? UNREADABLE, data: value };
   }
 }
-
-/** The pattern for messages that are neither CloudEvents nor Nest packets. A handler of this pattern receives them. */
-export const UNREADABLE = 'unreadable';
 
 /** The type of a CloudEvent in structured mode. */
 function typeOf(value: unknown): unknown {

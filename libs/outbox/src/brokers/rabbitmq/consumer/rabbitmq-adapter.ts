@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { Logger } from '@nestjs/common';
 import { declaredType } from '../../../core/event/declared-type.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
@@ -6,32 +5,37 @@ import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
-import { waitFor } from '../../../core/support/timing.js';
-import {
-  type AmqpMessage,
-  headerTexts,
-  isNearDeliveryLimit,
-  type RawMessage,
-  toRawMessage,
-} from '../../../formats/message.js';
-import { type BrokerAdapter, type BrokerMessage, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
+import { type AmqpMessage, headerTexts, toRawMessage } from '../../../formats/message.js';
+import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
 import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js';
+import { parkUndecoded } from '../../shared/parking/park-undecoded.js';
 import { AggregateQueues, RetryLoop } from '../../shared/retry-loop.js';
-import { UNREADABLE } from './cloud-event-deserializer.js';
+import { UNREADABLE } from '../../shared/routing/routing.js';
+import { type Channel, MISMATCHED, type RabbitmqContext, RabbitmqMessage } from './rabbitmq-message.js';
+import { keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
+
+const WILDCARD = /[*#]/;
 
 interface Packet {
   readonly pattern?: unknown;
   readonly data?: unknown;
 }
 
-/** The members of Nest's `ServerRMQ` that are used here. */
+/** The members of Nest's `ServerRMQ` that are used here. Older versions lack the optional ones. */
 interface RabbitmqServer extends SubscribingServer {
+  readonly options: SubscribingServer['options'] & { readonly wildcards?: boolean };
+  readonly maxMessageSize?: number;
   deserializer: { deserialize(value: unknown, properties: AmqpMessage['properties']): Packet | Promise<Packet> };
   getHandlerByPattern(pattern: string): unknown;
   handleEvent(pattern: string, packet: Packet, context: RabbitmqContext): Promise<unknown>;
+  getHandlers(): ReadonlyMap<unknown, unknown>;
+  matchRmqPattern?(pattern: string, routingKey: string): boolean;
+  isPatternOfRoutingKey?(pattern: string, fields: AmqpMessage['fields']): boolean;
+  skipOversizedMessage?(message: AmqpMessage, channel: Channel): Promise<void>;
+  nackOnInternalError?(handler: unknown, context: { getPattern(): string }): unknown;
 }
 
-/** Nest's RabbitMQ server. It wraps the deserializer, `handleEvent` and `setupChannel`. */
+/** Nest's RabbitMQ server. It wraps the deserializer, `handleEvent`, `setupChannel` and the methods that discard a message. */
 export const rabbitmqAdapter: BrokerAdapter = {
   messageOf: (context) =>
     'getChannelRef' in context && 'getMessage' in context ? new RabbitmqMessage(context as RabbitmqContext) : undefined,
@@ -39,7 +43,12 @@ export const rabbitmqAdapter: BrokerAdapter = {
   attach(server, guarded) {
     if (!isRabbitmqServer(server)) return;
     routeEveryMessage(server, guarded);
+    preventDiscards(server, guarded);
     keepSubscribed(server, guarded);
+    guarded.describeRouting({
+      isPlace: async () => false,
+      yieldsTo: (pattern, other) => typeof pattern === 'string' && yieldsTo(server, pattern, other),
+    });
   },
 
   findUnsafeSetting(server) {
@@ -59,12 +68,66 @@ function routeEveryMessage(server: RabbitmqServer, guarded: GuardedServer): void
 
   wrapMethod(server, 'handleEvent', (handleEvent) => (...args) => {
     const [pattern, , context] = args;
-    if (!server.getHandlerByPattern(pattern)) {
+    const message = context.getMessage();
+    const hasHandler = MISMATCHED.has(message.fields)
+      ? guarded.handlersFor(pattern).length > 0
+      : server.getHandlerByPattern(pattern);
+    if (!hasHandler) {
       if (pattern === UNREADABLE) return park(guarded.firstHandler(), context);
-      guarded.firstHandler().inbox.health.countIgnored();
+      guarded.countSkip(pattern, toRawMessage(message).source);
     }
     return handleEvent(...args);
   });
+}
+
+/** Nest 12.6 discards messages in three places. That still applies to the messages of handlers without the inbox. */
+function preventDiscards(server: RabbitmqServer, guarded: GuardedServer): void {
+  const isOrdinary = (pattern: string): boolean =>
+    Boolean(server.getHandlerByPattern(pattern)) && guarded.handlersFor(pattern).length === 0;
+
+  if (typeof server.isPatternOfRoutingKey === 'function') {
+    wrapMethod(server, 'isPatternOfRoutingKey', (isPatternOfRoutingKey) => (...args) => {
+      if (isPatternOfRoutingKey(...args)) return true;
+      const [pattern, fields] = args;
+      MISMATCHED.add(fields);
+      return pattern === UNREADABLE || !isOrdinary(pattern);
+    });
+  }
+
+  if (typeof server.skipOversizedMessage === 'function') {
+    wrapMethod(server, 'skipOversizedMessage', (skip) => (...args) => {
+      const [message, channel] = args;
+      const { headers, source, body } = toRawMessage(message);
+      const type = declaredType(headers, undefined);
+      const pattern = type === undefined ? (message.fields.routingKey ?? '') : fallbackPattern(server, type);
+      const isRequest = type === undefined && message.properties.replyTo;
+      if (isRequest || isOrdinary(pattern)) return skip(...args);
+      const selected = guarded.handlersFor(pattern);
+      if (selected.length === 0 && type !== undefined) {
+        guarded.countSkip(type, source);
+        return skip(...args);
+      }
+      const broker = new RabbitmqMessage({ getMessage: () => message, getChannelRef: () => channel });
+      const reason = `the message has ${body.length} bytes, but Nest's "maxMessageSize" is ${server.maxMessageSize}.`;
+      return parkUndecoded(broker, selected.length > 0 ? selected : guarded.handlersFor(), guarded, reason);
+    });
+  }
+
+  if (typeof server.nackOnInternalError === 'function') {
+    wrapMethod(server, 'nackOnInternalError', (addNack) => (...args) => {
+      const [handler, context] = args;
+      const withNack = addNack(...args);
+      return withNack === handler || isOrdinary(context.getPattern()) ? withNack : handler;
+    });
+  }
+}
+
+/** Nest prefers an exact pattern, and then takes the first one with wildcards that matches. */
+function yieldsTo(server: RabbitmqServer, pattern: string, other: string): boolean {
+  if (!server.options.wildcards || !WILDCARD.test(pattern)) return false;
+  const patterns = [...server.getHandlers().keys()];
+  if (WILDCARD.test(other) && patterns.indexOf(pattern) < patterns.indexOf(other)) return false;
+  return Boolean(server.matchRmqPattern?.(pattern, other) || server.matchRmqPattern?.(other, pattern));
 }
 
 async function deserialize(
@@ -85,8 +148,7 @@ async function deserialize(
 
 function park(handler: GuardedHandler, context: RabbitmqContext): Promise<void> {
   const error = new InboxRefusedError('the message has no event type, so no handler can be chosen.', 400);
-  const loop = new RetryLoop(new RabbitmqMessage(context), [handler], new AggregateQueues());
-  return loop.run(undefined, async () => loop.messages[0]?.reject(error));
+  return new RetryLoop(new RabbitmqMessage(context), [handler], new AggregateQueues()).park(error);
 }
 
 /** Whether the pattern has a handler or comes from a Nest client. Any body can have `pattern`, so check `data`. */
@@ -100,160 +162,4 @@ function isRoutable(server: RabbitmqServer, { pattern, data }: Packet): boolean 
 function fallbackPattern(server: RabbitmqServer, type: string | undefined): string {
   if (type === undefined) return UNREADABLE;
   return !server.getHandlerByPattern(type) && server.getHandlerByPattern(UNREADABLE) ? UNREADABLE : type;
-}
-
-/** The members of Nest's `RmqContext` that are used here. */
-interface RabbitmqContext {
-  getMessage(): AmqpMessage;
-  getChannelRef(): Channel;
-}
-
-/** A message of Nest's RabbitMQ server with `noAck: false`. It is reserved for this process until its channel closes. */
-export class RabbitmqMessage implements BrokerMessage {
-  readonly broker = 'RabbitMQ';
-  readonly redelivers = true;
-  readonly canWait = true;
-  readonly revoked: AbortSignal | undefined;
-  private readonly message: AmqpMessage;
-  private readonly channel: Channel;
-
-  constructor(context: RabbitmqContext) {
-    this.message = context.getMessage();
-    this.channel = context.getChannelRef();
-    this.revoked = closingOf(this.channel);
-  }
-
-  get mayHaveRunBefore(): boolean {
-    return this.message.fields.redelivered === true;
-  }
-
-  get isNearDeliveryLimit(): boolean {
-    return isNearDeliveryLimit(this.message);
-  }
-
-  raw(): RawMessage {
-    return toRawMessage(this.message);
-  }
-
-  accept(): void {
-    this.channel.ack(this.message);
-  }
-
-  /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
-  deliverAgain(delayMs: number): void {
-    setTimeout(() => {
-      try {
-        this.channel.nack(this.message, false, true);
-      } catch {
-        // The channel is closed, which has returned the message to its queue.
-      }
-    }, delayMs).unref();
-  }
-
-  /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
-  handOver(delayMs: number): void {
-    // The channel of a custom server may stay open.
-    if (this.revoked === undefined) this.deliverAgain(delayMs);
-  }
-}
-
-const OUTAGE_POLL_MS = 250;
-
-/** The members of an amqplib channel that are used here. */
-export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
-  on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
-  checkQueue(queue: string): Promise<unknown>;
-}
-
-/** The members of Nest's `ServerRMQ` that set up its subscription. */
-interface SubscribingServer {
-  readonly queue: string;
-  readonly options: { readonly noAssert?: boolean; readonly queueOptions?: { readonly noAssert?: boolean } };
-  readonly server: { readonly connection?: { close(): Promise<void> } } | null;
-  setupChannel(channel: Channel, onReady: () => void): Promise<unknown>;
-}
-
-const CLOSING = new WeakMap<object, AbortSignal>();
-
-/** Aborts when the channel closes, which returns its messages to the queue. */
-function closingOf(channel: object): AbortSignal | undefined {
-  return CLOSING.get(channel);
-}
-
-/**
- * Keeps Nest's RabbitMQ server subscribed. Nest subscribes once per connection and does not notice when RabbitMQ cancels
- * the consumer or closes only the channel, as it does for a deleted queue or after `consumer_timeout`.
- */
-function keepSubscribed(server: SubscribingServer, guarded: GuardedServer): void {
-  const logger = new Logger('Inbox');
-  let problem: string | undefined = 'not subscribed yet';
-  let hasSubscribed = false;
-  guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
-
-  wrapMethod(server, 'setupChannel', (setUp) => async (...args) => {
-    const [channel] = args;
-    settleOnce(channel);
-    const connection = server.server?.connection;
-    const closed = new AbortController();
-    setMaxListeners(0, closed.signal);
-    CLOSING.set(channel, closed.signal);
-    const reconnect = (reason: string): void => {
-      problem = reason;
-      logger.error(logLine('RabbitMQ subscription lost, reconnecting', { queue: server.queue, reason }));
-      connection?.close().catch(() => undefined); // Already closed; the connection manager reconnects either way.
-    };
-    channel.on('cancel', () => reconnect('the broker cancelled the consumer'));
-    channel.on('close', () => {
-      closed.abort();
-      problem ??= 'the channel was closed';
-    });
-    const onError = (error: unknown): void => reconnect(describeError(error));
-    if (!hasSubscribed) {
-      const result = await setUp(...args);
-      channel.on('error', onError);
-      hasSubscribed = true;
-      problem = undefined;
-      return result;
-    }
-    channel.on('error', onError);
-    if (!(await untilDatabaseIsBack(guarded, closed.signal))) return undefined;
-    try {
-      // Nest does not await `consume()`; on a missing queue it would be an unhandled rejection.
-      const { noAssert = server.options.queueOptions?.noAssert } = server.options;
-      if (noAssert && server.queue !== '') await channel.checkQueue(server.queue);
-      const result = await setUp(...args);
-      problem = undefined;
-      return result;
-    } catch (error) {
-      if (!closed.signal.aborted) onError(error);
-      return undefined;
-    }
-  });
-}
-
-/**
- * Delays resubscribing during a database outage. Each channel that `consumer_timeout` closes counts as a delivery, so a
- * long outage would reach the delivery limit. Resolves with false if the application closes first.
- */
-async function untilDatabaseIsBack({ inboxes }: GuardedServer, channelClosed: AbortSignal): Promise<boolean> {
-  for (const { health, shutdown } of inboxes) {
-    while (health.isWaitingForDatabase && !channelClosed.aborted) {
-      await waitFor(OUTAGE_POLL_MS, shutdown.signal);
-      if (shutdown.signal.aborted) return false;
-    }
-  }
-  return true;
-}
-
-/** Ignores a second ack or nack, which would close the channel. A guard may settle a message before the inbox. */
-function settleOnce(channel: Channel): void {
-  const settled = new WeakSet<object>();
-  for (const method of ['ack', 'nack', 'reject'] as const) {
-    wrapMethod(channel, method, (settle) => (message, ...flags) => {
-      if (settled.has(message)) return undefined;
-      const result = settle(message, ...flags);
-      settled.add(message);
-      return result;
-    });
-  }
 }

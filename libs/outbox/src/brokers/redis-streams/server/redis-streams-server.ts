@@ -5,8 +5,9 @@ import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { waitFor, withDeadline } from '../../../core/support/timing.js';
 import { ActiveConsumer, type ConsumerLease } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
-import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
+import { MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
+import type { Activity } from '../../shared/message-server/server-activities.js';
 import { Link } from '../../shared/sending/link.js';
 import { closeClient, openClient } from '../redis-client.js';
 import {
@@ -75,6 +76,10 @@ export class RedisStreamsServer extends MessageServer {
 
   protected redeliveryTimeoutMs(): number {
     return this.settings.takeOverAfterMs;
+  }
+
+  protected override async readsPlace(pattern: string): Promise<boolean> {
+    return this.settings.streams.includes(pattern);
   }
 
   protected async disconnect(): Promise<void> {

@@ -1,6 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import type { LoggerService } from '@nestjs/common';
-import { type CustomTransportStrategy, Server } from '@nestjs/microservices';
+import { type CustomTransportStrategy, type MessageHandler, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
 import { declaredType } from '../../../core/event/declared-type.js';
 import { peekJson } from '../../../core/event/json.js';
@@ -8,15 +7,21 @@ import { runDetached } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { fullJitterMs, systemRandom, untilAborted, waitFor, withDeadline } from '../../../core/support/timing.js';
+import { untilAborted, waitFor, withDeadline } from '../../../core/support/timing.js';
+import type { NestHandler } from '../nest-servers/route.js';
+import { type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
+import { SkippedTypes } from '../routing/skipped-types.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
 import type { MessageServerLimits } from './message-server-options.js';
+import { type Activity, ServerActivities } from './server-activities.js';
+import { WildcardHandlers } from './wildcard-handlers.js';
 import { Workload } from './workload.js';
 
 /** The redelivery delay after a handler failed without specifying one. */
 const REDELIVERY_MS = 5000;
 /** This delay is longer, because only a deployment or an operator can make the message readable. */
 const UNREADABLE_REDELIVERY_MS = 60_000;
+const HANDLER_POLL_MS = 250;
 const CLOSE_TIMEOUT_MS = 30_000;
 /** Leaves time to repeat a renewal that failed. */
 const RENEWALS_PER_TIMEOUT = 3;
@@ -24,12 +29,19 @@ const PROCESSING = 'processing messages';
 
 /** The parts of a message that select its handler and are passed to it. */
 export interface ReadMessage {
-  /** Whether it has a non-empty event type. */
-  readonly isEvent: boolean;
+  /** Undefined unless it has a non-empty event type. */
+  readonly type: string | undefined;
+  /** Its stream, subject or queue. */
+  readonly place: string;
   /** The first pattern that has a handler is used. */
   readonly patterns: readonly string[];
   /** What the handler gets by `@Payload()`. */
   readonly data: unknown;
+}
+
+export interface WildcardSyntax {
+  isUsedIn(pattern: string): boolean;
+  matches(pattern: string, place: string): boolean;
 }
 
 /** Whether a server is consuming. */
@@ -45,15 +57,20 @@ export interface MessageServerHealth {
 /**
  * A NestJS microservice server for a broker with acknowledgements. A message is acknowledged only when its handlers
  * succeeded, or when it has an event type that no handler subscribes to. While it runs or waits for its turn it is renewed,
- * so the broker does not redeliver it.
+ * so the broker does not redeliver it. A server without any handler receives nothing.
  */
 export abstract class MessageServer extends Server implements CustomTransportStrategy {
   /** Without this flag, Nest would report a handler's error and swallow it. */
   override readonly propagatesEventHandlerErrors: boolean = true;
+  /** Set if the broker's names can have wildcards. */
+  protected readonly wildcardSyntax: WildcardSyntax | undefined;
   private readonly stopping = new AbortController();
   private readonly stopped = new AbortController();
   private readonly activities = new ServerActivities(this.logger);
   private readonly workload: Workload;
+  private readonly wildcardHandlers = new WildcardHandlers();
+  private readonly skippedTypes = new SkippedTypes();
+  private inboxSupervisor: Supervisor | undefined;
   private receiving: Promise<unknown> | undefined;
   private stallTimer: NodeJS.Timeout | undefined;
   private ignored = 0;
@@ -65,6 +82,29 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     setMaxListeners(0, this.closing); // every message may listen
     this.initializeSerializer({});
     this.initializeDeserializer({});
+  }
+
+  /** Registers a handler. Nest calls it for each pattern of each controller. */
+  override addHandler(
+    pattern: unknown,
+    callback: MessageHandler,
+    isEventHandler?: boolean,
+    extras?: Record<string, unknown>,
+  ): void {
+    super.addHandler(pattern, callback, isEventHandler, extras);
+    if (typeof pattern !== 'string' || !(pattern === UNREADABLE || this.wildcardSyntax?.isUsedIn(pattern))) return;
+    this.wildcardHandlers.add(pattern, { call: callback as NestHandler, extras }, isEventHandler === true);
+  }
+
+  /** @internal InboxModule calls it before any handler is added. */
+  attachSupervisor(supervisor: Supervisor): Routing {
+    this.inboxSupervisor = supervisor;
+    const syntax = this.wildcardSyntax;
+    return {
+      isPlace: async (pattern) => typeof pattern === 'string' && this.readsPlace(pattern),
+      yieldsTo: (pattern, other) =>
+        syntax !== undefined && !syntax.isUsedIn(other) && syntax.matches(String(pattern), other),
+    };
   }
 
   /** Calls back when the broker is ready for consuming, or with the error that prevents it. */
@@ -118,6 +158,11 @@ export abstract class MessageServer extends Server implements CustomTransportStr
 
   protected abstract disconnect(): Promise<void>;
 
+  /** Whether the pattern selects a stream, subject or queue of this server. Undefined if that is not known. */
+  protected async readsPlace(_pattern: string): Promise<boolean | undefined> {
+    return undefined;
+  }
+
   /** Aborts when the server starts closing. */
   protected get closing(): AbortSignal {
     return this.stopping.signal;
@@ -125,6 +170,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
 
   /** Waits until more messages may be received, and returns how many. Rejects when the server starts closing. */
   protected async capacity(): Promise<number> {
+    while (this.messageHandlers.size === 0 && !this.closing.aborted) await waitFor(HANDLER_POLL_MS, this.closing);
     const capacity = await untilAborted(this.workload.capacity(), this.closing, () => 0);
     this.closing.throwIfAborted();
     return capacity;
@@ -161,6 +207,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
 
   private async startReceiving(): Promise<void> {
     const receivers = await this.open();
+    if (this.messageHandlers.size === 0) this.reportNoHandler();
     this.receiving = Promise.all(receivers.map((receiver) => this.activities.repeat(receiver, this.closing)));
     const renewal: Activity = {
       name: 'renewing received messages',
@@ -170,13 +217,39 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     void this.activities.repeat(renewal, this.stopped.signal);
   }
 
-  /** Nest calls the other handlers of a pattern along with the first. */
-  private async callHandlers({ patterns, data, isEvent }: ReadMessage, context: MessageContext): Promise<void> {
-    const handler = patterns.map((pattern) => this.messageHandlers.get(pattern)).find((one) => one !== undefined);
-    if (handler !== undefined) {
-      await lastValueFrom(this.transformToObservable(await handler(data, context)), { defaultValue: undefined });
+  private reportNoHandler(): void {
+    const sentences = [
+      `${this.constructor.name} has no handler, so it leaves all messages in the broker.`,
+      ...(this.inboxSupervisor?.describeProviders() ?? []),
+      'List each class that has an @EventPattern in the "controllers" of a module that the application imports.',
+    ];
+    this.logger.error(sentences.join(' '));
+  }
+
+  /** Calls the handlers of the first exact pattern or, without one, those of `unreadable` and of all matching wildcards. */
+  private startHandlers({ patterns, place, data }: ReadMessage, context: MessageContext): unknown[] {
+    const shared = this.wildcardHandlers.patterns;
+    const exact = patterns.find((pattern) => this.messageHandlers.has(pattern) && !shared.includes(pattern));
+    // Nest calls the other handlers of a pattern along with the first.
+    if (exact !== undefined) return [this.messageHandlers.get(exact)?.(data, context)];
+    const matching = shared.filter((one) => patterns.includes(one) || this.wildcardSyntax?.matches(one, place));
+    const supervised = this.inboxSupervisor?.receive(matching, data, context);
+    if (supervised !== undefined) return [supervised];
+    return this.wildcardHandlers.unchained(matching).map(async (call) => call(data, context));
+  }
+
+  private async callHandlers(read: ReadMessage, context: MessageContext): Promise<void> {
+    const calls = this.startHandlers(read, context).map(async (result) =>
+      lastValueFrom(this.transformToObservable(await result), { defaultValue: undefined }),
+    );
+    if (calls.length > 0) {
+      await Promise.allSettled(calls); // so that a failure does not release a message that is still in use
+      await Promise.all(calls);
       await context.accept();
-    } else if (isEvent) {
+    } else if (read.type !== undefined) {
+      const { source } = context.getMessage();
+      if (this.inboxSupervisor) this.inboxSupervisor.noteSkip(read.type, source);
+      else this.skippedTypes.note(read.type, source);
       await context.accept();
       this.ignored += 1;
     } else {
@@ -216,8 +289,9 @@ export function readParts(
   const declared = type ?? declaredType(headers, parsed);
   const patterns = [type, structured, place, declared].filter((one) => one !== undefined);
   return {
-    isEvent: declared !== undefined,
-    patterns: [...patterns, 'unreadable'],
+    type: declared,
+    place,
+    patterns: [...patterns, UNREADABLE],
     data: type === undefined && structured !== undefined ? dataOf(parsed) : parsed,
   };
 }
@@ -239,56 +313,4 @@ function nonBlank(type: unknown): string | undefined {
 
 function dataOf(event: unknown): unknown {
   return (event as { data?: unknown }).data;
-}
-
-const RETRY_BASE_MS = 200;
-const RETRY_CAP_MS = 5000;
-
-/** Work that a server repeats for as long as it runs. */
-export interface Activity {
-  /** Unique within the server; appears in logs and health, for example `receiving from SQS queue "orders"`. */
-  readonly name: string;
-  /** @param failures how many consecutive steps have failed. */
-  step(failures: number): Promise<void>;
-  /** The pause between two steps, and the longest back-off. Omitted when the step itself waits. */
-  intervalMs?(): number;
-}
-
-/** Repeats a server's activities and tracks which of them fail. Each outage and each recovery is logged once. */
-class ServerActivities {
-  private readonly problems = new Map<string, string>();
-
-  constructor(private readonly logger: LoggerService) {}
-
-  get problem(): string | undefined {
-    return [...this.problems].map(([activity, error]) => `${activity}: ${error}`).join('; ') || undefined;
-  }
-
-  /** Resolves after `signal` aborts. Never rejects. */
-  async repeat({ name, step, intervalMs }: Activity, signal: AbortSignal): Promise<void> {
-    for (let failures = 0; !signal.aborted; ) {
-      try {
-        await step(failures);
-        if (signal.aborted) return;
-        failures = 0;
-        this.succeeded(name);
-        if (intervalMs !== undefined) await waitFor(intervalMs(), signal);
-      } catch (error) {
-        if (signal.aborted) return;
-        failures += 1;
-        this.failed(name, describeError(error));
-        const capMs = Math.min(RETRY_CAP_MS, intervalMs?.() ?? RETRY_CAP_MS);
-        await waitFor(fullJitterMs(failures, RETRY_BASE_MS, capMs, systemRandom), signal);
-      }
-    }
-  }
-
-  failed(activity: string, error: string): void {
-    if (!this.problems.has(activity)) this.logger.warn(logLine('consumer is down', { activity, error }));
-    this.problems.set(activity, error);
-  }
-
-  succeeded(activity: string): void {
-    if (this.problems.delete(activity)) this.logger.log(logLine('consumer recovered', { activity }));
-  }
 }

@@ -17,19 +17,21 @@ import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../../core/inbox/inbox-source.js';
-import { valuesOf } from '../../../core/inbox/nest/inbox.interceptor.js';
+import { noteOutsideError, valuesOf } from '../../../core/inbox/nest/inbox.interceptor.js';
 import { runIsolated } from '../../../core/support/background.js';
 import { NonRetryableError, RetryLaterError } from '../../../core/support/errors.js';
 import { describeError } from '../../../core/support/log-text.js';
 import { withExactNumbers } from '../../../formats/message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from '../broker-message.js';
-import { type AggregateQueues, RetryLoop } from '../retry-loop.js';
+import { type AggregateQueues, type NoteSkip, RetryLoop } from '../retry-loop.js';
 
 /** A handler with its guards, interceptors and filters. Nest links the event handlers of one pattern through `next`. */
 export type NestHandler = ((...args: unknown[]) => Promise<unknown>) & { next?: unknown };
 
 export interface RouteMember {
   readonly call: NestHandler;
+  /** False for `@MessagePattern`. */
+  readonly isEvent: boolean;
   /** Empty for a handler without the inbox. An inherited method lists all its subclasses, which look alike here. */
   readonly guarded: readonly GuardedHandler[];
 }
@@ -37,7 +39,7 @@ export interface RouteMember {
 type Values = readonly unknown[];
 
 /**
- * The handlers of one pattern, at least one of which uses the inbox. They are called one by one instead of through Nest's
+ * The handlers of one message, at least one of which uses the inbox. They are called one by one instead of through Nest's
  * chain, so that a handler without the inbox runs once for each delivery, and cannot delay or fail the others.
  */
 export class Route {
@@ -46,6 +48,7 @@ export class Route {
   constructor(
     private readonly members: readonly RouteMember[],
     private readonly queues: AggregateQueues,
+    private readonly noteSkip: NoteSkip,
   ) {
     const handlers = new Set(members.flatMap(({ guarded }) => guarded));
     this.handlers = [...handlers] as [GuardedHandler, ...GuardedHandler[]]; // at least one member is guarded
@@ -55,7 +58,7 @@ export class Route {
   /** Handles a `@MessagePattern` request. Unlike an event, a request has only one handler. */
   reply(broker: BrokerMessage, call: NestHandler, [data, context, ...others]: Values): Promise<unknown> {
     const handler = this.handlers.at(-1) ?? this.handlers[0];
-    const request = new BrokerRequest(broker, handler);
+    const request = new BrokerRequest(broker, handler, this.noteSkip);
     attachMessages(Object(context), [request.message]);
     const input = handler.source ? withExactNumbers(data, broker.raw().body) : data;
     return request.reply(() => runIsolated(() => call(input, context, ...others)));
@@ -63,12 +66,13 @@ export class Route {
 
   /** Emits the results of the handlers after the message is settled. */
   receiveEvent(broker: BrokerMessage, [data, context, ...others]: Values): Observable<unknown> {
-    const loop = new RetryLoop(broker, this.handlers, this.queues);
+    const unguarded = broker.isOnlyForInbox ? [] : this.members.filter(({ guarded }) => guarded.length === 0);
+    if (unguarded.length > 0) broker.reserveAcknowledgement?.();
+    const loop = new RetryLoop(broker, this.handlers, this.queues, unguarded.length > 0 ? undefined : this.noteSkip);
     attachMessages(Object(context), loop.messages);
     const callAll = (members: readonly RouteMember[], input: unknown): Promise<Values> =>
-      valuesOfAll(members.map(async ({ call }) => valuesOf(await call(input, context, ...others))));
+      valuesOfAll(members.map((member) => callWithEvent(member, loop, [input, context, ...others])));
 
-    const unguarded = this.members.filter(({ guarded }) => guarded.length === 0);
     let unguardedValues: Promise<Values> | undefined;
     const guardedValues = loop.run(data, (input) => {
       unguardedValues ??= handledLater(callAll(unguarded, input));
@@ -77,6 +81,18 @@ export class Route {
     });
     const values = guardedValues.then(async (first = []) => [...first, ...((await unguardedValues) ?? [])]);
     return from(handledLater(values)).pipe(mergeAll(), defaultIfEmpty(undefined));
+  }
+}
+
+/** A `@MessagePattern` handler has no BrokerErrorFilter, which would hide errors from callers, so this does its work. */
+async function callWithEvent({ call, isEvent, guarded }: RouteMember, loop: RetryLoop, args: Values): Promise<Values> {
+  try {
+    return await valuesOf(await call(...args));
+  } catch (error) {
+    if (isEvent || guarded[0] === undefined) throw error;
+    const messages = loop.messages.filter(({ handler }) => guarded.includes(handler));
+    noteOutsideError(messages, guarded[0].where, error);
+    return [];
   }
 }
 
@@ -110,6 +126,7 @@ class BrokerRequest implements Sender {
   constructor(
     private readonly broker: BrokerMessage,
     private readonly handler: GuardedHandler,
+    private readonly noteSkip: NoteSkip,
   ) {
     this.message = new InboundMessage(handler, this);
   }
@@ -141,7 +158,10 @@ class BrokerRequest implements Sender {
   }
 
   succeed(outcome: Outcome): Promise<void> {
-    if (outcome === 'ignored') this.handler.inbox.health.countIgnored();
+    if (outcome === 'ignored') {
+      this.handler.inbox.health.countIgnored();
+      this.noteSkip(String(this.message.ignoredType), this.broker.raw().source);
+    }
     return this.accept();
   }
 

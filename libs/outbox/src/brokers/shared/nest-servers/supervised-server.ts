@@ -1,31 +1,45 @@
 import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
-import { type Observable, ReplaySubject } from 'rxjs';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
+import { typesOf } from '../../../core/inbox/discovery/handler-check.js';
 import { type HandlerMethod, isRegisteredAs } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
-import type { InboxServices } from '../../../core/inbox/guarded-handler.js';
+import { quoteTypes } from '../../../core/inbox/discovery/lost-declarations.js';
+import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
 import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
 import { runDetached, runIsolated } from '../../../core/support/background.js';
 import { isOfRenamedClass } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
-import { wrapMethod as wrapPrototypeMethod } from '../../../core/support/wrap-method.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
 import { AggregateQueues } from '../retry-loop.js';
+import { joinHandlers, type Routing, type Supervisor } from '../routing/routing.js';
+import { type RoutedServer, RoutingCheck, type Subscription } from '../routing/routing-check.js';
 import { type NestHandler, Route } from './route.js';
+import { microserviceServers } from './server-registry.js';
 
-/** The members of Nest's `Server` that are used here, and the optional one of the library's servers. */
+/** The members of Nest's `Server` that are used here, and the optional ones of the library's servers. */
 interface MicroserviceServer {
   readonly transportId?: unknown;
   addHandler(pattern: unknown, handler: NestHandler, ...rest: [isEventHandler?: boolean, extras?: unknown]): unknown;
   listen(...args: unknown[]): unknown;
+  handleEvent?(pattern: unknown, packet: unknown, context: unknown): unknown;
+  getHandlers(): ReadonlyMap<unknown, unknown>;
+  getHandlerByPattern(pattern: string): unknown;
   stopReceiving?(): void;
+  attachSupervisor?(supervisor: Supervisor): Routing;
+}
+
+interface Member {
+  readonly call: NestHandler;
+  readonly isEvent: boolean;
+  readonly extras: unknown;
+  readonly methods: readonly HandlerMethod[];
 }
 
 /** The handlers that Nest has registered for one pattern. The server calls the first one. */
-interface Registration {
-  readonly isEvent: boolean;
-  readonly members: { readonly call: NestHandler; readonly methods: readonly HandlerMethod[] }[];
+interface Registration extends Subscription {
+  readonly members: Member[];
+  readonly methods: HandlerMethod[];
   /** Built for the first message, because a hybrid application delivers messages before `onModuleInit`. */
   route?: Route;
 }
@@ -43,47 +57,97 @@ export async function superviseServers(
   const hasBrokerHandlers = handlers.guardedMethods.some(
     ({ subscription, isRoute, isInProcess }) => subscription !== undefined || !(isRoute || isInProcess),
   );
+  const supervised: RoutedServer[] = [];
   servers.subscribe((server) => {
     handlers.inbox.shutdown.signal.addEventListener('abort', () => server.stopReceiving?.());
     if (!hasBrokerHandlers || SUPERVISED.has(server)) return;
     SUPERVISED.add(server);
-    new SupervisedServer(server, handlers, adapters).wrapHandlers();
+    const one = new SupervisedServer(server, handlers, adapters, supervised);
+    supervised.push(one);
+    one.wrapHandlers();
   });
 }
 
 /**
  * Stands between a server and its complete handlers, so that the inbox sees each message before the application's guards
- * and after its interceptors. Events go through a RetryLoop, and requests through a BrokerRequest.
+ * and after its interceptors. Events go through a RetryLoop, and requests through a BrokerRequest. A message for a
+ * `@MessagePattern` handler is a request only if a caller waits for the reply, and so can retry.
  */
-class SupervisedServer {
+class SupervisedServer implements RoutedServer {
+  subscriptions: Registration[] = [];
+  routing: Routing | undefined;
   private readonly patterns = new Set<unknown>();
   private readonly eventPatterns = new Set<unknown>();
   private readonly inboxes = new Set<InboxServices>();
-  private readonly registrations: Registration[] = [];
   private readonly queues = new AggregateQueues();
   private readonly healthChecks = new Map<string, () => ServerState>();
+  private readonly check: RoutingCheck;
+  /** For messages that match several patterns, by those patterns. */
+  private readonly joinedRoutes = new Map<string, Route>();
+  /** The contexts of the messages that Nest has dispatched as events. Needed only for `@MessagePattern` handlers. */
+  private eventContexts: WeakSet<object> | undefined;
 
   constructor(
     private readonly server: MicroserviceServer,
     private readonly handlers: InboxHandlers,
     private readonly adapters: readonly BrokerAdapter[],
-  ) {}
+    allServers: readonly RoutedServer[],
+  ) {
+    this.check = new RoutingCheck(this, allServers, handlers);
+  }
 
   wrapHandlers(): void {
+    this.routing = this.server.attachSupervisor?.({
+      receive: (patterns, data, context) => this.receiveJoined(patterns, data, context),
+      noteSkip: (type, source) => this.check.noteSkip(type, source),
+      describeProviders: () =>
+        this.handlers.guardedMethods
+          .filter((method) => !method.isOfController && !method.golevelup && method.subscription)
+          .map((method) => `${method.where} will not get ${quoteTypes(typesOf(method))}, because it is in a provider.`),
+    });
     wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, ...rest) => {
       const [isEventHandler, extras] = rest;
-      const own: Registration = { isEvent: isEventHandler === true, members: [] };
+      const isEvent = isEventHandler === true;
+      const own: Registration = { pattern, isEvent, members: [], methods: [] };
       // Nest sets `next` on the function that it is given, and the handler reads it. A proxy forwards that write.
       const proxy = new Proxy(handler, { apply: (_, self, args) => this.receive(own, handler, self, args) });
       const result = addHandler(pattern, proxy, ...rest);
-      const registration = this.registrations.find(({ members }) => members.at(-1)?.call.next === proxy) ?? own;
-      if (registration === own) this.registrations.push(own);
       const methods = this.handlers.guardedMethods.filter((method) => isRegisteredAs(method, pattern, extras));
-      registration.members.push({ call: handler, methods });
-      if (methods.length > 0) this.patterns.add(pattern);
-      if (methods.length > 0 && registration.isEvent) this.eventPatterns.add(pattern);
+      const registration = this.subscriptions.find(({ members }) => members.at(-1)?.call.next === proxy) ?? own;
+      if (registration === own) {
+        if (!isEvent) this.forgetReplaced(pattern, methods);
+        this.subscriptions.push(own);
+      }
+      registration.members.push({ call: handler, isEvent, extras, methods });
+      registration.methods.push(...methods);
+      if (methods.length === 0) return result;
+      this.patterns.add(pattern);
+      if (registration.isEvent) this.eventPatterns.add(pattern);
+      else this.recordEvents();
       for (const method of methods) this.guard(method);
       return result;
+    });
+  }
+
+  /** In Nest, a `@MessagePattern` handler replaces the earlier handlers of its pattern. */
+  private forgetReplaced(pattern: unknown, successors: readonly HandlerMethod[]): void {
+    const replaced = this.subscriptions.filter((one) => one.pattern === pattern);
+    this.subscriptions = this.subscriptions.filter((one) => !replaced.includes(one));
+    for (const { where } of replaced.flatMap(({ methods }) => methods).filter((one) => !successors.includes(one))) {
+      new Logger('Inbox').error(
+        `${where} will not get ${JSON.stringify(pattern)}, because a @MessagePattern handler with the same pattern has replaced it. Use @EventPattern on both.`,
+      );
+    }
+  }
+
+  private recordEvents(): void {
+    if (this.eventContexts !== undefined || this.server.handleEvent === undefined) return;
+    const contexts = new WeakSet<object>();
+    this.eventContexts = contexts;
+    wrapMethod(this.server, 'handleEvent', (handleEvent) => (...args) => {
+      const [, , context] = args;
+      contexts.add(Object(context));
+      return handleEvent(...args);
     });
   }
 
@@ -97,18 +161,25 @@ class SupervisedServer {
 
   private attachAdapter(first: HandlerMethod): void {
     // Listen detached, so that the connection and its messages do not inherit the async context of the startup.
-    wrapMethod(
-      this.server,
-      'listen',
-      (listen) =>
-        (...args) =>
-          runDetached(() => listen(...args)),
-    );
+    wrapMethod(this.server, 'listen', (listen) => (...args) => {
+      const listening = runDetached(() => listen(...args));
+      // The check fails only for an invalid handler, which the startup reports.
+      const warn = (): Promise<void> => this.check.warnAboutHiddenHandlers().catch(() => undefined);
+      return this.routing && listening instanceof Promise ? listening.finally(() => void warn()) : listening;
+    });
     const guarded: GuardedServer = {
       patterns: this.patterns,
       eventPatterns: this.eventPatterns,
       inboxes: this.inboxes,
       firstHandler: () => this.handlers.require(first),
+      handlersFor: (name) => this.handlersFor(name),
+      countSkip: (type, source) => {
+        this.handlers.inboxOf(first).inbox.health.countIgnored();
+        this.check.noteSkip(type, source);
+      },
+      describeRouting: (routing) => {
+        this.routing = routing;
+      },
       reportHealth: (name, read) => this.healthChecks.set(name, read),
     };
     for (const adapter of this.adapters) adapter.attach(this.server, guarded);
@@ -118,22 +189,50 @@ class SupervisedServer {
   private receive(registration: Registration, handler: NestHandler, self: unknown, args: unknown[]): Promise<unknown> {
     if (this.inboxes.size === 0) return handler.apply(self, args);
     const [data, context] = args;
-    const isGuarded = registration.members.some(({ methods }) => methods.length > 0);
-    const broker = isGuarded ? this.brokerMessageOf(context, data) : undefined;
+    const broker = registration.methods.length > 0 ? this.brokerMessageOf(context, data) : undefined;
     // If the server is not supported, InboxGuard reports that.
     if (broker === undefined) return runIsolated(() => handler.apply(self, args));
 
-    registration.route ??= this.routeOf(registration);
-    const { route, isEvent } = registration;
+    registration.route ??= this.routeOf(registration.members);
+    const { route } = registration;
+    const isEvent = registration.isEvent || this.hasNoCaller(broker, context);
     return isEvent ? Promise.resolve(route.receiveEvent(broker, args)) : route.reply(broker, handler, args);
   }
 
-  private routeOf({ members }: Registration): Route {
-    const resolved = members.map(({ call, methods }) => ({
+  private hasNoCaller(broker: BrokerMessage, context: unknown): boolean {
+    const neverReplies = this.server.attachSupervisor !== undefined;
+    return neverReplies || Boolean(broker.hasNoCaller || this.eventContexts?.has(Object(context)));
+  }
+
+  private receiveJoined(patterns: readonly string[], data: unknown, context: object): unknown {
+    const registrations = this.subscriptions.filter(({ pattern }) => patterns.some((one) => one === pattern));
+    const isGuarded = registrations.some(({ methods }) => methods.length > 0);
+    const broker = isGuarded ? this.brokerMessageOf(context, data) : undefined;
+    if (broker === undefined) return undefined;
+    const key = JSON.stringify(patterns);
+    const route = this.joinedRoutes.get(key) ?? this.routeOf(joinHandlers(registrations.map(({ members }) => members)));
+    this.joinedRoutes.set(key, route);
+    return route.receiveEvent(broker, [data, context]);
+  }
+
+  private routeOf(members: readonly Member[]): Route {
+    const resolved = members.map(({ call, isEvent, methods }) => ({
       call,
+      isEvent,
       guarded: methods.map((method) => this.handlers.require(method)),
     }));
-    return new Route(resolved, this.queues);
+    return new Route(resolved, this.queues, (type, source) => this.check.noteSkip(type, source));
+  }
+
+  private handlersFor(name: string | undefined): GuardedHandler[] {
+    const { server } = this;
+    const selected = name === undefined ? undefined : server.getHandlerByPattern(name);
+    // Nest stores a string or a RegExp as it is, and any other pattern as JSON.
+    const isSelected = ({ pattern }: Registration): boolean =>
+      selected === (server.getHandlers().get(pattern) ?? server.getHandlerByPattern(JSON.stringify(pattern)));
+    return this.subscriptions
+      .filter((one) => name === undefined || (selected && isSelected(one)))
+      .flatMap(({ methods }) => methods.map((method) => this.handlers.require(method)));
   }
 
   private brokerMessageOf(context: unknown, data: unknown): BrokerMessage | undefined {
@@ -141,50 +240,6 @@ class SupervisedServer {
       const message = adapter.messageOf(Object(context), data);
       if (message !== undefined) return message;
     }
-    return undefined;
-  }
-}
-
-/** The members of `NestMicroservice` that are used here. Nest 11 renamed `server` to `serverInstance`. */
-interface Microservice {
-  readonly container: { getModules(): ModulesContainer };
-  readonly server?: unknown;
-  readonly serverInstance?: unknown;
-  createServer(config: unknown): void;
-}
-
-/** Keyed by application, so two applications in one process stay separate. */
-const REGISTRIES = new WeakMap<ModulesContainer, ReplaySubject<unknown>>();
-const WRAPPED = new WeakSet<Microservice>();
-
-/** Emits the application's existing microservice servers synchronously, then each new one before it listens. */
-async function microserviceServers<Server>(modules: ModulesContainer): Promise<Observable<Server>> {
-  if (typeof modules.getRpcTargetRegistry === 'function') return modules.getRpcTargetRegistry<Server>();
-  const registry = REGISTRIES.get(modules) ?? new ReplaySubject<unknown>();
-  REGISTRIES.set(modules, registry);
-  await recordNewServers();
-  return registry as Observable<Server>; // As with Nest's registry, the caller declares the members that it uses.
-}
-
-/** Records servers as they are created, because Nest 10 and early versions of Nest 11 have no server registry. */
-async function recordNewServers(): Promise<void> {
-  const prototype = await loadPrototype();
-  if (prototype === undefined || WRAPPED.has(prototype)) return;
-  WRAPPED.add(prototype);
-  wrapPrototypeMethod(prototype, 'createServer', (createServer, self, args) => {
-    const result = createServer.apply(self, args);
-    REGISTRIES.get(self.container.getModules())?.next(self.serverInstance ?? self.server);
-    return result;
-  });
-}
-
-async function loadPrototype(): Promise<Microservice | undefined> {
-  try {
-    // A literal name, so that a bundler includes the application's copy.
-    const { NestMicroservice } = await import('@nestjs/microservices');
-    return NestMicroservice.prototype as unknown as Microservice; // The members are private.
-  } catch {
-    // Without this optional package the application cannot create a server.
     return undefined;
   }
 }

@@ -9,12 +9,13 @@ import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
 import { withDeadline } from '../../../core/support/timing.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
-import { type Activity, MessageServer, readParts } from '../../shared/message-server/message-server.js';
+import { MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import {
   type MessageServerOptions,
   resolveLimits,
   SERVER_OPTION_NAMES,
 } from '../../shared/message-server/message-server-options.js';
+import type { Activity } from '../../shared/message-server/server-activities.js';
 import { resolveSqsOptions, type SqsTransportOptions } from '../sqs-transport-options.js';
 
 /** The queue, concurrency and polling of SqsServer. */
@@ -79,7 +80,7 @@ export class SqsServer extends MessageServer {
   }
 
   protected async open(): Promise<readonly Activity[]> {
-    await this.receive(0);
+    if (this.messageHandlers.size > 0) await this.receive(0);
     // After a failure, a short poll shows the recovery without delay.
     const step = (failures: number): Promise<void> => this.receive(failures === 0 ? this.waitSeconds : 0);
     return [{ name: `receiving from SQS queue ${this.queue}`, step }];
@@ -95,6 +96,10 @@ export class SqsServer extends MessageServer {
 
   protected redeliveryTimeoutMs(): number {
     return this.visibilitySeconds * 1000;
+  }
+
+  protected override async readsPlace(pattern: string): Promise<boolean> {
+    return pattern === this.queue;
   }
 
   protected async disconnect(): Promise<void> {

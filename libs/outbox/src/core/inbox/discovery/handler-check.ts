@@ -129,6 +129,6 @@ function classOfInstance({ instance }: ProviderWrapper): unknown {
   return Object.getPrototypeOf(instance ?? {})?.constructor;
 }
 
-function typesOf(method: HandlerMethod): string[] {
+export function typesOf(method: HandlerMethod): string[] {
   return typeNamesOf(consumerOf(method)?.events ?? inboxParametersOf(method.controller.prototype, method.name) ?? []);
 }

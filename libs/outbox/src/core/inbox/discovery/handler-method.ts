@@ -31,7 +31,7 @@ export interface HandlerMethod {
 interface Subscription {
   /** The id of the transport that the handler is limited to; undefined if it receives from every server. */
   readonly transportId: unknown;
-  /** True for a `@MessagePattern`, whose caller waits for a reply. */
+  /** True for a `@MessagePattern`, whose caller may wait for a reply. */
   readonly isRequest: boolean;
 }
 
@@ -140,7 +140,11 @@ export interface GolevelupHandler {
   readonly batchOptions?: unknown;
   readonly allowNonJsonMessages?: boolean;
   readonly deserializer?: (body: Buffer, message?: unknown) => unknown;
-  readonly queueOptions?: { readonly consumerOptions?: { readonly noAck?: boolean } };
+  readonly queue?: string;
+  readonly queueOptions?: {
+    readonly arguments?: Readonly<Record<string, unknown>>;
+    readonly consumerOptions?: { readonly noAck?: boolean; readonly arguments?: Readonly<Record<string, unknown>> };
+  };
 }
 
 /** golevelup's metadata key. It is matched as text, so that the optional package need not be imported. */

@@ -22,7 +22,7 @@ import {
 } from 'rxjs';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { describeError, logLine } from '../../support/log-text.js';
-import { messageOf, messagesOf, rememberMethod } from '../inbound-message.js';
+import { type InboundMessage, messageOf, messagesOf, rememberMethod } from '../inbound-message.js';
 
 /**
  * Runs the handler inside the transaction that records its message; the response leaves after the commit. It has no state,
@@ -99,16 +99,19 @@ class BrokerErrorFilter implements ExceptionFilter {
 
   catch(error: unknown, host: ArgumentsHost): unknown {
     const messages = messagesOf(host.getArgByIndex(1)).filter(({ handler }) => handler.method === this.method);
-    const stopped = messages.filter(({ hasReachedInbox }) => !hasReachedInbox);
-    for (const message of stopped) message.stoppedBy = error;
-    if (stopped.length === 0) {
-      const fields = { handler: this.where, error: describeError(error) };
-      new Logger('Inbox').error(logLine('error outside the handler', fields));
-    }
+    noteOutsideError(messages, this.where, error);
     // Nest's servers expect an Observable, and golevelup a promise. The error of an unguarded subclass stays an error.
     if (host.getType() === 'rpc') return messages.length > 0 ? of(undefined) : throwError(() => error);
     return messages.length > 0 ? Promise.resolve() : Promise.reject(error);
   }
+}
+
+/** Makes the error the cause of the messages that it has kept from the inbox, or logs it if there are none. */
+export function noteOutsideError(messages: readonly InboundMessage[], where: string, error: unknown): void {
+  const stopped = messages.filter(({ hasReachedInbox }) => !hasReachedInbox);
+  for (const message of stopped) message.stoppedBy = error;
+  if (stopped.length > 0) return;
+  new Logger('Inbox').error(logLine('error outside the handler', { handler: where, error: describeError(error) }));
 }
 
 /** Appends the filter. Nest tries a method's last filter first, so no application filter can discard the error. */

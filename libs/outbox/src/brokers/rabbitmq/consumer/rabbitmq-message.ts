@@ -1,0 +1,108 @@
+import { setMaxListeners } from 'node:events';
+import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
+import type { BrokerMessage } from '../../shared/broker-message.js';
+
+/** The members of an amqplib channel that are used here. */
+export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
+  on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
+  checkQueue(queue: string): Promise<unknown>;
+}
+
+/** For each channel, a signal that aborts when it closes, which returns its messages to the queue. */
+const CLOSING = new WeakMap<object, AbortSignal>();
+/** The messages that only the inbox may acknowledge. */
+const RESERVED = new WeakSet<object>();
+/** The `fields` of the messages whose routing key selects another handler than their pattern. */
+export const MISMATCHED = new WeakSet<object>();
+
+/** The members of Nest's `RmqContext` that are used here. */
+export interface RabbitmqContext {
+  getMessage(): AmqpMessage;
+  getChannelRef(): Channel;
+}
+
+/** A message of Nest's RabbitMQ server with `noAck: false`. It is reserved for this process until its channel closes. */
+export class RabbitmqMessage implements BrokerMessage {
+  readonly broker = 'RabbitMQ';
+  readonly redelivers = true;
+  readonly canWait = true;
+  readonly revoked: AbortSignal | undefined;
+  private readonly message: AmqpMessage;
+  private readonly channel: Channel;
+
+  constructor(context: RabbitmqContext) {
+    this.message = context.getMessage();
+    this.channel = context.getChannelRef();
+    this.revoked = CLOSING.get(this.channel);
+  }
+
+  get mayHaveRunBefore(): boolean {
+    return this.message.fields.redelivered === true;
+  }
+
+  get isNearDeliveryLimit(): boolean {
+    return isNearDeliveryLimit(this.message);
+  }
+
+  get hasNoCaller(): boolean {
+    return !this.message.properties.replyTo;
+  }
+
+  get isOnlyForInbox(): boolean {
+    return MISMATCHED.has(this.message.fields);
+  }
+
+  raw(): RawMessage {
+    return toRawMessage(this.message);
+  }
+
+  reserveAcknowledgement(): void {
+    RESERVED.add(this.message);
+  }
+
+  accept(): void {
+    RESERVED.delete(this.message);
+    this.channel.ack(this.message);
+  }
+
+  /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
+  deliverAgain(delayMs: number): void {
+    setTimeout(() => {
+      try {
+        this.channel.nack(this.message, false, true);
+      } catch {
+        // The channel is closed, which has returned the message to its queue.
+      }
+    }, delayMs).unref();
+  }
+
+  /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
+  handOver(delayMs: number): void {
+    // The channel of a custom server may stay open.
+    if (this.revoked === undefined) this.deliverAgain(delayMs);
+  }
+}
+
+/** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
+export function prepareChannel(channel: Channel): AbortSignal {
+  settleOnce(channel);
+  const closed = new AbortController();
+  setMaxListeners(0, closed.signal);
+  CLOSING.set(channel, closed.signal);
+  channel.on('close', () => closed.abort());
+  return closed.signal;
+}
+
+/** Ignores a second ack or nack, which would close the channel. A guard may settle a message before the inbox. */
+function settleOnce(channel: Channel): void {
+  const settled = new WeakSet<object>();
+  for (const method of ['ack', 'nack', 'reject'] as const) {
+    wrapMethod(channel, method, (settle) => (message, ...flags) => {
+      if (settled.has(message) || (method === 'ack' && RESERVED.has(message))) return undefined;
+      const result = settle(message, ...flags);
+      settled.add(message);
+      return result;
+    });
+  }
+}

@@ -1,0 +1,91 @@
+import { type EventEmitter, errorMonitor } from 'node:events';
+import { Logger } from '@nestjs/common';
+import type { ServerState } from '../../../core/inbox/consumer-health.js';
+import { describeError, logLine } from '../../../core/support/log-text.js';
+
+/** An amqplib channel. `consumers` has the tags of its active consumers. */
+interface Channel extends EventEmitter {
+  readonly consumers?: { has?(tag: string): boolean };
+}
+
+/** golevelup's record of a consumer, which remains when RabbitMQ cancels that consumer. */
+interface Consumer {
+  readonly consumerTag: string;
+  readonly channel: Channel;
+  readonly handler: unknown;
+  readonly msgOptions: { readonly queue?: string };
+}
+
+/** The members of golevelup's `AmqpConnection` that are used here. A test's stand-in may lack them. */
+export interface ConsumingConnection {
+  readonly managedChannels?: Readonly<Record<string, { addSetup(setUp: (channel: Channel) => void): Promise<void> }>>;
+  readonly consumerTags?: readonly string[];
+  getConsumer?(tag: string): Consumer | undefined;
+}
+
+/**
+ * Reports the inbox's consumers that RabbitMQ has ended, which golevelup neither logs nor restores by default.
+ *
+ * A consumer is lost when RabbitMQ cancels it or closes its channel. It is restored when its handler has an active consumer
+ * on the same queue again. One that the application cancels is not lost.
+ */
+export class SubscriptionWatch {
+  private readonly openChannels = new WeakSet<Channel>();
+  /** The reason for each lost consumer. */
+  private readonly lost = new Map<Consumer, string>();
+
+  /** @param handlers the functions that the inbox has given to golevelup. */
+  constructor(
+    private readonly connection: ConsumingConnection,
+    private readonly handlers: ReadonlySet<unknown>,
+  ) {
+    for (const managed of Object.values(connection.managedChannels ?? {})) {
+      // It fails only together with golevelup's own setup, which is logged.
+      managed.addSetup((channel) => this.watch(channel)).catch(() => undefined);
+    }
+  }
+
+  get state(): ServerState {
+    this.forgetRestored();
+    const reasons = [...this.lost].map(([{ msgOptions }, reason]) => `queue "${msgOptions.queue ?? ''}": ${reason}`);
+    return reasons.length === 0 ? { state: 'up' } : { state: 'down', reason: reasons.join('; ') };
+  }
+
+  private watch(channel: Channel): void {
+    this.openChannels.add(channel);
+    channel.once('close', () => this.openChannels.delete(channel));
+    // Runs before amqplib's listener, which forgets the tag.
+    channel.prependListener('cancel', ({ consumerTag }: Pick<Consumer, 'consumerTag'>) =>
+      this.lose(
+        'the broker cancelled the consumer',
+        (one) => one.channel === channel && one.consumerTag === consumerTag,
+      ),
+    );
+    // A listener for 'error' would change how amqplib treats the error.
+    channel.on(errorMonitor, (error: unknown) => this.lose(describeError(error), (one) => one.channel === channel));
+  }
+
+  private lose(reason: string, isAffected: (consumer: Consumer) => boolean): void {
+    this.forgetRestored();
+    for (const consumer of this.activeConsumers().filter(isAffected)) {
+      this.lost.set(consumer, reason);
+      const phrase = 'RabbitMQ subscription lost; restart the application unless golevelup restores it';
+      new Logger('Inbox').error(logLine(phrase, { queue: consumer.msgOptions.queue, reason }));
+    }
+  }
+
+  private forgetRestored(): void {
+    for (const lost of this.lost.keys()) {
+      const isSuccessor = ({ handler, msgOptions }: Consumer): boolean =>
+        handler === lost.handler && msgOptions.queue === lost.msgOptions.queue;
+      if (this.activeConsumers().some(isSuccessor)) this.lost.delete(lost);
+    }
+  }
+
+  private activeConsumers(): Consumer[] {
+    return (this.connection.consumerTags ?? [])
+      .flatMap((tag) => this.connection.getConsumer?.(tag) ?? [])
+      .filter(({ handler, channel }) => this.handlers.has(handler) && this.openChannels.has(channel))
+      .filter(({ channel, consumerTag }) => channel.consumers?.has?.(consumerTag));
+  }
+}

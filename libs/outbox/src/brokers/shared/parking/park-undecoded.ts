@@ -1,0 +1,34 @@
+import { declaredType } from '../../../core/event/declared-type.js';
+import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
+import { InboxRefusedError } from '../../../core/support/errors.js';
+import { peekMessage } from '../../../formats/read-message.js';
+import { type BrokerMessage, type GuardedServer, tellBroker } from '../broker-message.js';
+import { AggregateQueues, RetryLoop } from '../retry-loop.js';
+
+const STAND_IN_BODY = Buffer.from('{}');
+
+/**
+ * Parks a message that Nest refuses to decode, once for each consumer that may take it. Only its headers are read,
+ * because parsing a very large body can exhaust the memory.
+ */
+export async function parkUndecoded(
+  broker: BrokerMessage,
+  candidates: readonly GuardedHandler[],
+  guarded: GuardedServer,
+  reason: string,
+): Promise<void> {
+  const raw = broker.raw();
+  const type = declaredType(raw.headers, undefined);
+  // A source may find another type and id in the body.
+  const takers = candidates.filter(({ types, source }) => type === undefined || source || (types?.has(type) ?? true));
+  const [first, ...others] = takers.filter(
+    (one) => one === takers.find(({ consumer, inbox }) => consumer === one.consumer && inbox === one.inbox),
+  );
+  if (first === undefined) {
+    guarded.countSkip(String(type), raw.source);
+    return tellBroker(broker, () => broker.accept?.());
+  }
+  const event = takers.some(({ source }) => source) ? undefined : peekMessage({ ...raw, body: STAND_IN_BODY });
+  const error = new InboxRefusedError(`${reason} A redrive decodes the message without that limit.`, 413);
+  await new RetryLoop(broker, [first, ...others], new AggregateQueues()).park(error, event);
+}

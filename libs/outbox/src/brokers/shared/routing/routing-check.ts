@@ -1,0 +1,129 @@
+import { Logger } from '@nestjs/common';
+import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
+import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
+import { quoteTypes } from '../../../core/inbox/discovery/lost-declarations.js';
+import { type Routing, UNREADABLE } from './routing.js';
+import { SkippedTypes } from './skipped-types.js';
+
+/** The transports' default place is this prefix and the aggregate type. */
+const DEFAULT_PLACE = /^outbox\.event\.([^*>]+)$/;
+
+/** One pattern of a server. */
+export interface Subscription {
+  readonly pattern: unknown;
+  /** False for `@MessagePattern`. */
+  readonly isEvent: boolean;
+  /** Its inbox handlers. */
+  readonly methods: readonly HandlerMethod[];
+}
+
+export interface RoutedServer {
+  readonly subscriptions: readonly Subscription[];
+  /** Undefined if the meaning of the server's patterns is not known. */
+  readonly routing: Routing | undefined;
+}
+
+/** Logs the events that a server does not give to an inbox handler. It never changes where a message goes. */
+export class RoutingCheck {
+  private readonly logger = new Logger('Inbox');
+  private readonly skipped = new SkippedTypes();
+  /** The skipped types that a handler names. They are examined once, whatever the limit of `skipped`. */
+  private readonly examined = new Set<string>();
+
+  /** @param servers all servers of the application. Nest gives a handler to each, although its pattern is meant for one. */
+  constructor(
+    private readonly server: RoutedServer,
+    private readonly servers: readonly RoutedServer[],
+    private readonly handlers: InboxHandlers,
+  ) {}
+
+  /** Logs the first skip of a type: as an error if a handler waits for it in vain, and otherwise as information. */
+  noteSkip(type: string, source: string): void {
+    if (this.examined.has(type) || this.skipped.isLogged(type)) return;
+    // Only an invalid handler makes this fail, and the startup reports that.
+    this.examineSkip(type, source).catch(() => this.skipped.note(type, source));
+  }
+
+  /** Warns about each handler for a whole place, or with wildcards, that loses messages to a more specific pattern. */
+  async warnAboutHiddenHandlers(): Promise<void> {
+    for (const method of this.methods) {
+      const hiding: string[] = [];
+      for (const other of this.server.subscriptions) {
+        if (await this.hides(other, method)) hiding.push(String(other.pattern));
+      }
+      if (hiding.length === 0) continue;
+      const own = quoteTypes(patternsOf(method, this.server).map(String));
+      this.logger.warn(
+        `${method.where} subscribes to ${own}, but does not get the messages for ${quoteTypes(hiding)}, because those have handlers of their own. Unless it is meant as a fallback, add ${quoteTypes(hiding)} to the list in its @EventPattern.`,
+      );
+    }
+  }
+
+  private get methods(): HandlerMethod[] {
+    return [...new Set(this.server.subscriptions.flatMap(({ methods }) => methods))];
+  }
+
+  private async examineSkip(type: string, source: string): Promise<void> {
+    // The pattern of a request need not be its type.
+    const takers = this.methods.filter(
+      (method) => !method.subscription?.isRequest && this.handlers.require(method).types?.has(type),
+    );
+    if (takers.length > 0) this.examined.add(type);
+    for (const method of takers) {
+      if (await this.maySubscribeToPlace(method)) continue;
+      const patterns = quoteTypes(patternsOf(method, this.server).map(String));
+      this.logger.error(
+        `${method.where} takes "${type}", but such events are being skipped, because it subscribes only to ${patterns}. Add "${type}" to its @EventPattern, and replay the skipped events from the sender's outbox. The first one came from ${source}.`,
+      );
+      return;
+    }
+    this.skipped.note(type, source);
+  }
+
+  /** A handler for one place may be meant to miss the same type in another. */
+  private async maySubscribeToPlace(method: HandlerMethod): Promise<boolean> {
+    const answers = this.servers.flatMap((server) =>
+      patternsOf(method, server).map((pattern) => server.routing?.isPlace(pattern)),
+    );
+    return (await Promise.all(answers)).some((isPlace) => isPlace !== false);
+  }
+
+  private async hides(other: Subscription, method: HandlerMethod): Promise<boolean> {
+    const { routing } = this.server;
+    const name = other.pattern;
+    if (routing === undefined || typeof name !== 'string' || name === UNREADABLE) return false;
+    const patterns = patternsOf(method, this.server);
+    const isOrdinaryRequest = !other.isEvent && other.methods.length === 0;
+    if (isOrdinaryRequest || patterns.includes(name)) return false;
+    const takesType = this.handlers.require(method).types?.has(name) ?? true;
+    for (const pattern of patterns) {
+      if (routing.yieldsTo(pattern, name) && (takesType || !(await this.isType(other)))) return true;
+      if (!takesType || !this.mayArriveIn(pattern, other)) continue;
+      if ((await routing.isPlace(pattern)) && !(await this.isAnyPlace(name))) return true;
+    }
+    return false;
+  }
+
+  private async isType({ pattern, methods }: Subscription): Promise<boolean> {
+    if ((await this.server.routing?.isPlace(pattern)) === false) return true;
+    return methods.some((method) => this.handlers.require(method).types?.has(String(pattern)));
+  }
+
+  /** False if the place has the default name for another aggregate type than that of the pattern's event class. */
+  private mayArriveIn(place: unknown, { pattern, methods }: Subscription): boolean {
+    const [, aggregateType] = DEFAULT_PLACE.exec(String(place)) ?? [];
+    const classes = methods.flatMap((method) => this.handlers.require(method).knownClasses ?? []);
+    const event = classes.find(({ type }) => type === pattern);
+    return aggregateType === undefined || event === undefined || event.aggregateType === aggregateType;
+  }
+
+  private async isAnyPlace(pattern: string): Promise<boolean> {
+    return (await Promise.all(this.servers.map(({ routing }) => routing?.isPlace(pattern)))).includes(true);
+  }
+}
+
+function patternsOf(method: HandlerMethod, { subscriptions }: RoutedServer): unknown[] {
+  return subscriptions
+    .filter(({ pattern, methods }) => pattern !== UNREADABLE && methods.includes(method))
+    .map(({ pattern }) => pattern);
+}

@@ -1,0 +1,109 @@
+import { randomUUID } from 'node:crypto';
+import { ClientProxyFactory, MessagePattern, type RmqContext, Transport } from '@nestjs/microservices';
+import { findFreePort } from 'embedded-postgres-server';
+import type { InboxSource } from 'nestjs-transactional-outbox';
+import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { publishOne } from '../../core/transport/transport-events.js';
+import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { controller, inboxController, publish, startConsumer } from './consumer.js';
+import { on, openRabbitmq } from './queues.js';
+
+const WILDCARDS = { wildcards: true };
+
+describe.skipIf(rabbitmq.mayLack)("Nest's RabbitMQ server with wildcards", () => {
+  it('gives an event with a custom routing key to inbox handlers, and to no others', async () => {
+    const queue = await openRabbitmq(() => 'tenant.7');
+    const ordinary = controller('Metrics', on('order.placed', 'order.paid'));
+    const controllers = [ordinary, inboxController('shipping', on('order.placed'))];
+    const { committed } = await startConsumer(queue.consumer(WILDCARDS), controllers);
+    await publish(queue, { type: 'order.paid' });
+    await publish(queue);
+    await expect.poll(committed).toEqual(['shipping']);
+    expect(ordinary.work).not.toHaveBeenCalled();
+  });
+
+  it('gives plain JSON to a source', async () => {
+    const queue = await openRabbitmq();
+    const source: InboxSource = { read: ({ json }) => ({ id: json.id, type: 'order.placed', payload: json }) };
+    const shipping = inboxController('shipping', on('order.placed', 'unreadable'), { source });
+    const { committed } = await startConsumer(queue.consumer(WILDCARDS), [shipping]);
+    await queue.publishRaw('{"id":"1"}');
+    await expect.poll(committed).toEqual(['shipping']);
+  });
+
+  it.each(['other', '#'])('parks an unreadable body, beside an ordinary handler of "%s"', async (pattern) => {
+    const queue = await openRabbitmq();
+    const controllers = [inboxController('shipping', on('order.placed')), controller('Metrics', on(pattern))];
+    const { parked } = await startConsumer(queue.consumer(WILDCARDS), controllers);
+    await queue.publishRaw('not JSON');
+    await expect.poll(() => parked.list()).toMatchObject([{ body: Buffer.from('not JSON') }]);
+  });
+
+  it('warns about a handler whose wildcard yields to another pattern', async () => {
+    const { logged } = await startConsumer((await openRabbitmq()).consumer(WILDCARDS), [
+      inboxController('billing', on('payment.*'), {}),
+      inboxController('shipping', on('order.placed')),
+      inboxController('audit', on('#'), {}),
+    ]);
+    await expect
+      .poll(() => logged(/^warn/))
+      .toEqual([expect.stringMatching(/^warn: audit.handle .* add "payment.\*", "order.placed" to/)]);
+  });
+});
+
+describe.skipIf(rabbitmq.mayLack)("an ordinary handler on Nest's RabbitMQ server", () => {
+  it.each([
+    ['fails with nackOnInternalError', () => Promise.reject(new Error('no metrics'))],
+    ['acknowledges it', (context: RmqContext) => context.getChannelRef().ack(context.getMessage())],
+  ])("does not settle an inbox handler's message if it %s", async (_, work) => {
+    const queue = await openRabbitmq();
+    const ordinary = controller('Metrics', on('order.placed', 'order.paid'));
+    const shipping = inboxController('shipping', on('order.placed'));
+    ordinary.work.mockImplementation(work);
+    shipping.work.mockRejectedValueOnce(new Error('out of stock'));
+    const options = queue.consumer({ nackOnInternalError: true, prefetchCount: 1 });
+    const { committed } = await startConsumer(options, [ordinary, shipping]);
+    // A message arrives only after the previous one is settled, and the first is only for the ordinary handler.
+    for (const type of ['order.paid', 'order.placed', 'order.placed']) await publish(queue, { type });
+    await expect.poll(committed).toHaveLength(2);
+  });
+
+  it('has its oversized messages discarded by Nest', async () => {
+    const queue = await openRabbitmq();
+    const controllers = [controller('Metrics', on('order.paid')), inboxController('shipping', on('order.placed'))];
+    const { logged, parked } = await startConsumer(queue.consumer({ maxMessageSize: 1 }), controllers);
+    await publish(queue, { type: 'order.paid' });
+    await expect.poll(() => logged(/Message skipped/)).toHaveLength(1);
+    expect(await parked.list()).toEqual([]);
+  });
+});
+
+describe('a failing @MessagePattern handler', () => {
+  const { hostname: host, port } = new URL(redis.url);
+  const SERVERS = [
+    ['TCP', false, async () => ({ host: '127.0.0.1', port: await findFreePort() })],
+    ['REDIS', redis.mayLack, async () => ({ host, port: Number(port) })],
+    ['NATS', nats.mayLack, async () => ({ servers: [nats.url] })],
+    ['RMQ', rabbitmq.mayLack, async () => ({ urls: [rabbitmq.url], queue: (await openRabbitmq()).place })],
+  ] as const;
+
+  for (const [name, mayLack, address] of SERVERS) {
+    it.skipIf(mayLack)(`on ${name} returns its error for a request, and parks an emitted event`, async () => {
+      const pattern = randomUUID();
+      const options = await address();
+      const shipping = inboxController('shipping', MessagePattern(pattern));
+      shipping.work.mockRejectedValue(new Error('out of stock'));
+      const server = { transport: Transport[name], options: { ...options, noAck: false } };
+      const { parked } = await startConsumer(server as never, [shipping]);
+      const client = ClientProxyFactory.create({ ...server, options } as never);
+      onTestFinished(() => client.close());
+      const by = (method: 'send' | 'emit') => new ClientProxyTransport({ client, method, pattern: () => pattern });
+
+      const error = expect.stringContaining('Internal server error');
+      expect(await publishOne(by('send'))).toMatchObject({ kind: 'retry', error });
+      const { id } = await publish({ transport: by('emit') });
+      await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
+    });
+  }
+});

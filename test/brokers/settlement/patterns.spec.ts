@@ -1,0 +1,169 @@
+import { type CustomStrategy, MessagePattern, type Server } from '@nestjs/microservices';
+import { describe, expect, it, vi } from 'vitest';
+import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { controller, inboxController, publish, startConsumer } from './consumer.js';
+import { on, openJetStream, openRabbitmq, openRedis, openSqs } from './queues.js';
+
+const OWN_SERVERS = [
+  { name: 'JetStream', mayLack: nats.mayLack, open: openJetStream },
+  { name: 'Redis Streams', mayLack: redis.mayLack, open: openRedis },
+  { name: 'SQS', mayLack: false, open: openSqs },
+];
+const PROBLEM = /^(warn|error)/;
+const PAID = { type: 'order.paid' };
+
+for (const { name, mayLack, open } of OWN_SERVERS) {
+  describe.skipIf(mayLack)(`the server for ${name}`, () => {
+    it('reports a handler under "providers", and leaves the messages and the lease to another process', async () => {
+      const queue = await open();
+      for (let count = 0; count < 3; count += 1) await publish(queue);
+      const shipping = inboxController('shipping', on('order.placed'));
+      const idle = await startConsumer(queue.consumer({ activeConsumer: true }), [], { providers: [shipping] });
+      const { committed } = await startConsumer(queue.consumer({ activeConsumer: true }), [shipping]);
+      await expect.poll(committed).toHaveLength(3);
+      expect(idle.logged(PROBLEM)).toEqual([
+        expect.stringMatching(
+          /^error: \w+ has no handler.* shipping.handle will not get "order.placed".*"controllers"/,
+        ),
+      ]);
+    });
+
+    it('reports that it has no handler, and receives once it has one', async () => {
+      const queue = await open();
+      await publish(queue);
+      const options = queue.consumer() as CustomStrategy;
+      const { logged } = await startConsumer(options, []);
+      expect(logged(PROBLEM)).toEqual([expect.stringContaining('has no handler')]);
+      const handler = vi.fn();
+      (options.strategy as unknown as Server).addHandler('order.placed', handler, true);
+      await expect.poll(() => handler).toHaveBeenCalledOnce();
+      await publish(queue, PAID);
+      await expect.poll(() => logged(/^log: skipping .*order.paid/)).toHaveLength(1);
+    });
+
+    it('warns that a handler for all messages misses a type with its own handler', async () => {
+      const queue = await open();
+      const controllers = [
+        inboxController('shipping', on('order.placed')),
+        inboxController('audit', on(queue.place), {}),
+      ];
+      const { logged, committed } = await startConsumer(queue.consumer(), controllers);
+      await expect
+        .poll(() => logged(PROBLEM))
+        .toEqual([expect.stringMatching(/^warn: audit.handle .* add "order.placed" to/)]);
+      await publish(queue);
+      await publish(queue, PAID);
+      await expect.poll(committed).toEqual(['audit', 'shipping']);
+    });
+
+    it('gives that handler all messages after the advice, and does not warn about handlers that miss nothing', async () => {
+      const queue = await open();
+      const { logged, committed } = await startConsumer(queue.consumer(), [
+        inboxController('shipping', on('order.placed', 'unreadable'), {}),
+        inboxController('audit', on(queue.place, 'order.placed'), {}),
+        inboxController('billing', on(queue.place), { events: ['order.paid'] }),
+        controller('Ping', MessagePattern('ping')),
+      ]);
+      await publish(queue);
+      await publish(queue, PAID);
+      await expect.poll(committed).toEqual(['audit', 'audit', 'billing', 'shipping']);
+      expect(logged(PROBLEM)).toEqual([]);
+    });
+  });
+}
+
+for (const { name, mayLack, open } of [
+  ...OWN_SERVERS,
+  { name: 'RabbitMQ', mayLack: rabbitmq.mayLack, open: openRabbitmq },
+]) {
+  it.skipIf(mayLack).each([
+    ['order.plcaed', 'order.placed', /^error: shipping.handle takes "order.placed".* Add "order.placed" to/],
+    ['order.*', 'order.placed', /^error: shipping.handle takes "order.placed"/],
+    ['order.placed', 'order.*', /^log: skipping .*"order.placed"/],
+  ])(`on ${name}, the pattern %s with the type %s logs the first skip`, async (pattern, type, line) => {
+    const queue = await open();
+    const shipping = inboxController('shipping', on(pattern), { events: [type] });
+    const { logged, health } = await startConsumer(queue.consumer(), [shipping]);
+    await publish(queue);
+    await publish(queue);
+    await expect.poll(health).toMatchObject({ status: 'up', ignored: 2 });
+    await expect.poll(() => logged(/skipp/)).toEqual([expect.stringMatching(line)]);
+  });
+}
+
+describe.skipIf(redis.mayLack || nats.mayLack)('a skipped type', () => {
+  it.each(['stream', 'server', 'subject'])('is no error if its handler subscribes to another %s', async (kind) => {
+    const queue = await (kind === 'subject' ? openJetStream() : openRedis());
+    const other = `${queue.place}-other`;
+    const servers = [queue.consumer(kind === 'stream' ? { streams: [queue.place, other] } : {})];
+    if (kind === 'server') servers.push(queue.consumer({ streams: [other] }));
+    const { logged } = await startConsumer(servers, [inboxController('shipping', on(other))]);
+    await publish(queue);
+    await expect.poll(() => logged(/skipp/)).toEqual([expect.stringMatching(/^log:/)]);
+  });
+
+  it('is not logged if a handler without the inbox gets it', async () => {
+    const queue = await openRedis();
+    const controllers = [inboxController('shipping', on(queue.place)), controller('Metrics', on(queue.place))];
+    const { logged, health } = await startConsumer(queue.consumer(), controllers);
+    await publish(queue, PAID);
+    await expect.poll(health).toMatchObject({ ignored: 1 });
+    expect(logged(/skipp/)).toEqual([]);
+  });
+
+  it('is not logged after 100 others, unless a handler waits for it', async () => {
+    const queue = await openRedis();
+    const { logged, health } = await startConsumer(queue.consumer(), [inboxController('shipping', on('mistyped'))]);
+    for (let index = 0; index < 110; index += 1) await publish(queue, { type: `type-${index}` });
+    await publish(queue);
+    await expect.poll(health).toMatchObject({ ignored: 111 });
+    expect([/^log: skipping/, /not logged/, /^error/].map((line) => logged(line).length)).toEqual([100, 1, 1]);
+  });
+});
+
+it.skipIf(redis.mayLack)('an inbox handler that a @MessagePattern handler replaces is reported', async () => {
+  const controllers = ['shipping', 'audit'].map((name) => inboxController(name, MessagePattern('order.placed')));
+  const { logged } = await startConsumer((await openRedis()).consumer(), controllers);
+  expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^error: shipping.handle will not get "order.placed"/)]);
+});
+
+describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
+  it.each([
+    ['with', (name: string, patterns: MethodDecorator) => inboxController(name, patterns)],
+    ['without', controller],
+  ])('call each matching handler %s the inbox once, and those of "unreadable"', async (_, create) => {
+    const queue = await openJetStream();
+    const { prefix, place } = queue;
+    const matching = [[`${prefix}.>`], [`${prefix}.>`, '*.*.order', 'unreadable'], ['>'], ['unreadable']];
+    const others = [[`${prefix}.*`], [`${place}.>`], [`${prefix}.>.order`], [`${prefix}.event.ord*`]];
+    const controllers = [...matching, ...others].map((patterns, index) => create(`c${index}`, on(...patterns)));
+    await startConsumer(queue.consumer(), controllers);
+    await publish(queue);
+    await publish(queue);
+    await expect.poll(queue.remaining).toBe(0);
+    expect(controllers.map(({ work }) => work.mock.calls.length)).toEqual([2, 2, 2, 2, 0, 0, 0, 0]);
+  });
+
+  it('keep a message until the handlers of all patterns have committed', async () => {
+    const queue = await openJetStream();
+    const audit = inboxController('audit', on('>'));
+    audit.work.mockRejectedValueOnce(new Error('the archive is down'));
+    const controllers = [inboxController('shipping', on('*.event.*')), controller('Metrics', on('*.>')), audit];
+    const { committed } = await startConsumer(queue.consumer(), controllers);
+    await publish(queue);
+    await expect.poll(committed).toEqual(['audit', 'shipping']);
+  });
+
+  it.each(['pattern', 'place'] as const)('yield to an exact %s, with a warning', async (exact) => {
+    const queue = await openJetStream();
+    const controllers = [
+      inboxController('audit', on(`${queue.prefix}.>`)),
+      inboxController('shipping', on(queue[exact])),
+    ];
+    const { committed, logged } = await startConsumer(queue.consumer(), controllers);
+    await publish(queue);
+    await expect.poll(queue.remaining).toBe(0);
+    expect(await committed()).toEqual(['shipping']);
+    await expect.poll(() => logged(PROBLEM)).toEqual([expect.stringContaining(`add "${queue[exact]}" to`)]);
+  });
+});

@@ -1,0 +1,156 @@
+import { randomUUID } from 'node:crypto';
+import { CreateQueueCommand, GetQueueAttributesCommand, SendMessageCommand, SQSClient } from '@aws-sdk/client-sqs';
+import { type RabbitMQConfig, RabbitMQModule, RabbitSubscribe } from '@golevelup/nestjs-rabbitmq';
+import { jetstreamManager } from '@nats-io/jetstream';
+import { connect } from '@nats-io/transport-node';
+import type { DynamicModule } from '@nestjs/common';
+import { EventPattern, type MicroserviceOptions, Transport as NestTransport } from '@nestjs/microservices';
+import { Redis } from 'ioredis';
+import { CloudEventDeserializer, type Transport } from 'nestjs-transactional-outbox';
+import { NatsTransport } from 'nestjs-transactional-outbox/nats';
+import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
+import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
+import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
+import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
+import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
+import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
+import { onTestFinished } from 'vitest';
+import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { startLocalFauxqs } from '../../support/sqs-emulators.js';
+import { temporaryRedisName } from '../../support/temporary-brokers.js';
+import { closedAfterTest, SQS_ACCOUNT } from '../shared/server-harness.js';
+
+/** A queue, stream or topic that exists for one test. */
+export interface Queue {
+  readonly transport: Transport;
+  /** The name of the queue, stream, subject or topic. */
+  readonly place: string;
+  /** The pattern that the manual recommends for `order.placed`. */
+  readonly pattern: string;
+  /** Replaces `@EventPattern(pattern)`. */
+  readonly decorator?: MethodDecorator;
+  /** A new server, or a module that consumes without one. */
+  consumer(options?: object): MicroserviceOptions | DynamicModule;
+  publishRaw(body: string): Promise<unknown>;
+  /** The messages that the broker still has for the consumer. RabbitMQ omits those that a consumer holds. */
+  remaining(): Promise<number>;
+}
+
+export const on = (...patterns: unknown[]): MethodDecorator => EventPattern<unknown[]>(patterns);
+
+export async function openRabbitmq(routingKey?: () => string) {
+  const queue = closedAfterTest(await openRabbitmqQueue({ durable: true }));
+  const { name, channel } = queue;
+  // With `wildcards`, Nest declares the exchange as durable.
+  await channel.deleteExchange(name);
+  await channel.assertExchange(name, 'topic');
+  await channel.bindQueue(name, name, '#');
+  return {
+    channel,
+    transport: closedAfterTest(new RabbitmqTransport({ url: rabbitmq.url, exchange: name, routingKey })),
+    place: name,
+    pattern: 'order.placed',
+    consumer: (options = {}): MicroserviceOptions => ({
+      transport: NestTransport.RMQ,
+      options: {
+        urls: [rabbitmq.url],
+        queue: name,
+        noAck: false,
+        deserializer: new CloudEventDeserializer(),
+        ...options,
+      },
+    }),
+    publishRaw: async (body: string) => channel.publish(name, 'order.placed', Buffer.from(body)),
+    remaining: () => queue.waiting(),
+  };
+}
+
+export async function openGolevelup() {
+  const queue = await openRabbitmq();
+  const subscribe = (options = {}) =>
+    RabbitSubscribe({ queue: queue.place, allowNonJsonMessages: true, ...options }) as MethodDecorator;
+  return {
+    ...queue,
+    subscribe,
+    decorator: subscribe(),
+    consumer: (options: Partial<RabbitMQConfig> = {}) =>
+      RabbitMQModule.forRoot({
+        uri: rabbitmq.url,
+        enableControllerDiscovery: true,
+        connectionInitOptions: { timeout: 30_000 },
+        ...options,
+      }),
+  };
+}
+
+export async function openJetStream(): Promise<Queue & { readonly prefix: string }> {
+  const name = `test-${randomUUID()}`;
+  const connection = closedAfterTest(await connect({ servers: nats.url }));
+  const manager = await jetstreamManager(connection);
+  await manager.streams.add({ name, subjects: [`${name}.>`], storage: 'memory' });
+  onTestFinished(async () => {
+    for await (const stream of manager.streams.names())
+      if (stream.startsWith(name)) await manager.streams.delete(stream);
+  });
+  const place = `${name}.event.order`;
+  return {
+    transport: closedAfterTest(new NatsTransport({ nats: nats.url, subject: () => place })),
+    prefix: name,
+    place,
+    pattern: 'order.placed',
+    consumer: (options) => ({
+      strategy: new JetStreamServer({ nats: nats.url, stream: name, durable: 'shipping', ...options }),
+    }),
+    publishRaw: (body) => manager.jetstream().publish(place, body),
+    async remaining() {
+      const info = await manager.consumers.info(name, 'shipping');
+      return info.num_pending + info.num_ack_pending;
+    },
+  };
+}
+
+export async function openRedis(): Promise<Queue> {
+  const place = temporaryRedisName();
+  const client = new Redis(redis.url);
+  onTestFinished(() => client.disconnect());
+  return {
+    transport: closedAfterTest(new RedisStreamsTransport({ redis: redis.url, stream: () => place })),
+    place,
+    pattern: 'order.placed',
+    consumer: (options) => ({
+      strategy: new RedisStreamsServer({ redis: redis.url, streams: [place], group: 'shipping', ...options }),
+    }),
+    publishRaw: (body) => client.xadd(place, '*', 'data', body),
+    async remaining() {
+      const [group = []] = (await client.xinfo('GROUPS', place)) as unknown[][];
+      const field = (name: string) => group[group.indexOf(name) + 1];
+      const unread = await client.xrange(place, `(${field('last-delivered-id')}`, '+');
+      return Number(field('pending')) + unread.length;
+    },
+  };
+}
+
+export async function openSqs(): Promise<Queue> {
+  const emulator = await startLocalFauxqs();
+  const sqs = { ...SQS_ACCOUNT, endpoint: emulator.url };
+  const client = new SQSClient(sqs);
+  onTestFinished(async () => {
+    client.destroy();
+    await emulator.stop();
+  });
+  const { QueueUrl = '' } = await client.send(new CreateQueueCommand({ QueueName: 'orders' }));
+  return {
+    transport: closedAfterTest(new SqsTransport({ queueUrl: QueueUrl, sqs })),
+    place: 'orders',
+    pattern: 'order.placed',
+    consumer: () => ({ strategy: new SqsServer({ queueUrl: QueueUrl, sqs, waitSeconds: 1 }) }),
+    publishRaw: (MessageBody) => client.send(new SendMessageCommand({ QueueUrl, MessageBody })),
+    async remaining() {
+      const { Attributes = {} } = await client.send(
+        new GetQueueAttributesCommand({ QueueUrl, AttributeNames: ['All'] }),
+      );
+      return Number(Attributes.ApproximateNumberOfMessages) + Number(Attributes.ApproximateNumberOfMessagesNotVisible);
+    },
+  };
+}
