@@ -1,9 +1,11 @@
 import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
 import { ConfigurationError } from '../../core/support/errors.js';
+import { explainInvalidUrl } from '../../core/support/invalid-url.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
+import { expandAddresses } from './nats-addresses.js';
 
 /** The connection and subjects of NatsTransport. */
 export interface NatsTransportOptions {
@@ -45,12 +47,22 @@ export function resolveNatsOptions(options: NatsTransportOptions) {
 
 export function connector(user: string, nats: NatsTransportOptions['nats']): () => Promise<NatsConnection> {
   if (typeof nats === 'function') return nats;
-  // Reconnecting is off, because buffered messages would be sent after their timeout. The dispatcher retries instead.
-  if (typeof nats === 'string' || Array.isArray(nats))
-    return () => connect({ servers: nats as string[], reconnect: false });
-  if (typeof nats === 'object' && nats !== null)
-    return () => connect({ ...(nats as NodeConnectionOptions), reconnect: false });
+  if (typeof nats === 'string' || Array.isArray(nats)) return () => connectToAny(user, { servers: nats as string[] });
+  if (typeof nats === 'object' && nats !== null) return () => connectToAny(user, nats as NodeConnectionOptions);
   throw new ConfigurationError(
     `${user}: "nats" must be an address such as "127.0.0.1:4222", a list of addresses, connect() options, or a function that connects.`,
   );
+}
+
+async function connectToAny(user: string, options: NodeConnectionOptions): Promise<NatsConnection> {
+  let failure: unknown;
+  for (const expanded of expandAddresses(options)) {
+    try {
+      // Reconnecting is off, because buffered messages would be sent after their timeout. The dispatcher retries instead.
+      return await connect({ ...expanded, reconnect: false });
+    } catch (error) {
+      failure = error;
+    }
+  }
+  throw explainInvalidUrl(user, 'nats', failure);
 }
