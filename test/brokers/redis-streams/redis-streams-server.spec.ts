@@ -56,6 +56,24 @@ for (const flavour of REDIS_FLAVOURS) {
       unacknowledged,
     }));
 
+    it('starts on a full Redis if its group exists, and trimming still works', async () => {
+      const [id = ''] = await abandon([1]);
+      await publishAll(transport, [2]);
+      await client.config('SET', 'maxmemory', 1);
+      onTestFinished(async () => void (await client.config('SET', 'maxmemory', 0)));
+      await expect(consume(create({ group: 'missing' }))).rejects.toThrow('OOM');
+      const payloads = await consume(create());
+      await expect.poll(unacknowledged).toBe(0);
+      expect(payloads.toSorted()).toEqual([1, 2]);
+      expect(
+        await client.xtrim(
+          stream,
+          'MINID',
+          id.replace(/\d+$/, (last) => `${Number(last) + 1}`),
+        ),
+      ).toBe(1);
+    });
+
     it('takes over 200 pending entries of a dead consumer in one scan, and skips the entries of a live consumer', async () => {
       const payloads = Array.from({ length: 220 }, (_, index) => index);
       const ids = await abandon(payloads);

@@ -223,6 +223,9 @@ class GroupConnection {
         return true;
       } catch (error) {
         if (error instanceof Error && error.message.startsWith('BUSYGROUP')) return false;
+        // A full Redis refuses the command before it looks for the group, but can still be read.
+        if (error instanceof Error && error.message.startsWith('OOM') && (await this.hasGroup(client, stream)))
+          return false;
         throw error;
       }
     }, signal);
@@ -235,7 +238,9 @@ class GroupConnection {
     const args = ['GROUP', group, consumer, 'COUNT', count, 'BLOCK', BLOCK_MS, ...positions];
     const send = async (client: Redis | Cluster): Promise<StreamEntry[]> => {
       const reply = await client.callBuffer('xreadgroup', ...args);
-      const byKey = (reply ?? []) as [Buffer, EntryReply[]][]; // ioredis does not type stream replies
+      // With `replyMapping: 'resp3'`, the reply is an object.
+      const pairs = Array.isArray(reply) ? reply : Object.entries(reply ?? {});
+      const byKey = pairs as [Buffer | string, EntryReply[]][]; // ioredis does not type stream replies
       return byKey.flatMap(([key, entries]) => toEntries(String(key).slice(keyPrefixOf(client).length), entries));
     };
     return this.request(send, signal, BLOCK_MS);
@@ -289,6 +294,14 @@ class GroupConnection {
 
   close(): Promise<void> {
     return this.link.close();
+  }
+
+  /** Claims an id that no entry can have, because XINFO would need another permission. */
+  private hasGroup(client: Redis | Cluster, stream: string): Promise<boolean> {
+    return this.claim(client, stream, ['0-0'], new Set()).then(
+      () => true,
+      () => false,
+    );
   }
 
   private async claim(
