@@ -107,7 +107,7 @@ export default defineConfig({
           ...PATIENCE,
           name: 'ioredis 5',
           include: [
-            'test/brokers/redis-streams/{redis-streams,inbox-over-redis-streams,redis-failover}.spec.ts',
+            'test/brokers/redis-streams/{redis-streams,inbox-over-redis-streams,redis-failover,redis-addresses}.spec.ts',
             'test/brokers/bullmq/bullmq.spec.ts',
           ],
           env: { IOREDIS_PACKAGE: 'ioredis-5' },

@@ -30,8 +30,11 @@ export type BullmqJobOptions = Omit<JobsOptions, 'jobId' | 'repeat'>;
 
 /** The queue that receives events, and the form of their jobs. */
 export interface BullmqTransportOptions {
-  /** A Redis URL, ioredis options, or a function that creates a client. The transport owns the client; do not share it. */
-  readonly redis: RedisStreamsTransportOptions['redis'];
+  /**
+   * A Redis URL, ioredis options, or a function that creates a client. Options without an address of their own can have
+   * BullMQ's `url`. The transport owns the client; do not share it.
+   */
+  readonly redis: RedisStreamsTransportOptions['redis'] & { readonly url?: string | undefined };
   /** Name of the queue. */
   readonly queue: string;
   /** BullMQ's key prefix; default `bull`. On Redis Cluster, it or `queue` must contain a hash tag, such as `{emails}`. */
@@ -74,7 +77,7 @@ export function resolveBullmqOptions(options: BullmqTransportOptions) {
     throw new ConfigurationError('BullmqTransport: "jobName" must be a function that returns the name.');
   }
   return {
-    createClient: clientFactory('BullmqTransport', redis),
+    createClient: clientFactory('BullmqTransport', redis, urlOf(redis)),
     queue,
     prefix,
     jobName: options.jobName ? isolated(options.jobName) : ({ envelope }: OutgoingEvent) => envelope.type,
@@ -85,6 +88,12 @@ export function resolveBullmqOptions(options: BullmqTransportOptions) {
     minReplicas: requireWhole('BullmqTransport', 'minReplicas', options.minReplicas ?? 0, { min: 0 }),
     source: requireSource('BullmqTransport', options.source),
   };
+}
+
+/** Unlike in BullMQ, another address takes precedence, because the jobs of existing applications are stored there. */
+function urlOf(redis: BullmqTransportOptions['redis']): string | undefined {
+  if (typeof redis !== 'object' || redis === null) return undefined;
+  return redis.host || redis.port || redis.path || redis.sentinels ? undefined : redis.url;
 }
 
 const READY_TIMEOUT_MS = 10_000;

@@ -15,16 +15,44 @@ export async function openClient<T extends Redis | Cluster>(client: T, timeoutMs
   let reason: unknown;
   // Without a listener, ioredis prints every error.
   client.on('error', (error) => {
-    reason = error;
+    if (!isRefusedSelect(error)) reason = error;
   });
   try {
     await withDeadline('Redis', timeoutMs, untilReady(client));
   } catch (error) {
     await closeClient(client);
-    throw reason ?? error;
+    throw withoutLogin(reason ?? error);
   }
   disableReconnection(client);
   return client;
+}
+
+/** The properties that ioredis adds to its errors. */
+interface ClientError {
+  readonly command?: { readonly name: string; args: unknown[] };
+  readonly lastNodeError?: unknown;
+}
+
+/** ioredis 5 attaches a failed login to its error, with the password. */
+function withoutLogin(error: unknown): unknown {
+  const { command, lastNodeError }: ClientError = Object(error);
+  if (command?.name === 'auth' || command?.name === 'hello') command.args = [];
+  if (lastNodeError) withoutLogin(lastNodeError);
+  return error;
+}
+
+function isRefusedSelect(error: unknown): boolean {
+  const { name, command }: Error & ClientError = Object(error);
+  return name === 'ReplyError' && command?.name === 'select';
+}
+
+/** ioredis stays in database 0 if SELECT fails. A failed login also fails SELECT, and is not reported here. */
+export function onRefusedSelect(client: Redis | Cluster, report: (error: Error) => void): void {
+  client.on('error', (error: Error) => {
+    if (!isRefusedSelect(error) || error.message.startsWith('NOAUTH')) return;
+    if (client.status === 'ready') report(error);
+    else client.once('ready', () => report(error));
+  });
 }
 
 export async function closeClient(client: Redis | Cluster): Promise<void> {

@@ -1,9 +1,13 @@
+import { Logger } from '@nestjs/common';
 import { Cluster, Redis, type RedisOptions } from 'ioredis';
 import { ConfigurationError } from '../../core/support/errors.js';
+import { explainInvalidUrl } from '../../core/support/invalid-url.js';
+import { logLine } from '../../core/support/log-text.js';
 import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
+import { onRefusedSelect } from './redis-client.js';
 
 /** The connection and streams of RedisStreamsTransport. */
 export interface RedisStreamsTransportOptions {
@@ -52,9 +56,39 @@ export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions
   };
 }
 
-export function clientFactory(user: string, redis: RedisStreamsTransportOptions['redis']): () => Redis | Cluster {
+type RedisConnection = RedisStreamsTransportOptions['redis'];
+
+/** @param url the address, if `redis` has only the other options. */
+export function clientFactory(user: string, redis: RedisConnection, url?: string): () => Redis | Cluster {
+  const create = toFactory(user, redis, url);
+  let isReported = false;
+  // Refusing the connection would stop a sender and a consumer that both work in database 0.
+  const report = ({ message }: Error): void => {
+    if (isReported) return;
+    isReported = true;
+    const phrase =
+      'Redis refused SELECT, so database 0 is in use; remove the database number, or drain database 0 before you grant SELECT or correct the number';
+    new Logger(user).error(logLine(phrase, { error: message }));
+  };
+  return () => {
+    try {
+      const client = create();
+      onRefusedSelect(client, report);
+      return client;
+    } catch (error) {
+      throw explainInvalidUrl(user, 'redis', error);
+    }
+  };
+}
+
+function toFactory(user: string, redis: RedisConnection, url: string | undefined): () => Redis | Cluster {
   if (typeof redis === 'function') return redis;
-  if (typeof redis === 'object' && redis !== null) return () => new Redis({ ...redis, ...WITHOUT_RETRIES });
+  if (typeof redis === 'object' && redis !== null) {
+    if (url) return () => new Redis(url, { ...redis, ...WITHOUT_RETRIES });
+    if ('url' in redis && redis.url)
+      new Logger(user).warn('"redis.url" is ignored. To use it, pass the URL itself as "redis".');
+    return () => new Redis({ ...redis, ...WITHOUT_RETRIES });
+  }
   if (typeof redis === 'string' && /^rediss?:\/\//.test(redis)) return () => new Redis(redis, WITHOUT_RETRIES);
   throw new ConfigurationError(
     `${user}: "redis" must be a URL (redis:// or rediss://), ioredis options, or a function that creates a client.`,
