@@ -14,14 +14,19 @@ export function stripeSource(options: TimestampedSourceOptions): InboxSource {
   if (!signature)
     throw new ConfigurationError('stripeSource: this version of "stripe" has no Stripe.webhooks. Upgrade it.');
   return {
-    verify: ({ headers, body }) =>
-      secrets.some((secret) => {
+    verify: ({ headers, body }) => {
+      const header = headers['stripe-signature'] ?? '';
+      for (const secret of secrets) {
         try {
-          return signature.verifyHeader(body, headers['stripe-signature'] ?? '', secret, toleranceSeconds);
-        } catch {
-          return false;
+          if (signature.verifyHeader(body, header, secret, toleranceSeconds)) return true;
+        } catch (error) {
+          if (!needsAsyncCall(error)) continue;
+          const checks = secrets.map((one) => signature.verifyHeaderAsync(body, header, one, toleranceSeconds));
+          return Promise.any(checks).catch(() => false);
         }
-      }),
+      }
+      return false;
+    },
     read: mapped(options, ({ json }) => ({
       id: json.id,
       type: json.type,
@@ -32,4 +37,9 @@ export function stripeSource(options: TimestampedSourceOptions): InboxSource {
       createdAt: typeof json.created === 'number' ? new Date(json.created * 1000) : parseTimestamp(json.created),
     })),
   };
+}
+
+/** Stripe's build for Bun and Deno uses Web Crypto, which is asynchronous. Its error has no code or exported class. */
+function needsAsyncCall(error: unknown): boolean {
+  return error instanceof Error && error.message.startsWith('SubtleCryptoProvider cannot be used');
 }
