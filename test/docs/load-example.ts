@@ -19,7 +19,11 @@ export function exampleOf(page: string, heading: string): string {
 
 /** Imports the first TypeScript block below a heading of a page in docs/. */
 export async function loadExample<Exports>(page: string, heading: string): Promise<Exports> {
-  const code = exampleOf(page, heading);
+  return importExample(exampleOf(page, heading));
+}
+
+/** Imports the JavaScript of one or more examples. */
+export async function importExample<Exports>(code: string): Promise<Exports> {
   mkdirSync(join(ROOT, '.tmp'), { recursive: true });
   const folder = mkdtempSync(join(ROOT, '.tmp/example-'));
   writeEventFiles(folder, 'js');
