@@ -9,7 +9,7 @@ import { resolveEncoding } from '../../formats/encode-batch.js';
 export interface RabbitmqTransportOptions {
   /** An `amqp://` or `amqps://` URL, or amqplib connection options. */
   readonly url: string | Options.Connect;
-  /** Socket options for amqplib, such as TLS settings. */
+  /** Socket options for amqplib, such as TLS settings. `noDelay` is on by default. */
   readonly socketOptions?: SocketOptions;
   /** Exchange that events are published to; default `outbox`. It must exist, or `topology` must declare it. */
   readonly exchange?: string;
@@ -74,7 +74,8 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions) {
   }
   return {
     url: withFrameMax(url),
-    socketOptions: { timeout: CONNECT_TIMEOUT_MS, ...options.socketOptions } as SocketOptions,
+    // amqplib sends a larger message in two writes. Nagle's algorithm would hold the second until TCP acknowledges the first.
+    socketOptions: { timeout: CONNECT_TIMEOUT_MS, noDelay: true, ...options.socketOptions } as SocketOptions,
     exchange,
     routingKey: options.routingKey ?? (({ envelope }) => envelope.type),
     topology: options.topology ?? (async () => undefined),
