@@ -148,7 +148,7 @@ export class RabbitmqTransport implements Transport {
         return withCause(
           {
             kind: 'retry',
-            error: `RabbitMQ may have the event, but did not confirm it: ${describeError(confirmation.error)}`,
+            error: `RabbitMQ may have the event, but did not confirm it: ${withSizeAdvice(describeError(confirmation.error))}`,
             mayBeOutage: true,
           },
           confirmation.error,
@@ -160,4 +160,11 @@ export class RabbitmqTransport implements Transport {
 /** RabbitMQ confirms nothing during a resource alarm. That counts as an outage, which spends no attempt. */
 function blocked(reason: string): Unreachable {
   return { kind: 'unreachable', error: `RabbitMQ blocks publishers: ${reason}.` };
+}
+
+/** RabbitMQ reveals its size limit only when it closes the channel, which fails every unconfirmed message. */
+function withSizeAdvice(error: string): string {
+  const limit = /is larger than (?:configured )?max size (\d+)/.exec(error)?.[1];
+  if (limit === undefined) return error;
+  return `${error}. This event or one sent with it exceeds the broker's max_message_size. Set "maxMessageBytes" to ${limit}, so that only the large event fails.`;
 }
