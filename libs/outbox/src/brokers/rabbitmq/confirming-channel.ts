@@ -1,5 +1,6 @@
 import { type ChannelModel, type ConfirmChannel, connect, type Options } from 'amqplib';
 import { resolvesWithin, within } from '../../core/support/timing.js';
+import { explainConnectFailure } from './connect-failure.js';
 import { CONNECT_TIMEOUT_MS, type ResolvedRabbitmqOptions } from './rabbitmq-transport-options.js';
 
 /** Limits the wait for a graceful close. On a dead connection it would last until the heartbeat timeout. */
@@ -40,7 +41,9 @@ export class ConfirmingChannel {
     const severing = new AbortController();
     // amqplib passes the socket options to Node, which destroys the socket when the signal aborts.
     const socketOptions = { ...options.socketOptions, signal: severing.signal };
-    const connection = await connect(options.url, socketOptions);
+    const connection = await connect(options.url, socketOptions).catch((error: unknown) => {
+      throw explainConnectFailure(error, options.url);
+    });
     connection.on('error', () => undefined); // 'close' follows and fails the pending calls
     try {
       const timeoutMs = SETUP_TIMEOUT_FACTOR * (socketOptions.timeout || CONNECT_TIMEOUT_MS);
