@@ -76,6 +76,17 @@ function classify(error: unknown): PublishOutcome {
   return { kind: 'retry', error: `Kafka did not acknowledge: ${text}`, mayBeOutage: !isAboutTopic(error) };
 }
 
+/** Adds what the clients' messages leave out, and keeps the error's class and code. */
+export function rethrowWithAdvice(error: unknown): never {
+  const cause = causesOf(error).at(-1);
+  // A broker that expects TLS or a login closes the connection without a reason.
+  if (cause instanceof Error && /^(Closed connection|Connection closed)$/.test(cause.message)) {
+    cause.message += ' (if this persists, check whether the broker needs TLS or a SASL login)';
+  }
+  if (error instanceof AggregateError && cause !== error) error.message += ` ${describeError(cause)}`;
+  throw error;
+}
+
 /** Whether the error concerns only one topic, so that the events of other topics can be sent separately. */
 export function isAboutTopic(error: unknown): boolean {
   return hasCode(error, TOPIC_ERRORS);

@@ -1,3 +1,4 @@
+import { ConfigurationError } from '../../core/support/errors.js';
 import { pause } from '../../core/support/timing.js';
 import { isStaleMetadata } from './kafka-failure.js';
 
@@ -55,4 +56,25 @@ export async function followLeaders(send: () => Promise<unknown>): Promise<unkno
 export function rotateBrokers<Broker>(brokers: readonly Broker[], nth: number): Broker[] {
   const first = nth % brokers.length;
   return [...brokers.slice(first), ...brokers.slice(0, first)];
+}
+
+/**
+ * Splits entries in the form of `bootstrap.servers`, and leaves out those that the client cannot connect to. It would take
+ * a login for a host name, and quote it in its error.
+ *
+ * @throws ConfigurationError if none is left.
+ */
+export function usableBrokers<Broker>(
+  brokers: readonly Broker[],
+  isReadable: (address: string) => boolean = () => true,
+): (Broker | string)[] {
+  const usable = brokers.flatMap<Broker | string>((entry) => {
+    if (typeof entry !== 'string') return [entry];
+    const addresses = entry.includes('@') ? [] : entry.split(',').map((address) => address.trim());
+    return addresses.filter((address) => address !== '' && !address.includes('://') && isReadable(address));
+  });
+  if (usable.length > 0) return usable;
+  throw new ConfigurationError(
+    'KafkaTransport: no broker has the form "host:port". Set TLS and the login in the options of the client, not in the address. KafkaJS needs a host name for an IPv6 address.',
+  );
 }

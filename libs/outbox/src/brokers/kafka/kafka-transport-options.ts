@@ -4,7 +4,8 @@ import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../c
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
-import { followLeaders, type KafkaProducer, rotateBrokers } from './kafka-producer.js';
+import { rethrowWithAdvice } from './kafka-failure.js';
+import { followLeaders, type KafkaProducer, rotateBrokers, usableBrokers } from './kafka-producer.js';
 
 /** The connection, topics and limits of KafkaTransport. */
 export interface KafkaTransportOptions {
@@ -73,7 +74,7 @@ export function kafkaJsProducers(config: KafkaJsConfig): () => Promise<KafkaProd
   let created = 0;
   return async () => {
     const { Kafka, logLevel, Partitioners } = await importKafkaJs();
-    const brokers = Array.isArray(config.brokers) ? rotateBrokers(config.brokers, created++) : config.brokers;
+    const brokers = brokersOf(config, created++);
     // These retries apply only to connecting. KafkaJS's default delays outlast a publish, so an outage would look like
     // a timeout.
     const retry = { initialRetryTime: 50, maxRetryTime: 200, ...config.retry };
@@ -84,11 +85,18 @@ export function kafkaJsProducers(config: KafkaJsConfig): () => Promise<KafkaProd
     });
     return {
       acknowledgesEveryRecord: true,
-      connect: () => producer.connect(),
+      connect: () => producer.connect().catch(rethrowWithAdvice),
       disconnect: () => producer.disconnect(),
-      sendBatch: (batch) => followLeaders(() => producer.sendBatch(batch)),
+      sendBatch: (batch) => followLeaders(() => producer.sendBatch(batch)).catch(rethrowWithAdvice),
     };
   };
+}
+
+function brokersOf({ brokers, socketFactory }: KafkaJsConfig, nth: number): KafkaJsConfig['brokers'] {
+  if (!Array.isArray(brokers)) return brokers;
+  const hasPort = (address: string): boolean => !address.startsWith('[') && Number(address.split(':')[1]) > 0;
+  // A socket factory can give any text a meaning.
+  return rotateBrokers(socketFactory === undefined ? usableBrokers(brokers, hasPort) : brokers, nth);
 }
 
 /** Uses a try block, because webpack otherwise fails to bundle an application that has another client. */

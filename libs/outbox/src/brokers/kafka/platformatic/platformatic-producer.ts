@@ -8,8 +8,8 @@ import {
 } from '@platformatic/kafka';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { isStaleMetadata } from '../kafka-failure.js';
-import { followLeaders, type KafkaBatch, type KafkaProducer, rotateBrokers } from '../kafka-producer.js';
+import { isStaleMetadata, rethrowWithAdvice } from '../kafka-failure.js';
+import { followLeaders, type KafkaBatch, type KafkaProducer, rotateBrokers, usableBrokers } from '../kafka-producer.js';
 
 type Client = Producer<string, Buffer, string, string>;
 
@@ -44,8 +44,11 @@ export function platformaticProducer(options: PlatformaticProducerOptions): () =
       ...options,
       // The Java client's partitioning, as in KafkaJS. This client's default would move aggregates to other partitions.
       partitioner: options.partitioner ?? (({ key = '' }) => murmur2(Buffer.from(key)) & 0x7fff_ffff),
-      // The cast is safe, because rotation keeps the type of the elements.
-      bootstrapBrokers: rotateBrokers<unknown>(options.bootstrapBrokers, created++) as typeof options.bootstrapBrokers,
+      // The cast is safe, because both functions keep the type of the elements.
+      bootstrapBrokers: rotateBrokers(
+        usableBrokers<unknown>(options.bootstrapBrokers),
+        created++,
+      ) as typeof options.bootstrapBrokers,
       serializers: { key: stringSerializer, headerKey: stringSerializer, headerValue: stringSerializer },
       idempotent: false,
       // The client's own retry would send the whole request to the new leader of the first record.
@@ -54,7 +57,7 @@ export function platformaticProducer(options: PlatformaticProducerOptions): () =
     });
     return {
       acknowledgesEveryRecord: true,
-      connect: async () => void (await client.metadata({ topics: [] })),
+      connect: async () => void (await client.metadata({ topics: [] }).catch(rethrowWithAdvice)),
       disconnect: () => client.close(),
       sendBatch: (batch) => followLeaders(() => sendBatch(client, batch)),
     };
