@@ -3,7 +3,7 @@ import { Logger } from '@nestjs/common';
 import { lastValueFrom, type Observable } from 'rxjs';
 import { runIsolated } from '../../core/support/background.js';
 import { isClassNamed } from '../../core/support/class-name.js';
-import { ConfigurationError } from '../../core/support/errors.js';
+import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { untilAborted } from '../../core/support/timing.js';
@@ -117,7 +117,11 @@ export class ClientProxyTransport implements Transport {
   }
 
   async #open(): Promise<EmittingClient> {
-    await this.#client.connect();
+    try {
+      await this.#client.connect();
+    } catch (error) {
+      throw unwrapRmqFailure(error);
+    }
     return this.#client;
   }
 
@@ -149,18 +153,43 @@ export class ClientProxyTransport implements Transport {
       // The next publish asks the client to connect again, which it does only if it has to.
       this.#link.drop(this.#client);
       if (isKafkaError(this.#client, this.#method, error)) return kafkaFailure(error);
-      return outcomeOfThrown(error, 'the client failed to send the event');
+      return outcomeOfThrown(unwrapRmqFailure(error), 'the client failed to send the event');
     }
   }
+}
+
+/** `ClientRMQ` rejects with `{ err, url }`. Only the text is kept, because `url` and `err.input` contain the password. */
+function unwrapRmqFailure(thrown: unknown): unknown {
+  const { err, message } = Object(thrown);
+  return message === undefined && types.isNativeError(err) ? new ConnectionError(describeError(err)) : thrown;
 }
 
 /** Nest's clients have no common place for headers, so the encoded value has to carry the event id itself. */
 export function toCustomPacket(value: unknown, eventId: string, client: object): CustomValue | Dead {
   const record: Record<string, unknown> = Object(value);
-  // ClientKafka treats an object with `key` or `value` as a record and drops its other properties.
+  // ClientKafka can treat an object with `key` or `value` as a record and drop its other properties.
   const isKafkaRecord = 'subscribeToResponseOf' in client && ('key' in record || 'value' in record);
-  if (contains(isKafkaRecord ? [record.key, record.value, record.headers] : value, eventId)) return { value };
+  if (contains(isKafkaRecord ? [record.key, record.value, record.headers] : value, eventId)) {
+    return { value: isKafkaRecord && needsExactRecords(client) ? toExactRecord(record) : value };
+  }
   return invalidEncoding('a value that contains envelope.id, in its data or its record headers');
+}
+
+/**
+ * Whether this version of Nest sends a record with an unknown field as data, without its key and headers. A subclass or
+ * a custom serializer may need that field.
+ */
+function needsExactRecords(client: object): boolean {
+  if (!isKafkaClient(client) || client.options?.serializer !== undefined) return false;
+  return client.serializer?.serialize({ key: '', value: '', unknown: '' }).key === undefined;
+}
+
+function toExactRecord(record: Record<string, unknown>): object {
+  const main = ['key', 'value', 'headers'].filter((field) => field in record);
+  // With only one of these fields, the object is more likely data.
+  if (main.length < 2) return record;
+  const kept = [...main, 'partition', 'timestamp'];
+  return Object.fromEntries(Object.entries(record).filter(([field]) => kept.includes(field)));
 }
 
 function contains(value: unknown, id: string): boolean {
@@ -173,11 +202,13 @@ interface KafkaClientOptions {
   readonly producer?: { readonly idempotent?: boolean };
   readonly send?: { readonly acks?: number };
   readonly producerOnlyMode?: boolean;
+  readonly serializer?: unknown;
 }
 
 /** The used members of Nest's `ClientKafka`. */
 export interface KafkaClient {
   readonly options?: KafkaClientOptions;
+  readonly serializer?: { serialize(value: unknown): { readonly key?: unknown } };
   close(): Promise<void>;
 }
 
