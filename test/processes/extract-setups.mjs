@@ -7,6 +7,7 @@ const PAGES = ['kafka', 'nats', 'rabbitmq', 'redis-streams', 'sqs'];
 export async function extractDocumentedSetups() {
   const folder = fileURLToPath(new URL('dist/documented/', import.meta.url));
   await mkdir(folder, { recursive: true });
+  await writeFile(`${folder}order-placed.event.ts`, "export { OrderPlaced } from 'order-events';\n");
   const files = [];
   const write = (name, code) => {
     files.push(`${folder}${name}.ts`);
