@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { findFreePort } from 'embedded-postgres-server';
 import { type BrokerServer, findBroker, startBrokerServer, startServer } from './broker-server.js';
@@ -18,8 +19,15 @@ export interface RabbitmqServer extends BrokerServer {
   ctl(...args: string[]): Promise<string>;
 }
 
-/** A node of its own, with a port mapper of its own, which the node would start and leave behind. */
-export async function startRabbitmqServer(version: 'system' | '4' = 'system'): Promise<RabbitmqServer> {
+/**
+ * A node of its own, with a port mapper of its own, which the node would start and leave behind.
+ *
+ * @param filesFor the contents of files in the node's directory, such as `rabbitmq.conf` and `plugins`.
+ */
+export async function startRabbitmqServer(
+  version: 'system' | '4' = 'system',
+  filesFor: (directory: string) => Readonly<Record<string, string>> = () => ({}),
+): Promise<RabbitmqServer> {
   const prefix = version === '4' ? rabbitmq4.folder() : undefined;
   const scripts = prefix === undefined ? FOLDER : `${prefix}/lib/rabbitmq/sbin`;
   const erlang = prefix === undefined ? [] : [`${prefix}/bin`];
@@ -29,6 +37,7 @@ export async function startRabbitmqServer(version: 'system' | '4' = 'system'): P
   const node = `test-${randomUUID()}@localhost`;
   let env: Record<string, string> = {};
   const server = await startBrokerServer('amqp', findProgram('rabbitmq-server', scripts), (port, directory) => {
+    for (const [name, text] of Object.entries(filesFor(directory))) writeFileSync(`${directory}/${name}`, text);
     env = {
       HOME: directory,
       PATH: [...erlang, process.env.PATH].join(':'),
@@ -40,7 +49,7 @@ export async function startRabbitmqServer(version: 'system' | '4' = 'system'): P
       RABBITMQ_DIST_PORT: distributionPort,
       RABBITMQ_MNESIA_BASE: `${directory}/mnesia`,
       RABBITMQ_LOG_BASE: directory,
-      RABBITMQ_CONFIG_FILE: `${directory}/none`,
+      RABBITMQ_CONFIG_FILE: `${directory}/rabbitmq`,
       RABBITMQ_ENABLED_PLUGINS_FILE: `${directory}/plugins`,
     };
     return { args: [], env };

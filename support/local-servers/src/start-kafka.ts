@@ -10,12 +10,18 @@ import { KafkaNode, type KafkaProperties } from './kafka-node.js';
 export interface KafkaOptions {
   /** Default 1. With 3, topics have three replicas and `min.insync.replicas` is 2. */
   readonly brokers?: 1 | 3;
+  /** Further listeners of a single broker, such as `SASL_SSL://127.0.0.1:9093`. */
+  readonly listeners?: readonly string[];
   /** Overrides of `server.properties`. */
   readonly properties?: KafkaProperties;
 }
 
 /** Starts Apache Kafka in KRaft mode on loopback, with its data in a temporary folder. Installs it if necessary. */
-export async function startKafka({ brokers = 1, properties }: KafkaOptions = {}): Promise<KafkaCluster> {
+export async function startKafka({
+  brokers = 1,
+  listeners = [],
+  properties,
+}: KafkaOptions = {}): Promise<KafkaCluster> {
   const jars = await installServer('kafka');
   const folder = await mkdtemp(join(tmpdir(), 'outbox-kafka-'));
   const free: string[] = [];
@@ -27,7 +33,7 @@ export async function startKafka({ brokers = 1, properties }: KafkaOptions = {})
   const clusterId = randomBytes(16).toString('base64url');
   const propertiesOf = ({ id }: KafkaNode): KafkaProperties => ({
     ...sharedProperties(brokers),
-    listeners: `PLAINTEXT://${addresses[id]},CONTROLLER://${controllers[id]}`,
+    listeners: [`PLAINTEXT://${addresses[id]}`, `CONTROLLER://${controllers[id]}`, ...listeners].join(),
     'controller.quorum.voters': controllers.map((address, voter) => `${voter}@${address}`).join(','),
     ...properties,
   });
