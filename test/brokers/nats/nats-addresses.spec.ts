@@ -34,6 +34,7 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
     for (const [name, configuration, login] of [
       ['OPEN', {}, {}],
       ['USERS', { authorization: { users } }, LOGIN],
+      ['GUESTS', { authorization: { users }, no_auth_user: 'orders' }, {}],
       ['TOKEN', { authorization: { token: 'hunter' } }, { token: 'hunter' }],
       ['SECURE', { authorization: { users }, tls: { ...files, timeout: 30 } }, { ...LOGIN, tls: tls() }],
     ] as const) {
@@ -52,7 +53,10 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
   });
 
   const address = (text: string): string =>
-    text.replace(/(localhost:)?(OPEN|USERS|TOKEN|SECURE|DOWN)/g, (_, host = '127.0.0.1:', name) => host + ports[name]);
+    text.replace(
+      /(localhost:)?(OPEN|GUESTS|USERS|TOKEN|SECURE|DOWN)/g,
+      (_, host = '127.0.0.1:', name) => host + ports[name],
+    );
   const formsOf = (text: string): Nats[] => [text, [text], { servers: text }, { servers: [text] }];
   const start = (nats: Nats) => consume(new JetStreamServer({ nats, stream: 'orders', durable: randomUUID() }));
   const expectToWork = async (nats: Nats): Promise<void> => {
@@ -65,6 +69,7 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
     'nats://OPEN/',
     ' nats://OPEN\n',
     'nats://orders:unused@OPEN',
+    'nats://orders:outdated@GUESTS',
     'nats://orders:100%,unused@OPEN',
     'nats://orders:hunter@USERS',
     'nats://orders:hunter@localhost:USERS',
