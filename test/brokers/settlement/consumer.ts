@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { Controller, type DynamicModule, type ModuleMetadata, type Type } from '@nestjs/common';
 import { Ctx, type MicroserviceOptions } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
@@ -45,7 +46,8 @@ export async function publish(
   { transport }: { transport: Transport },
   envelope: Parameters<typeof outgoingEvent>[0] = {},
 ) {
-  const event = outgoingEvent(envelope);
+  // Another destination has another deduplication id, so the broker passes a duplicate on.
+  const event = { ...outgoingEvent(envelope), destination: randomUUID() };
   expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
   return event.envelope;
 }
@@ -68,7 +70,10 @@ export async function startConsumer(
     providers,
   }).compile();
   const lines: string[] = [];
-  const record = (level: string) => (line: unknown) => void lines.push(`${level}: ${line}`);
+  const record = (level: string) => (line: unknown) => {
+    // TypeORM also logs about the other applications of this process.
+    if (!/^(A data source|Unable to connect to the database)/.test(String(line))) lines.push(`${level}: ${line}`);
+  };
   const app = module.createNestApplication({
     logger: { log: record('log'), warn: record('warn'), error: record('error') },
   });
