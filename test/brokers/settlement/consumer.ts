@@ -14,6 +14,8 @@ import { inboxImports } from '../../core/inbox/inbox-app.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { createMigratedDatabase } from '../../support/database.js';
 
+/** A failed event returns to the broker only if it is not ordered. An ordered one is retried in the process. */
+export const UNORDERED = { sequence: undefined };
 export const PLACED = { events: ['order.placed'] };
 
 /** A controller with one method, `handle`, which passes its `@Ctx()` to the spy `work`. */

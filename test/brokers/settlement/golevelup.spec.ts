@@ -1,7 +1,7 @@
 import { AmqpConnection, Nack } from '@golevelup/nestjs-rabbitmq';
 import { describe, expect, it } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
-import { inboxController, PLACED, publish, startConsumer } from './consumer.js';
+import { controller, inboxController, PLACED, publish, startConsumer } from './consumer.js';
 import { openGolevelup } from './queues.js';
 
 const PAID = { events: ['order.paid'] };
@@ -16,6 +16,15 @@ describe.skipIf(rabbitmq.mayLack)('two golevelup handlers', () => {
     await expect(startConsumer(consumer(), controllers)).rejects.toThrow(
       new RegExp(`share the queue "${place}".* billing.handle would lose a part of ${lost}`),
     );
+  });
+
+  it('get a warning on one queue if only one has the inbox', async () => {
+    const { consumer, subscribe } = await openGolevelup();
+    const { logged } = await startConsumer(consumer(), [
+      inboxController('shipping', subscribe()),
+      controller('Metrics', subscribe()),
+    ]);
+    expect(logged(/^warn/)).toEqual([expect.stringMatching(/shipping.handle gets only a part .* Metrics.handle/)]);
   });
 
   const unnamed = { queue: undefined, queueOptions: { exclusive: true } };

@@ -6,9 +6,10 @@ import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { publishOne } from '../../core/transport/transport-events.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
-import { controller, inboxController, publish, startConsumer } from './consumer.js';
+import { controller, inboxController, publish, startConsumer, UNORDERED } from './consumer.js';
 import { on, openRabbitmq } from './queues.js';
 
+const UNCHANGED = { deserialize: (packet: unknown) => packet };
 const WILDCARDS = { wildcards: true };
 
 describe.skipIf(rabbitmq.mayLack)("Nest's RabbitMQ server with wildcards", () => {
@@ -40,6 +41,24 @@ describe.skipIf(rabbitmq.mayLack)("Nest's RabbitMQ server with wildcards", () =>
     await expect.poll(() => parked.list()).toMatchObject([{ body: Buffer.from('not JSON') }]);
   });
 
+  it('skips a type without a handler if Nest keeps it from an ordinary handler of "unreadable"', async () => {
+    const queue = await openRabbitmq();
+    const controllers = [inboxController('shipping', on('order.placed')), controller('Metrics', on('unreadable'))];
+    const { health, parked } = await startConsumer(
+      queue.consumer({ ...WILDCARDS, deserializer: undefined }),
+      controllers,
+    );
+    await publish(queue, { type: 'order.paid' });
+    await expect.poll(health).toMatchObject({ ignored: 1 });
+    expect(await parked.list()).toEqual([]);
+  });
+
+  it('warns about wildcards that overlap in part', async () => {
+    const controllers = [inboxController('shipping', on('order.*'), {}), inboxController('audit', on('*.placed'), {})];
+    const { logged } = await startConsumer((await openRabbitmq()).consumer(WILDCARDS), controllers);
+    await expect.poll(() => logged(/^warn/)).toEqual([expect.stringMatching(/^warn: audit.handle/)]);
+  });
+
   it('warns about a handler whose wildcard yields to another pattern', async () => {
     const { logged } = await startConsumer((await openRabbitmq()).consumer(WILDCARDS), [
       inboxController('billing', on('payment.*'), {}),
@@ -65,7 +84,7 @@ describe.skipIf(rabbitmq.mayLack)("an ordinary handler on Nest's RabbitMQ server
     const options = queue.consumer({ nackOnInternalError: true, prefetchCount: 1 });
     const { committed } = await startConsumer(options, [ordinary, shipping]);
     // A message arrives only after the previous one is settled, and the first is only for the ordinary handler.
-    for (const type of ['order.paid', 'order.placed', 'order.placed']) await publish(queue, { type });
+    for (const type of ['order.paid', 'order.placed', 'order.placed']) await publish(queue, { type, ...UNORDERED });
     await expect.poll(committed).toHaveLength(2);
   });
 
@@ -83,27 +102,65 @@ describe('a failing @MessagePattern handler', () => {
   const { hostname: host, port } = new URL(redis.url);
   const SERVERS = [
     ['TCP', false, async () => ({ host: '127.0.0.1', port: await findFreePort() })],
+    ['TCP', false, async () => ({ host: '127.0.0.1', port: await findFreePort(), deserializer: UNCHANGED })],
     ['REDIS', redis.mayLack, async () => ({ host, port: Number(port) })],
     ['NATS', nats.mayLack, async () => ({ servers: [nats.url] })],
     ['RMQ', rabbitmq.mayLack, async () => ({ urls: [rabbitmq.url], queue: (await openRabbitmq()).place })],
   ] as const;
 
-  for (const [name, mayLack, address] of SERVERS) {
-    it.skipIf(mayLack)(`on ${name} returns its error for a request, and parks an emitted event`, async () => {
-      const pattern = randomUUID();
-      const options = await address();
-      const shipping = inboxController('shipping', MessagePattern(pattern));
-      shipping.work.mockRejectedValue(new Error('out of stock'));
-      const server = { transport: Transport[name], options: { ...options, noAck: false } };
-      const { parked } = await startConsumer(server as never, [shipping]);
-      const client = ClientProxyFactory.create({ ...server, options } as never);
-      onTestFinished(() => client.close());
-      const by = (method: 'send' | 'emit') => new ClientProxyTransport({ client, method, pattern: () => pattern });
+  for (const [index, [name, mayLack, address]] of SERVERS.entries()) {
+    it.skipIf(mayLack)(
+      `on server ${index + 1} (${name}) returns its error for a request, and parks an emitted event`,
+      async () => {
+        const pattern = randomUUID();
+        const options = await address();
+        const shipping = inboxController('shipping', MessagePattern(pattern));
+        shipping.work.mockRejectedValue(new Error('out of stock'));
+        const server = { transport: Transport[name], options: { ...options, noAck: false } };
+        const { parked } = await startConsumer(server as never, [shipping]);
+        const client = ClientProxyFactory.create({ ...server, options } as never);
+        onTestFinished(() => client.close());
+        const by = (method: 'send' | 'emit') => new ClientProxyTransport({ client, method, pattern: () => pattern });
 
-      const error = expect.stringContaining('Internal server error');
-      expect(await publishOne(by('send'))).toMatchObject({ kind: 'retry', error });
-      const { id } = await publish({ transport: by('emit') });
-      await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
-    });
+        const error = expect.stringContaining('Internal server error');
+        expect(await publishOne(by('send'))).toMatchObject({ kind: 'retry', error });
+        const { id } = await publish({ transport: by('emit') });
+        await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
+      },
+    );
   }
+});
+
+describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
+  it("of a Nest client is parked only for its pattern's inbox handlers", async () => {
+    const queue = await openRabbitmq();
+    const { parked, committed } = await startConsumer(
+      queue.consumer({ ...WILDCARDS, maxMessageSize: 1, prefetchCount: 1 }),
+      [
+        controller('Metrics', on('#')),
+        inboxController('refunds', on('order.refunded'), {}),
+        inboxController('shipping', on('order.placed'), {}),
+      ],
+    );
+    const client = ClientProxyFactory.create({
+      transport: Transport.RMQ,
+      options: { urls: [rabbitmq.url], queue: queue.place },
+    });
+    onTestFinished(() => client.close());
+    for (const type of ['thumbnail', 'order.placed'])
+      await publish({ transport: new ClientProxyTransport({ client }) }, { type });
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
+    await parked.redrive();
+    expect(await committed()).toEqual(['shipping']);
+  });
+
+  it('is parked for the handler that a custom deserializer selects', async () => {
+    const queue = await openRabbitmq();
+    const deserializer = { deserialize: (data: unknown) => ({ pattern: 'orders', data }) };
+    const { parked } = await startConsumer(queue.consumer({ maxMessageSize: 1, deserializer }), [
+      inboxController('shipping', on('orders')),
+    ]);
+    const { id } = await publish(queue);
+    await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
+  });
 });

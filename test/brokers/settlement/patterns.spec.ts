@@ -1,7 +1,8 @@
 import { type CustomStrategy, MessagePattern, type Server } from '@nestjs/microservices';
 import { describe, expect, it, vi } from 'vitest';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
-import { controller, inboxController, publish, startConsumer } from './consumer.js';
+import { CustomServer } from '../shared/custom-server.js';
+import { controller, inboxController, publish, startConsumer, UNORDERED } from './consumer.js';
 import { on, openJetStream, openRabbitmq, openRedis, openSqs } from './queues.js';
 
 const OWN_SERVERS = [
@@ -39,6 +40,18 @@ for (const { name, mayLack, open } of OWN_SERVERS) {
       await expect.poll(() => handler).toHaveBeenCalledOnce();
       await publish(queue, PAID);
       await expect.poll(() => logged(/^log: skipping .*order.paid/)).toHaveLength(1);
+    });
+
+    it("keeps an inbox handler's message that an ordinary handler accepts", async () => {
+      const queue = await open();
+      const ordinary = controller('Metrics', on('order.placed'));
+      const shipping = inboxController('shipping', on('order.placed'));
+      ordinary.work.mockImplementation((context) => context.accept());
+      shipping.work.mockRejectedValueOnce(new Error('out of stock'));
+      const { committed } = await startConsumer(queue.consumer(), [ordinary, shipping]);
+      await publish(queue, UNORDERED);
+      await expect.poll(committed).toEqual(['shipping']);
+      await expect.poll(queue.remaining).toBe(0);
     });
 
     it('warns that a handler for all messages misses a type with its own handler', async () => {
@@ -92,15 +105,18 @@ for (const { name, mayLack, open } of [
 }
 
 describe.skipIf(redis.mayLack || nats.mayLack)('a skipped type', () => {
-  it.each(['stream', 'server', 'subject'])('is no error if its handler subscribes to another %s', async (kind) => {
-    const queue = await (kind === 'subject' ? openJetStream() : openRedis());
-    const other = `${queue.place}-other`;
-    const servers = [queue.consumer(kind === 'stream' ? { streams: [queue.place, other] } : {})];
-    if (kind === 'server') servers.push(queue.consumer({ streams: [other] }));
-    const { logged } = await startConsumer(servers, [inboxController('shipping', on(other))]);
-    await publish(queue);
-    await expect.poll(() => logged(/skipp/)).toEqual([expect.stringMatching(/^log:/)]);
-  });
+  it.each(['stream', 'server', 'subject', 'default stream'])(
+    'is no error if its handler subscribes to another %s',
+    async (kind) => {
+      const queue = await (kind === 'subject' ? openJetStream() : openRedis());
+      const other = kind === 'default stream' ? 'outbox.event.payment' : `${queue.place}-other`;
+      const servers = [queue.consumer(kind === 'stream' ? { streams: [queue.place, other] } : {})];
+      if (kind === 'server') servers.push(queue.consumer({ streams: [other] }));
+      const { logged } = await startConsumer(servers, [inboxController('shipping', on(other))]);
+      await publish(queue);
+      await expect.poll(() => logged(/skipp/)).toEqual([expect.stringMatching(/^log:/)]);
+    },
+  );
 
   it('is not logged if a handler without the inbox gets it', async () => {
     const queue = await openRedis();
@@ -121,10 +137,22 @@ describe.skipIf(redis.mayLack || nats.mayLack)('a skipped type', () => {
   });
 });
 
-it.skipIf(redis.mayLack)('an inbox handler that a @MessagePattern handler replaces is reported', async () => {
-  const controllers = ['shipping', 'audit'].map((name) => inboxController(name, MessagePattern('order.placed')));
-  const { logged } = await startConsumer((await openRedis()).consumer(), controllers);
-  expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^error: shipping.handle will not get "order.placed"/)]);
+it.skipIf(redis.mayLack).each(['"order.placed"', '{"cmd":"ship"}'])(
+  'an inbox handler of %s that a @MessagePattern handler replaces is reported',
+  async (pattern) => {
+    const controllers = ['shipping', 'audit'].map((name) => inboxController(name, MessagePattern(JSON.parse(pattern))));
+    const { logged } = await startConsumer((await openRedis()).consumer(), controllers);
+    expect(logged(PROBLEM)).toEqual([expect.stringContaining(`error: shipping.handle will not get ${pattern}`)]);
+  },
+);
+
+it.skipIf(redis.mayLack)("a handler for a whole stream gets no warning about another server's handler", async () => {
+  const queue = await openRedis();
+  const controllers = [inboxController('audit', on(queue.place), {}), controller('Cache', on('cache.clear'))];
+  const { logged, committed } = await startConsumer([queue.consumer(), { strategy: new CustomServer() }], controllers);
+  await publish(queue);
+  await expect.poll(committed).toEqual(['audit']);
+  expect(logged(PROBLEM)).toEqual([]);
 });
 
 describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {

@@ -3,7 +3,7 @@ import { UseGuards } from '@nestjs/common';
 import { MessagePattern } from '@nestjs/microservices';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { letInAgain, shutOut } from '../../support/database-access.js';
-import { controller, inboxController, PLACED, publish, startConsumer } from './consumer.js';
+import { controller, inboxController, PLACED, publish, startConsumer, UNORDERED } from './consumer.js';
 import { on, type Queue } from './queues.js';
 
 export interface RuleSubject {
@@ -39,7 +39,7 @@ export function describeSettlementRule(subject: RuleSubject): void {
     it('is retried after a failure, and its duplicate is not handled', async () => {
       const { queue, work, committed, expectEmptyBroker } = await start();
       work.mockRejectedValueOnce(new Error('out of stock'));
-      const envelope = await publish(queue);
+      const envelope = await publish(queue, UNORDERED);
       await expect.poll(committed).toHaveLength(1);
       await publish(queue, envelope);
       await publish(queue);

@@ -127,6 +127,8 @@ interface SettlingContext {
   readonly isNearDeliveryLimit?: boolean;
   /** Lets another message use this one's concurrency slot until `wait` resolves. */
   idle?(wait: Promise<unknown>): Promise<void>;
+  /** Only in the library's servers. */
+  reserveAcknowledgement?(): () => Promise<void>;
   getMessage(): RawMessage;
   accept(): Promise<void>;
   deliverAgain(delayMs: number): Promise<void>;
@@ -136,6 +138,7 @@ interface SettlingContext {
 export const settlingAdapter: BrokerAdapter = {
   messageOf(context) {
     if (!isSettlingContext(context)) return undefined;
+    let accept = (): Promise<void> => context.accept();
     return {
       broker: 'a server whose context has accept() and deliverAgain()',
       redelivers: true,
@@ -145,7 +148,10 @@ export const settlingAdapter: BrokerAdapter = {
       closing: context.signal,
       raw: () => context.getMessage(),
       idle: (wait) => context.idle?.(wait),
-      accept: () => context.accept(),
+      reserveAcknowledgement() {
+        accept = context.reserveAcknowledgement?.() ?? accept;
+      },
+      accept: () => accept(),
       deliverAgain: (delayMs) => context.deliverAgain(delayMs),
     };
   },

@@ -39,7 +39,6 @@ function message(broker: string, source: string, data: unknown, headers: RawMess
     broker,
     redelivers: false,
     canWait: true,
-    hasNoCaller: EMITTED.has(Object(data)),
     raw: () => ({ source, contentType: headers['content-type'] ?? '', headers, body: bodyOfPacket(data) }),
   };
 }
@@ -52,7 +51,7 @@ function natsHeaders(context: Context): RawMessage['headers'] {
 
 /** The members of Nest's TCP, Redis and NATS servers that parse a packet. */
 export interface ParsingServer {
-  deserializer?: { deserialize(...args: unknown[]): { readonly data?: unknown; readonly id?: unknown } | undefined };
+  deserializer?: { deserialize(...args: unknown[]): { readonly data?: unknown } | undefined };
   parseMessage?(text: string): unknown;
   getSocketInstance?(socket: unknown): { emitMessage(text: string): void };
 }
@@ -62,9 +61,6 @@ const JSON_DESERIALIZERS = ['IncomingRequestDeserializer', 'NatsRequestJSONDeser
 
 /** Maps the parsed data of a packet to the packet's original text or bytes. */
 const PACKETS = new WeakMap<object, unknown>();
-
-/** The data of TCP packets without an id. Nest 12.6 dispatches them as requests, and discards the reply. */
-const EMITTED = new WeakSet<object>();
 
 /** Records each packet's text. Nest passes on only parsed data, in which a rounded number cannot be detected. */
 function keepPacketTexts(server: ParsingServer): void {
@@ -95,7 +91,6 @@ function keepPacketTexts(server: ParsingServer): void {
     current = undefined;
     const packet = deserializer.deserialize(...args);
     PACKETS.set(Object(packet?.data), sent);
-    if (server.getSocketInstance && packet?.id === undefined) EMITTED.add(Object(packet?.data));
     return packet;
   });
 }

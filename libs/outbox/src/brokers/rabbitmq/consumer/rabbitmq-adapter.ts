@@ -11,22 +11,16 @@ import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js'
 import { parkUndecoded } from '../../shared/parking/park-undecoded.js';
 import { AggregateQueues, RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from '../../shared/routing/routing.js';
+import { handlersOfOversized, type Packet, patternText, type SelectingServer } from './oversized-message.js';
 import { type Channel, MISMATCHED, type RabbitmqContext, RabbitmqMessage } from './rabbitmq-message.js';
 import { keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
 
 const WILDCARD = /[*#]/;
 
-interface Packet {
-  readonly pattern?: unknown;
-  readonly data?: unknown;
-}
-
 /** The members of Nest's `ServerRMQ` that are used here. Older versions lack the optional ones. */
-interface RabbitmqServer extends SubscribingServer {
+interface RabbitmqServer extends SubscribingServer, SelectingServer {
   readonly options: SubscribingServer['options'] & { readonly wildcards?: boolean };
   readonly maxMessageSize?: number;
-  deserializer: { deserialize(value: unknown, properties: AmqpMessage['properties']): Packet | Promise<Packet> };
-  getHandlerByPattern(pattern: string): unknown;
   handleEvent(pattern: string, packet: Packet, context: RabbitmqContext): Promise<unknown>;
   getHandlers(): ReadonlyMap<unknown, unknown>;
   matchRmqPattern?(pattern: string, routingKey: string): boolean;
@@ -67,16 +61,17 @@ function routeEveryMessage(server: RabbitmqServer, guarded: GuardedServer): void
   server.deserializer = withDeserialize(deserializer, (...args) => deserialize(server, deserializer, args));
 
   wrapMethod(server, 'handleEvent', (handleEvent) => (...args) => {
-    const [pattern, , context] = args;
+    const [pattern, packet, context] = args;
     const message = context.getMessage();
-    const hasHandler = MISMATCHED.has(message.fields)
-      ? guarded.handlersFor(pattern).length > 0
-      : server.getHandlerByPattern(pattern);
-    if (!hasHandler) {
-      if (pattern === UNREADABLE) return park(guarded.firstHandler(), context);
-      guarded.countSkip(pattern, toRawMessage(message).source);
-    }
-    return handleEvent(...args);
+    const hasHandler = Boolean(server.getHandlerByPattern(pattern));
+    const isBarred = hasHandler && MISMATCHED.has(message.fields) && guarded.handlersFor(pattern).length === 0;
+    if (hasHandler && !isBarred) return handleEvent(...args);
+    const { headers, source } = toRawMessage(message);
+    // Nest's check of the routing key bars an ordinary handler of `unreadable`, which also gets types without a handler.
+    const type = (isBarred && declaredType(headers, packet.data)) || pattern;
+    if (type === UNREADABLE || server.getHandlerByPattern(type)) return park(guarded.firstHandler(), context);
+    guarded.countSkip(type, source);
+    return isBarred ? handleEvent(type, packet, context) : handleEvent(...args);
   });
 }
 
@@ -95,21 +90,13 @@ function preventDiscards(server: RabbitmqServer, guarded: GuardedServer): void {
   }
 
   if (typeof server.skipOversizedMessage === 'function') {
-    wrapMethod(server, 'skipOversizedMessage', (skip) => (...args) => {
+    wrapMethod(server, 'skipOversizedMessage', (skip) => async (...args) => {
       const [message, channel] = args;
-      const { headers, source, body } = toRawMessage(message);
-      const type = declaredType(headers, undefined);
-      const pattern = type === undefined ? (message.fields.routingKey ?? '') : fallbackPattern(server, type);
-      const isRequest = type === undefined && message.properties.replyTo;
-      if (isRequest || isOrdinary(pattern)) return skip(...args);
-      const selected = guarded.handlersFor(pattern);
-      if (selected.length === 0 && type !== undefined) {
-        guarded.countSkip(type, source);
-        return skip(...args);
-      }
+      const handlers = await handlersOfOversized(server, guarded, message);
+      if (handlers.length === 0) return skip(...args);
       const broker = new RabbitmqMessage({ getMessage: () => message, getChannelRef: () => channel });
-      const reason = `the message has ${body.length} bytes, but Nest's "maxMessageSize" is ${server.maxMessageSize}.`;
-      return parkUndecoded(broker, selected.length > 0 ? selected : guarded.handlersFor(), guarded, reason);
+      const reason = `the message has ${message.content.length} bytes, but Nest's "maxMessageSize" is ${server.maxMessageSize}.`;
+      return parkUndecoded(broker, handlers, guarded, reason);
     });
   }
 
@@ -127,7 +114,10 @@ function yieldsTo(server: RabbitmqServer, pattern: string, other: string): boole
   if (!server.options.wildcards || !WILDCARD.test(pattern)) return false;
   const patterns = [...server.getHandlers().keys()];
   if (WILDCARD.test(other) && patterns.indexOf(pattern) < patterns.indexOf(other)) return false;
-  return Boolean(server.matchRmqPattern?.(pattern, other) || server.matchRmqPattern?.(other, pattern));
+  const words = other.split('.');
+  const filled = pattern.split('.').map((word, index) => (WILDCARD.test(word) ? (words[index] ?? word) : word));
+  const isMatchedByBoth = (key: string): boolean => [pattern, other].every((one) => server.matchRmqPattern?.(one, key));
+  return [other, filled.join('.')].some(isMatchedByBoth);
 }
 
 async function deserialize(
@@ -154,7 +144,7 @@ function park(handler: GuardedHandler, context: RabbitmqContext): Promise<void> 
 /** Whether the pattern has a handler or comes from a Nest client. Any body can have `pattern`, so check `data`. */
 function isRoutable(server: RabbitmqServer, { pattern, data }: Packet): boolean {
   if (pattern === UNREADABLE) return false;
-  const route = typeof pattern === 'string' ? pattern : JSON.stringify(pattern);
+  const route = patternText(pattern);
   if (server.getHandlerByPattern(route)) return true;
   return pattern !== undefined && pattern !== null && route.trim() !== '' && data !== undefined;
 }

@@ -38,6 +38,20 @@ export function refuseUnsafeSubscribers(modules: ModulesContainer, handlers: Inb
     connections.filter((connection) => !isOfRenamedClass(connection)),
   );
   if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
+  for (const connection of connections) warnAboutOrdinaryRivals(handlers, connection);
+}
+
+/** The types of a handler without the inbox are not known, so sharing a queue with it is not refused. */
+function warnAboutOrdinaryRivals({ all, methods }: InboxHandlers, connection: AmqpConnection): void {
+  for (const { method } of all) {
+    for (const queue of queuesOf(method, connection)) {
+      const rival = methods.find((other) => !other.isGuarded && queuesOf(other, connection).includes(queue));
+      if (rival === undefined) continue;
+      new Logger('Inbox').warn(
+        `${method.where} gets only a part of the messages in the queue "${queue}", because RabbitMQ gives the others to ${rival.where}, whatever their routing keys. Give each method its own queue.`,
+      );
+    }
+  }
 }
 
 function problemsOf(handlers: InboxHandlers, connections: readonly AmqpConnection[]): string[] {

@@ -24,6 +24,7 @@ export interface Settlement {
  */
 export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   #isSettled = false;
+  #isReserved = false;
   #acknowledgement: Promise<void> | undefined;
 
   constructor(
@@ -57,8 +58,18 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     return this.#isSettled;
   }
 
-  /** Acknowledges the message, unless it is already settled. */
+  /** Acknowledges the message, unless it is already settled, or is shared by handlers with and without the inbox. */
   async accept(): Promise<void> {
+    if (!this.#isReserved) await this.#accept();
+  }
+
+  /** @internal Turns `accept()` off, and returns a function that takes its place. */
+  reserveAcknowledgement(): () => Promise<void> {
+    this.#isReserved = true;
+    return () => this.#accept();
+  }
+
+  async #accept(): Promise<void> {
     if (this.#isSettled) return;
     this.#isSettled = true;
     this.#acknowledgement = this.settlement.accept();

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
@@ -23,6 +24,8 @@ interface MicroserviceServer {
   addHandler(pattern: unknown, handler: NestHandler, ...rest: [isEventHandler?: boolean, extras?: unknown]): unknown;
   listen(...args: unknown[]): unknown;
   handleEvent?(pattern: unknown, packet: unknown, context: unknown): unknown;
+  /** Only in the TCP server. */
+  dispatchMessage?(socket: unknown, packet: { readonly id?: unknown }, pattern: unknown, context: unknown): unknown;
   getHandlers(): ReadonlyMap<unknown, unknown>;
   getHandlerByPattern(pattern: string): unknown;
   stopReceiving?(): void;
@@ -131,7 +134,8 @@ class SupervisedServer implements RoutedServer {
 
   /** In Nest, a `@MessagePattern` handler replaces the earlier handlers of its pattern. */
   private forgetReplaced(pattern: unknown, successors: readonly HandlerMethod[]): void {
-    const replaced = this.subscriptions.filter((one) => one.pattern === pattern);
+    if (pattern instanceof RegExp) return; // Kafka's server keeps each of them.
+    const replaced = this.subscriptions.filter((one) => isDeepStrictEqual(one.pattern, pattern));
     this.subscriptions = this.subscriptions.filter((one) => !replaced.includes(one));
     for (const { where } of replaced.flatMap(({ methods }) => methods).filter((one) => !successors.includes(one))) {
       new Logger('Inbox').error(
@@ -148,6 +152,13 @@ class SupervisedServer implements RoutedServer {
       const [, , context] = args;
       contexts.add(Object(context));
       return handleEvent(...args);
+    });
+    // Over TCP, Nest 12.6 dispatches an event like a request, and discards the reply.
+    if (!('getSocketInstance' in this.server) || this.server.dispatchMessage === undefined) return;
+    wrapMethod(this.server, 'dispatchMessage', (dispatchMessage) => (...args) => {
+      const [, packet, , context] = args;
+      if (packet?.id === undefined) contexts.add(Object(context));
+      return dispatchMessage(...args);
     });
   }
 

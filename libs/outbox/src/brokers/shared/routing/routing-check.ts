@@ -54,7 +54,7 @@ export class RoutingCheck {
       if (hiding.length === 0) continue;
       const own = quoteTypes(patternsOf(method, this.server).map(String));
       this.logger.warn(
-        `${method.where} subscribes to ${own}, but does not get the messages for ${quoteTypes(hiding)}, because those have handlers of their own. Unless it is meant as a fallback, add ${quoteTypes(hiding)} to the list in its @EventPattern.`,
+        `${method.where} subscribes to ${own}, but any messages for ${quoteTypes(hiding)} go only to the handlers with those patterns. If it should get them too, add ${quoteTypes(hiding)} to the list in its @EventPattern.`,
       );
     }
   }
@@ -73,7 +73,7 @@ export class RoutingCheck {
       if (await this.maySubscribeToPlace(method)) continue;
       const patterns = quoteTypes(patternsOf(method, this.server).map(String));
       this.logger.error(
-        `${method.where} takes "${type}", but such events are being skipped, because it subscribes only to ${patterns}. Add "${type}" to its @EventPattern, and replay the skipped events from the sender's outbox. The first one came from ${source}.`,
+        `${method.where} takes "${type}", but such events are being skipped, because it subscribes only to ${patterns}. Add "${type}" to its @EventPattern if it should get them, and replay the skipped events from the sender's outbox. The first one came from ${source}.`,
       );
       return;
     }
@@ -83,7 +83,9 @@ export class RoutingCheck {
   /** A handler for one place may be meant to miss the same type in another. */
   private async maySubscribeToPlace(method: HandlerMethod): Promise<boolean> {
     const answers = this.servers.flatMap((server) =>
-      patternsOf(method, server).map((pattern) => server.routing?.isPlace(pattern)),
+      patternsOf(method, server).map(
+        (pattern) => DEFAULT_PLACE.test(String(pattern)) || server.routing?.isPlace(pattern),
+      ),
     );
     return (await Promise.all(answers)).some((isPlace) => isPlace !== false);
   }
@@ -93,8 +95,9 @@ export class RoutingCheck {
     const name = other.pattern;
     if (routing === undefined || typeof name !== 'string' || name === UNREADABLE) return false;
     const patterns = patternsOf(method, this.server);
-    const isOrdinaryRequest = !other.isEvent && other.methods.length === 0;
-    if (isOrdinaryRequest || patterns.includes(name)) return false;
+    // An ordinary handler may be meant for requests, or for a server such as Nest's TCP server.
+    const mayBeUnrelated = other.methods.length === 0 && (!other.isEvent || this.servers.some((one) => !one.routing));
+    if (mayBeUnrelated || patterns.includes(name)) return false;
     const takesType = this.handlers.require(method).types?.has(name) ?? true;
     for (const pattern of patterns) {
       if (routing.yieldsTo(pattern, name) && (takesType || !(await this.isType(other)))) return true;
@@ -118,6 +121,7 @@ export class RoutingCheck {
   }
 
   private async isAnyPlace(pattern: string): Promise<boolean> {
+    if (DEFAULT_PLACE.test(pattern)) return true;
     return (await Promise.all(this.servers.map(({ routing }) => routing?.isPlace(pattern)))).includes(true);
   }
 }

@@ -30,7 +30,8 @@ export interface RegisteredHandler {
 export class InboxHandlers {
   /** Identifies this inbox even if instrumentation has wrapped it in a proxy. */
   private readonly identity = Symbol('inbox');
-  private readonly methods: readonly HandlerMethod[];
+  /** The methods of the whole application, with or without the guard. */
+  readonly methods: readonly HandlerMethod[];
   private readonly check: HandlerCheck;
   /** By class, then by method. Empty until `register()`. */
   private readonly byClass = new Map<unknown, Map<unknown, GuardedHandler>>();

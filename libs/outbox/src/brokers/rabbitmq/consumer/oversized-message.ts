@@ -1,0 +1,53 @@
+import { declaredType } from '../../../core/event/declared-type.js';
+import { peekJson } from '../../../core/event/json.js';
+import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
+import { type AmqpMessage, toRawMessage } from '../../../formats/message.js';
+import type { GuardedServer } from '../../shared/broker-message.js';
+import { UNREADABLE } from '../../shared/routing/routing.js';
+
+/** Nest's clients write the pattern before the data. */
+const PACKET_START = /^\{"pattern":(.+?),"data":/;
+const PACKET_START_BYTES = 1024;
+
+export interface Packet {
+  readonly pattern?: unknown;
+  readonly data?: unknown;
+}
+
+/** The members of Nest's `ServerRMQ` that select a handler. */
+export interface SelectingServer {
+  deserializer: { deserialize(value: unknown, properties: AmqpMessage['properties']): Packet | Promise<Packet> };
+  getHandlerByPattern(pattern: string): unknown;
+}
+
+/**
+ * Finds the inbox handlers of a message that is too large to parse, by deserializing it without its data. Returns none
+ * if it is a request, is only for other handlers, or has a type without a handler, which is counted as a skip.
+ */
+export async function handlersOfOversized(
+  server: SelectingServer,
+  guarded: GuardedServer,
+  message: AmqpMessage,
+): Promise<GuardedHandler[]> {
+  const { headers, source, body } = toRawMessage(message);
+  const type = declaredType(headers, undefined);
+  if (type === undefined && message.properties.replyTo) return [];
+
+  const sentPattern = peekJson(PACKET_START.exec(body.toString('utf8', 0, PACKET_START_BYTES))?.[1] ?? '');
+  const standIn = sentPattern === undefined ? {} : { pattern: sentPattern, data: {} };
+  const pattern = patternText((await server.deserializer.deserialize(standIn, message.properties)).pattern);
+  // A custom deserializer may need the data, so Nest discards the message only for a pattern that its sender gave.
+  const isCertain = pattern === (type ?? patternText(sentPattern));
+  if (isCertain && !server.getHandlerByPattern(pattern)) guarded.countSkip(pattern, source);
+  const selected = guarded.handlersFor(pattern);
+  if (isCertain || (pattern !== UNREADABLE && selected.length > 0)) return selected;
+
+  // A redrive ignores patterns, so it could give another handler's event to a handler that does not name its types.
+  const byKey = guarded.handlersFor(message.fields.routingKey ?? '');
+  const candidates = [...selected, ...byKey, ...guarded.handlersFor().filter(({ types }) => types !== undefined)];
+  return candidates.length > 0 ? candidates : [guarded.firstHandler()];
+}
+
+export function patternText(pattern: unknown): string {
+  return typeof pattern === 'string' ? pattern : JSON.stringify(pattern);
+}
