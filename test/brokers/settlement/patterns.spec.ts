@@ -195,3 +195,27 @@ describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
     await expect.poll(() => logged(PROBLEM)).toEqual([expect.stringContaining(`add "${queue[exact]}" to`)]);
   });
 });
+
+it.skipIf(redis.mayLack)(
+  'a mistyped pattern is reported at startup if a handler for the stream gets its events',
+  async () => {
+    const queue = await openRedis();
+    const controllers = [
+      inboxController('shipping', on('order.plcaed', 'unreadable')),
+      inboxController('audit', on(queue.place), {}),
+    ];
+    const { logged, committed } = await startConsumer(queue.consumer(), controllers);
+    await publish(queue);
+    await expect.poll(committed).toEqual(['audit']);
+    expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^error: shipping.handle .* Add "order.placed" to/)]);
+  },
+);
+
+it.skipIf(redis.mayLack || rabbitmq.mayLack).each([
+  ['on RabbitMQ', openRabbitmq, []],
+  ['beside a controller', openRedis, [controller('Metrics', on('order.paid'))]],
+])('a handler under "providers" is reported %s', async (_, open, controllers) => {
+  const providers = [inboxController('shipping', on('order.placed'))];
+  const { logged } = await startConsumer((await open()).consumer(), controllers, { providers });
+  expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^error: shipping.handle will not get .*"controllers"/)]);
+});

@@ -67,7 +67,7 @@ export function clientFactory(user: string, redis: RedisConnection, url?: string
     if (isReported) return;
     isReported = true;
     const phrase =
-      'Redis refused SELECT, so database 0 is in use; remove the database number, or drain database 0 before you grant SELECT or correct the number';
+      'Redis refused SELECT, so database 0 is in use; to stay there, remove the database number; to move, drain database 0 before you grant SELECT';
     new Logger(user).error(logLine(phrase, { error: message }));
   };
   return () => {

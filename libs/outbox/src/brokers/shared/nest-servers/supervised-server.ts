@@ -65,10 +65,27 @@ export async function superviseServers(
     handlers.inbox.shutdown.signal.addEventListener('abort', () => server.stopReceiving?.());
     if (!hasBrokerHandlers || SUPERVISED.has(server)) return;
     SUPERVISED.add(server);
+    if (supervised.length === 0) reportProviders(handlers, server);
     const one = new SupervisedServer(server, handlers, adapters, supervised);
     supervised.push(one);
     one.wrapHandlers();
   });
+}
+
+/** Nest gives a server only the methods of controllers. */
+function describeProviders({ guardedMethods, methods }: InboxHandlers): string[] {
+  return guardedMethods
+    .filter(({ subscription, golevelup, isInProcess }) => subscription && !golevelup && !isInProcess)
+    .filter(({ method }) => !methods.some((other) => other.isOfController && other.method === method))
+    .map((method) => `${method.where} will not get ${quoteTypes(typesOf(method))}, because it is in a provider.`);
+}
+
+function reportProviders(handlers: InboxHandlers, server: MicroserviceServer): void {
+  const hasHandler = handlers.methods.some(({ isOfController, subscription }) => isOfController && subscription);
+  // The library's servers name the providers when they report that they have no handler.
+  if (server.attachSupervisor !== undefined && !hasHandler) return;
+  for (const problem of describeProviders(handlers))
+    new Logger('Inbox').error(`${problem} List its class in "controllers".`);
 }
 
 /**
@@ -103,10 +120,7 @@ class SupervisedServer implements RoutedServer {
     this.routing = this.server.attachSupervisor?.({
       receive: (patterns, data, context) => this.receiveJoined(patterns, data, context),
       noteSkip: (type, source) => this.check.noteSkip(type, source),
-      describeProviders: () =>
-        this.handlers.guardedMethods
-          .filter((method) => !method.isOfController && !method.golevelup && method.subscription)
-          .map((method) => `${method.where} will not get ${quoteTypes(typesOf(method))}, because it is in a provider.`),
+      describeProviders: () => describeProviders(this.handlers),
     });
     wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, ...rest) => {
       const [isEventHandler, extras] = rest;
@@ -175,7 +189,7 @@ class SupervisedServer implements RoutedServer {
     wrapMethod(this.server, 'listen', (listen) => (...args) => {
       const listening = runDetached(() => listen(...args));
       // The check fails only for an invalid handler, which the startup reports.
-      const warn = (): Promise<void> => this.check.warnAboutHiddenHandlers().catch(() => undefined);
+      const warn = (): Promise<void> => this.check.reportHiddenHandlers().catch(() => undefined);
       return this.routing && listening instanceof Promise ? listening.finally(() => void warn()) : listening;
     });
     const guarded: GuardedServer = {

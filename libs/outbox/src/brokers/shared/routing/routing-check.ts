@@ -44,11 +44,13 @@ export class RoutingCheck {
     this.examineSkip(type, source).catch(() => this.skipped.note(type, source));
   }
 
-  /** Warns about each handler for a whole place, or with wildcards, that loses messages to a more specific pattern. */
-  async warnAboutHiddenHandlers(): Promise<void> {
+  /** Reports the handlers whose messages go to other handlers, and so are never logged as skipped. */
+  async reportHiddenHandlers(): Promise<void> {
+    const mistyped = await this.reportMistypedPatterns();
+    const others = this.server.subscriptions.filter(({ pattern }) => !mistyped.includes(pattern));
     for (const method of this.methods) {
       const hiding: string[] = [];
-      for (const other of this.server.subscriptions) {
+      for (const other of others) {
         if (await this.hides(other, method)) hiding.push(String(other.pattern));
       }
       if (hiding.length === 0) continue;
@@ -61,6 +63,27 @@ export class RoutingCheck {
 
   private get methods(): HandlerMethod[] {
     return [...new Set(this.server.subscriptions.flatMap(({ methods }) => methods))];
+  }
+
+  /** Reports the handlers that leave one of their types to a handler for a whole place. Returns their useless patterns. */
+  private async reportMistypedPatterns(): Promise<unknown[]> {
+    const { subscriptions, routing } = this.server;
+    const mistyped: unknown[] = [];
+    // Another server or a source can deliver a type under any pattern.
+    for (const method of this.servers.length === 1 ? this.methods : []) {
+      const { types, source } = this.handlers.require(method);
+      const patterns = patternsOf(method, this.server).map(String);
+      const missed = [...(types ?? [])].filter((type) => !patterns.includes(type));
+      if (missed.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
+      const places = await Promise.all(subscriptions.map(({ pattern }) => routing?.isPlace(pattern)));
+      const useless = patterns.filter((pattern) => !types?.has(pattern));
+      if (!places.includes(true) || patterns.length === 0) continue;
+      mistyped.push(...useless);
+      this.logger.error(
+        `${method.where} takes ${quoteTypes(missed)}, but subscribes only to ${quoteTypes(patterns)}, so a handler for the whole stream or queue gets those events instead. Add ${quoteTypes(missed)} to its @EventPattern if it should get them.`,
+      );
+    }
+    return mistyped;
   }
 
   private async examineSkip(type: string, source: string): Promise<void> {
