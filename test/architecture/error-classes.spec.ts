@@ -32,6 +32,8 @@ const BUILT_IN = /^((Type|Range|Aggregate|Syntax|Reference|Eval|URI)?Error|DOMEx
 const ALLOWED: Readonly<Record<string, string>> = {
   'core/support/errors.ts: extends Error': 'The exported base class, which requires a code.',
   'core/support/errors.ts: extends RangeError': 'OutOfRangeError is exported and has a code.',
+  'brokers/rabbitmq/connect-failure.ts: new Error':
+    "Replaces a client's error that may quote the password, and keeps its code.",
   'cli/terminal.ts: extends Error': 'The CLI converts it to a message and an exit code.',
   'operations/input/typed-text.ts: extends Error':
     'The CLI converts it to a usage error, and the dashboard to status 400.',

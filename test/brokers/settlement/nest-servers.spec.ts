@@ -154,13 +154,28 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
     expect(await committed()).toEqual(['shipping']);
   });
 
-  it('is parked for the handler that a custom deserializer selects', async () => {
+  it('in structured mode is parked for the handler of its type', async () => {
     const queue = await openRabbitmq();
-    const deserializer = { deserialize: (data: unknown) => ({ pattern: 'orders', data }) };
-    const { parked } = await startConsumer(queue.consumer({ maxMessageSize: 1, deserializer }), [
-      inboxController('shipping', on('orders')),
-    ]);
-    const { id } = await publish(queue);
-    await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
+    const controllers = [
+      inboxController('refunds', on('order.refunded'), {}),
+      inboxController('shipping', on('order.placed'), {}),
+    ];
+    const { parked } = await startConsumer(queue.consumer({ maxMessageSize: 1 }), controllers);
+    const event = { specversion: '1.0', id: '1', source: '/orders', data: {}, type: 'order.placed' };
+    queue.channel.sendToQueue(queue.place, Buffer.from(JSON.stringify(event)));
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
   });
+
+  it.each(['orders', undefined])(
+    'is parked if a custom deserializer reads the body, with the default %s',
+    async (fallback) => {
+      const queue = await openRabbitmq();
+      const deserializer = { deserialize: (data: { kind?: string }) => ({ pattern: data.kind ?? fallback, data }) };
+      const { parked } = await startConsumer(queue.consumer({ maxMessageSize: 1, deserializer }), [
+        inboxController('shipping', on('orders')),
+      ]);
+      const { id } = await publish(queue, { payload: { kind: 'orders' } });
+      await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
+    },
+  );
 });

@@ -219,3 +219,37 @@ it.skipIf(redis.mayLack || rabbitmq.mayLack).each([
   const { logged } = await startConsumer((await open()).consumer(), controllers, { providers });
   expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^error: shipping.handle will not get .*"controllers"/)]);
 });
+
+it.skipIf(nats.mayLack)(
+  'a shared message counts as settled for the ordinary handler that has accepted it',
+  async () => {
+    const queue = await openJetStream();
+    const ordinary = controller('Metrics', on('order.placed'));
+    ordinary.work.mockImplementation(async (context) => {
+      await context.accept();
+      const { isSettled } = context;
+      await context.deliverAgain(0);
+      return isSettled;
+    });
+    await startConsumer(queue.consumer(), [ordinary, inboxController('shipping', on('order.placed'))]);
+    await publish(queue);
+    await expect.poll(queue.remaining).toBe(0);
+    expect(ordinary.work.mock.settledResults).toEqual([{ type: 'fulfilled', value: true }]);
+  },
+);
+
+it.skipIf(redis.mayLack)(
+  'handlers that share a list of types, and subscribe to one each, are not reported',
+  async () => {
+    const queue = await openRedis();
+    const events = ['order.placed', 'order.paid'];
+    const controllers = events.map((type, index) => inboxController(`c${index}`, on(type), { events }));
+    const { logged, committed } = await startConsumer(queue.consumer(), [
+      ...controllers,
+      inboxController('audit', on(queue.place, ...events), {}),
+    ]);
+    await publish(queue);
+    await expect.poll(committed).toEqual(['audit', 'c0']);
+    expect(logged(PROBLEM)).toEqual([]);
+  },
+);

@@ -128,17 +128,19 @@ interface SettlingContext {
   /** Lets another message use this one's concurrency slot until `wait` resolves. */
   idle?(wait: Promise<unknown>): Promise<void>;
   /** Only in the library's servers. */
-  reserveAcknowledgement?(): () => Promise<void>;
+  reserveAcknowledgement?(): Settler;
   getMessage(): RawMessage;
   accept(): Promise<void>;
   deliverAgain(delayMs: number): Promise<void>;
 }
 
+type Settler = Pick<SettlingContext, 'accept' | 'deliverAgain'>;
+
 /** Servers whose context can settle a message: Redis Streams, JetStream, SQS and custom ones. Nothing is wrapped. */
 export const settlingAdapter: BrokerAdapter = {
   messageOf(context) {
     if (!isSettlingContext(context)) return undefined;
-    let accept = (): Promise<void> => context.accept();
+    let settler: Settler = context;
     return {
       broker: 'a server whose context has accept() and deliverAgain()',
       redelivers: true,
@@ -149,10 +151,10 @@ export const settlingAdapter: BrokerAdapter = {
       raw: () => context.getMessage(),
       idle: (wait) => context.idle?.(wait),
       reserveAcknowledgement() {
-        accept = context.reserveAcknowledgement?.() ?? accept;
+        settler = context.reserveAcknowledgement?.() ?? context;
       },
-      accept: () => accept(),
-      deliverAgain: (delayMs) => context.deliverAgain(delayMs),
+      accept: () => settler.accept(),
+      deliverAgain: (delayMs) => settler.deliverAgain(delayMs),
     };
   },
 

@@ -38,13 +38,20 @@ export async function handlersOfOversized(
   const pattern = patternText((await server.deserializer.deserialize(standIn, message.properties)).pattern);
   // A custom deserializer may need the data, so Nest discards the message only for a pattern that its sender gave.
   const isCertain = pattern === (type ?? patternText(sentPattern));
-  if (isCertain && !server.getHandlerByPattern(pattern)) guarded.countSkip(pattern, source);
   const selected = guarded.handlersFor(pattern);
+  const takers = guarded.handlersFor().filter(({ types }) => type !== undefined && types?.has(type));
+  if (takers.length > 0 && !(isCertain && server.getHandlerByPattern(pattern))) return [...selected, ...takers];
+  if (isCertain && !server.getHandlerByPattern(pattern)) guarded.countSkip(pattern, source);
   if (isCertain || (pattern !== UNREADABLE && selected.length > 0)) return selected;
 
-  // A redrive ignores patterns, so it could give another handler's event to a handler that does not name its types.
-  const byKey = guarded.handlersFor(message.fields.routingKey ?? '');
-  const candidates = [...selected, ...byKey, ...guarded.handlersFor().filter(({ types }) => types !== undefined)];
+  // A redrive ignores patterns. So a handler that names no types needs a hint: the routing key, or a type in the body.
+  const isInBody = (one: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${one}"`));
+  const hints = [message.fields.routingKey ?? '', ...[...guarded.patterns].map(patternText).filter(isInBody)];
+  const candidates = [
+    ...selected,
+    ...hints.flatMap((hint) => guarded.handlersFor(hint)),
+    ...guarded.handlersFor().filter(({ types }) => types !== undefined),
+  ];
   return candidates.length > 0 ? candidates : [guarded.firstHandler()];
 }
 

@@ -62,11 +62,15 @@ function routeEveryMessage(server: RabbitmqServer, guarded: GuardedServer): void
 
   wrapMethod(server, 'handleEvent', (handleEvent) => (...args) => {
     const [pattern, packet, context] = args;
-    const message = context.getMessage();
+    const { wildcards } = server.options;
     const hasHandler = Boolean(server.getHandlerByPattern(pattern));
-    const isBarred = hasHandler && MISMATCHED.has(message.fields) && guarded.handlersFor(pattern).length === 0;
+    const isBarred =
+      hasHandler &&
+      wildcards &&
+      MISMATCHED.has(context.getMessage().fields) &&
+      guarded.handlersFor(pattern).length === 0;
     if (hasHandler && !isBarred) return handleEvent(...args);
-    const { headers, source } = toRawMessage(message);
+    const { headers, source } = toRawMessage(context.getMessage());
     // Nest's check of the routing key bars an ordinary handler of `unreadable`, which also gets types without a handler.
     const type = (isBarred && declaredType(headers, packet.data)) || pattern;
     if (type === UNREADABLE || server.getHandlerByPattern(type)) return park(guarded.firstHandler(), context);

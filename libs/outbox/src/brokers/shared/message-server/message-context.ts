@@ -25,6 +25,8 @@ export interface Settlement {
 export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   #isSettled = false;
   #isReserved = false;
+  /** A handler has called `accept()` on a reserved message, which is then settled as far as handlers can tell. */
+  #seemsAccepted = false;
   #acknowledgement: Promise<void> | undefined;
 
   constructor(
@@ -55,18 +57,19 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
 
   /** Whether the message was already acknowledged or released for redelivery. */
   get isSettled(): boolean {
-    return this.#isSettled;
+    return this.#isSettled || this.#seemsAccepted;
   }
 
   /** Acknowledges the message, unless it is already settled, or is shared by handlers with and without the inbox. */
   async accept(): Promise<void> {
-    if (!this.#isReserved) await this.#accept();
+    if (this.#isReserved) this.#seemsAccepted = true;
+    else await this.#accept();
   }
 
-  /** @internal Turns `accept()` off, and returns a function that takes its place. */
-  reserveAcknowledgement(): () => Promise<void> {
+  /** @internal Keeps `accept()` from reaching the broker, and returns the methods that still do. */
+  reserveAcknowledgement(): Settlement {
     this.#isReserved = true;
-    return () => this.#accept();
+    return { accept: () => this.#accept(), deliverAgain: (delayMs) => this.#deliverAgain(delayMs) };
   }
 
   async #accept(): Promise<void> {
@@ -85,6 +88,10 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
 
   /** Requests a redelivery after `delayMs`, unless the message is already settled. */
   async deliverAgain(delayMs: number): Promise<void> {
+    if (!this.#seemsAccepted) await this.#deliverAgain(delayMs);
+  }
+
+  async #deliverAgain(delayMs: number): Promise<void> {
     if (this.#isSettled) return;
     this.#isSettled = true;
     await this.settlement.deliverAgain(delayMs);

@@ -73,7 +73,7 @@ export class RoutingCheck {
     for (const method of this.servers.length === 1 ? this.methods : []) {
       const { types, source } = this.handlers.require(method);
       const patterns = patternsOf(method, this.server).map(String);
-      const missed = [...(types ?? [])].filter((type) => !patterns.includes(type));
+      const missed = [...(types ?? [])].filter((type) => subscriptions.every(({ pattern }) => pattern !== type));
       if (missed.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
       const places = await Promise.all(subscriptions.map(({ pattern }) => routing?.isPlace(pattern)));
       const useless = patterns.filter((pattern) => !types?.has(pattern));
