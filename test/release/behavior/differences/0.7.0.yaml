@@ -8,3 +8,11 @@
     - file: test/docs/snippets.spec.ts
       test: the snippets and links of the documentation > every link leads to a page or a file that exists
       failure: links to ../../libs/outbox/src/
+
+- kind: corrected
+  reason: >-
+    A server skipped an event type in silence, which hid mistyped patterns. It now logs the first skip of each type.
+  tests:
+    - file: test/brokers/nats/jetstream-server.spec.ts
+      test: JetStreamServer > the consuming contract > acknowledges and counts an event of an unsubscribed type
+      failure: to deeply equal [ [ 2 ], '' ]
