@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Controller, type DynamicModule, type ModuleMetadata, type Type } from '@nestjs/common';
-import { Ctx, type MicroserviceOptions } from '@nestjs/microservices';
+import { Ctx, EventPattern, type MicroserviceOptions } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import {
   Inbox,
@@ -17,6 +17,24 @@ import { createMigratedDatabase } from '../../support/database.js';
 /** A failed event returns to the broker only if it is not ordered. An ordered one is retried in the process. */
 export const UNORDERED = { sequence: undefined };
 export const PLACED = { events: ['order.placed'] };
+
+/** A queue, stream or topic that exists for one test. */
+export interface Queue {
+  readonly transport: Transport;
+  /** The name of the queue, stream, subject or topic. */
+  readonly place: string;
+  /** The pattern that the manual recommends for `order.placed`. */
+  readonly pattern: string;
+  /** Replaces `@EventPattern(pattern)`. */
+  readonly decorator?: MethodDecorator;
+  /** A new server, or a module that consumes without one. */
+  consumer(options?: object): MicroserviceOptions | DynamicModule;
+  publishRaw(body: string): Promise<unknown>;
+  /** The messages that the broker still has for the consumer. RabbitMQ omits those that a consumer holds. */
+  remaining(): Promise<number>;
+}
+
+export const on = (...patterns: unknown[]): MethodDecorator => EventPattern<unknown[]>(patterns);
 
 /** A controller with one method, `handle`, which passes its `@Ctx()` to the spy `work`. */
 export function controller(name: string, ...decorators: MethodDecorator[]) {

@@ -6,8 +6,8 @@ import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { publishOne } from '../../core/transport/transport-events.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
-import { controller, inboxController, publish, startConsumer, UNORDERED } from './consumer.js';
-import { on, openRabbitmq } from './queues.js';
+import { controller, inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
+import { openRabbitmq } from './queues.js';
 
 const UNCHANGED = { deserialize: (packet: unknown) => packet };
 const WILDCARDS = { wildcards: true };

@@ -2,8 +2,8 @@ import { type CustomStrategy, MessagePattern, type Server } from '@nestjs/micros
 import { describe, expect, it, vi } from 'vitest';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
 import { CustomServer } from '../shared/custom-server.js';
-import { controller, inboxController, publish, startConsumer, UNORDERED } from './consumer.js';
-import { on, openJetStream, openRabbitmq, openRedis, openSqs } from './queues.js';
+import { controller, inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
+import { openJetStream, openRabbitmq, openRedis, openSqs } from './queues.js';
 
 const OWN_SERVERS = [
   { name: 'JetStream', mayLack: nats.mayLack, open: openJetStream },

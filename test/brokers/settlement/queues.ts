@@ -3,10 +3,9 @@ import { CreateQueueCommand, GetQueueAttributesCommand, SendMessageCommand, SQSC
 import { type RabbitMQConfig, RabbitMQModule, RabbitSubscribe } from '@golevelup/nestjs-rabbitmq';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import type { DynamicModule } from '@nestjs/common';
-import { EventPattern, type MicroserviceOptions, Transport as NestTransport } from '@nestjs/microservices';
+import { type MicroserviceOptions, Transport as NestTransport } from '@nestjs/microservices';
 import { Redis } from 'ioredis';
-import { CloudEventDeserializer, type Transport } from 'nestjs-transactional-outbox';
+import { CloudEventDeserializer } from 'nestjs-transactional-outbox';
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
@@ -20,24 +19,7 @@ import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { startLocalFauxqs } from '../../support/sqs-emulators.js';
 import { temporaryRedisName } from '../../support/temporary-brokers.js';
 import { closedAfterTest, SQS_ACCOUNT } from '../shared/server-harness.js';
-
-/** A queue, stream or topic that exists for one test. */
-export interface Queue {
-  readonly transport: Transport;
-  /** The name of the queue, stream, subject or topic. */
-  readonly place: string;
-  /** The pattern that the manual recommends for `order.placed`. */
-  readonly pattern: string;
-  /** Replaces `@EventPattern(pattern)`. */
-  readonly decorator?: MethodDecorator;
-  /** A new server, or a module that consumes without one. */
-  consumer(options?: object): MicroserviceOptions | DynamicModule;
-  publishRaw(body: string): Promise<unknown>;
-  /** The messages that the broker still has for the consumer. RabbitMQ omits those that a consumer holds. */
-  remaining(): Promise<number>;
-}
-
-export const on = (...patterns: unknown[]): MethodDecorator => EventPattern<unknown[]>(patterns);
+import type { Queue } from './consumer.js';
 
 export async function openRabbitmq(routingKey?: () => string) {
   const queue = closedAfterTest(await openRabbitmqQueue({ durable: true }));

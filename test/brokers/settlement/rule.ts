@@ -3,8 +3,7 @@ import { UseGuards } from '@nestjs/common';
 import { MessagePattern } from '@nestjs/microservices';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { letInAgain, shutOut } from '../../support/database-access.js';
-import { controller, inboxController, PLACED, publish, startConsumer, UNORDERED } from './consumer.js';
-import { on, type Queue } from './queues.js';
+import { controller, inboxController, on, PLACED, publish, type Queue, startConsumer, UNORDERED } from './consumer.js';
 
 export interface RuleSubject {
   readonly name: string;
