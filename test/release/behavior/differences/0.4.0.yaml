@@ -89,3 +89,11 @@
     - file: test/core/transaction/emit-with-commit.spec.ts
       test: "@EmitsEvent in a transaction that it opened > delivers an event that is emitted right after a switch to wal-only"
       failure: "to match object { delivered: 1 }"
+
+- kind: corrected
+  reason: >-
+    A server skipped an event type in silence, which hid mistyped patterns. It now logs the first skip of each type.
+  tests:
+    - file: test/brokers/nats/jetstream-server.spec.ts
+      test: JetStreamServer > the consuming contract > acknowledges and counts an event of an unsubscribed type
+      failure: to deeply equal [ [ 2 ], '' ]
