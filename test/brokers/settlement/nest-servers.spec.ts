@@ -74,6 +74,13 @@ describe.skipIf(rabbitmq.mayLack)("Nest's RabbitMQ server with wildcards", () =>
 describe.skipIf(rabbitmq.mayLack)("an ordinary handler on Nest's RabbitMQ server", () => {
   it.each([
     ['fails with nackOnInternalError', () => Promise.reject(new Error('no metrics'))],
+    [
+      'acknowledges it, and then rejects it after an error',
+      (context: RmqContext) => {
+        context.getChannelRef().ack(context.getMessage());
+        context.getChannelRef().nack(context.getMessage(), false, false);
+      },
+    ],
     ['acknowledges it', (context: RmqContext) => context.getChannelRef().ack(context.getMessage())],
   ])("does not settle an inbox handler's message if it %s", async (_, work) => {
     const queue = await openRabbitmq();
@@ -178,4 +185,14 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
       await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
     },
   );
+});
+
+it.skipIf(rabbitmq.mayLack)('a RabbitMQ packet with an id but no reply address is retried as an event', async () => {
+  const queue = await openRabbitmq();
+  const shipping = inboxController('shipping', MessagePattern('order.placed'));
+  shipping.work.mockRejectedValueOnce(new Error('out of stock'));
+  const { committed } = await startConsumer(queue.consumer(), [shipping]);
+  const data = { specversion: '1.0', id: '1', source: '/orders', type: 'order.placed', data: {} };
+  await queue.publishRaw(JSON.stringify({ pattern: 'order.placed', data, id: '1' }));
+  await expect.poll(committed).toEqual(['shipping']);
 });

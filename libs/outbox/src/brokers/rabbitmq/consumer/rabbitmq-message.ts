@@ -11,8 +11,8 @@ export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: obj
 
 /** For each channel, a signal that aborts when it closes, which returns its messages to the queue. */
 const CLOSING = new WeakMap<object, AbortSignal>();
-/** The messages that only the inbox may acknowledge. */
-const RESERVED = new WeakSet<object>();
+/** The messages that only the inbox may acknowledge. Once a handler has tried to, it cannot reject the message either. */
+const RESERVED = new WeakMap<object, { seemsAcknowledged: boolean }>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
 export const MISMATCHED = new WeakSet<object>();
 
@@ -58,7 +58,7 @@ export class RabbitmqMessage implements BrokerMessage {
   }
 
   reserveAcknowledgement(): void {
-    RESERVED.add(this.message);
+    RESERVED.set(this.message, { seemsAcknowledged: false });
   }
 
   accept(): void {
@@ -69,6 +69,7 @@ export class RabbitmqMessage implements BrokerMessage {
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
     setTimeout(() => {
+      RESERVED.delete(this.message);
       try {
         this.channel.nack(this.message, false, true);
       } catch {
@@ -99,7 +100,9 @@ function settleOnce(channel: Channel): void {
   const settled = new WeakSet<object>();
   for (const method of ['ack', 'nack', 'reject'] as const) {
     wrapMethod(channel, method, (settle) => (message, ...flags) => {
-      if (settled.has(message) || (method === 'ack' && RESERVED.has(message))) return undefined;
+      const reservation = RESERVED.get(message);
+      if (reservation && method === 'ack') reservation.seemsAcknowledged = true;
+      if (settled.has(message) || reservation?.seemsAcknowledged) return undefined;
       const result = settle(message, ...flags);
       settled.add(message);
       return result;

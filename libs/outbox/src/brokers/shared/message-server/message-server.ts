@@ -93,6 +93,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
   ): void {
     super.addHandler(pattern, callback, isEventHandler, extras);
     if (typeof pattern !== 'string' || !(pattern === UNREADABLE || this.wildcardSyntax?.isUsedIn(pattern))) return;
+    // NestHandler is Nest's MessageHandler without the types of its arguments.
     this.wildcardHandlers.add(pattern, { call: callback as NestHandler, extras }, isEventHandler === true);
   }
 
