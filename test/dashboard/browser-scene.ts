@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { CONDITION_TIMEOUT_MS } from '../support/eventually.js';
 import type { DashboardApp } from './dashboard-app.js';
 
 /** A page with everything that it asked for, and whatever went wrong in it. */
@@ -22,10 +23,12 @@ export async function openPage(page: Page, app: DashboardApp, options: OpenOptio
   const { colorScheme = 'light', width = 1280, height = 900, section = '' } = options;
   const requests: string[] = [];
   const faults: string[] = [];
+  // A browser that has just started is slow on a busy machine, so only the test's own timeout limits a navigation.
+  page.setDefaultNavigationTimeout(0);
   // Leaves the page before, of which nothing may be kept, and ends its listeners.
   await page.goto('about:blank');
   page.removeAllListeners();
-  page.setDefaultTimeout(15_000);
+  page.setDefaultTimeout(CONDITION_TIMEOUT_MS);
   await page.emulateMedia({ colorScheme });
   await page.setViewportSize({ width, height });
   page.on('request', (request) => requests.push(request.url()));

@@ -1,7 +1,14 @@
 import { existsSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 
-const CANDIDATES = [process.env.CHROMIUM, '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
+/** The headless shell comes first, because the full browser loads its own interface while the first test opens its page. */
+const CANDIDATES = [
+  process.env.CHROMIUM,
+  '/usr/bin/chromium-headless-shell',
+  '/usr/bin/chromium',
+  '/usr/bin/chromium-browser',
+  '/usr/bin/google-chrome',
+];
 
 const program = CANDIDATES.find((path) => path !== undefined && existsSync(path));
 
@@ -13,7 +20,8 @@ if (mayLackChromium) {
 }
 
 export async function startChromium(): Promise<Browser> {
-  if (program === undefined) throw new Error('Chromium is not installed: `apt-get install chromium`, or set CHROMIUM.');
+  if (program === undefined)
+    throw new Error('Chromium is not installed: `apt-get install chromium-headless-shell`, or set CHROMIUM.');
   return chromium.launch({
     executablePath: program,
     // As root, which CI is, it does not start with its sandbox. It loads nothing but the pages of these tests.
