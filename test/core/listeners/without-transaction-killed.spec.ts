@@ -3,7 +3,7 @@ import { type ChildProgram, startChild } from '../../support/child-process.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 
-const PROGRAM = new URL('../../processes/dist/crash-mail-listener.js', import.meta.url);
+const PROGRAM = new URL('../../processes/bundled/crash-mail-listener.js', import.meta.url);
 const sentBy = ({ lines }: ChildProgram): string[] => lines.filter((line) => line.startsWith('sent '));
 
 it('after SIGKILL in a listener without a transaction, every event arrives at least once, with the same idempotency key', async () => {

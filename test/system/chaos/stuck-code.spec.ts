@@ -22,7 +22,7 @@ import { createMigratedDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 
-const FROZEN_PROGRAM = new URL('../../processes/dist/crash-frozen-listener.js', import.meta.url);
+const FROZEN_PROGRAM = new URL('../../processes/bundled/crash-frozen-listener.js', import.meta.url);
 const THREE_TIMEOUTS = JSON.stringify(Array(3).fill({ at: new Date(), error: 'no response within 60000 ms' }));
 const IMPORTERS = Array.from({ length: 9 }, (_, index) => `import-${index}`);
 
