@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { BrokerServer } from '../../support/broker-server.js';
 import { type Certificate, createCertificate } from '../../support/certificate.js';
 import { mayLackNatsServer, startNatsServer } from '../../support/nats-server.js';
-import { closedAfterTest, consume, publishAll } from '../shared/server-harness.js';
+import { captureLog, closedAfterTest, consume, publishAll } from '../shared/server-harness.js';
 
 type Nats = NatsTransportOptions['nats'];
 
@@ -86,6 +86,16 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
     'tls://DOWN,nats://OPEN',
   ])('%j works as a string, in an array and as "servers"', async (text) => {
     for (const nats of formsOf(address(text))) await expectToWork(nats);
+  });
+
+  it('a refused login gets a warning, without the password, if the server admits guests', async () => {
+    const log = captureLog();
+    await expectToWork(address('nats://orders:hunter@GUESTS'));
+    expect(log()).not.toContain('refused the login');
+    await expectToWork(address('nats://orders:outdated@GUESTS'));
+    // One is from the transport, and one from the server.
+    expect(log().match(/NATS refused the login in the URL/g)).toHaveLength(2);
+    expect(log()).not.toContain('outdated');
   });
 
   it.each<[string, string, () => object]>([
