@@ -1,8 +1,11 @@
 import { type CustomStrategy, MessagePattern, type Server } from '@nestjs/microservices';
+import { AggregateId, type InboxSource, OutboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
+import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
+import { OrderPlaced } from '../../core/inbox/inbox-app.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
 import { CustomServer } from '../shared/custom-server.js';
-import { controller, inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
+import { controller, inboxController, on, PLACED, publish, startConsumer, UNORDERED } from './consumer.js';
 import { openJetStream, openRabbitmq, openRedis, openSqs } from './queues.js';
 
 const OWN_SERVERS = [
@@ -40,6 +43,26 @@ for (const { name, mayLack, open } of OWN_SERVERS) {
       await expect.poll(() => handler).toHaveBeenCalledOnce();
       await publish(queue, PAID);
       await expect.poll(() => logged(/^log: skipping .*order.paid/)).toHaveLength(1);
+    });
+
+    it('is up without a handler, and so is the inbox', async () => {
+      const options = (await open()).consumer() as CustomStrategy;
+      const providers = [inboxController('shipping', on('order.placed'))];
+      const { health } = await startConsumer(options, [], { providers });
+      expect(health()).toMatchObject({ status: 'up', reasons: [] });
+      expect((options.strategy as MessageServer).health()).toMatchObject({ state: 'up' });
+    });
+
+    it('parks a message without a type for a @MessagePattern handler, which gets it in a redrive', async () => {
+      const queue = await open();
+      const read = vi.fn<InboxSource['read']>().mockRejectedValue(new Error('unknown format'));
+      const shipping = inboxController('shipping', MessagePattern(queue.place), { ...PLACED, source: { read } });
+      const { parked, committed } = await startConsumer(queue.consumer(), [shipping]);
+      await queue.publishRaw('{"id":"1"}');
+      await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping', eventType: undefined }]);
+      read.mockImplementation(({ json }) => ({ id: json.id, type: 'order.placed', payload: json }));
+      expect((await parked.redrive()).failed).toEqual([]);
+      expect(await committed()).toEqual(['shipping']);
     });
 
     it("keeps an inbox handler's message that an ordinary handler accepts", async () => {
@@ -153,6 +176,23 @@ it.skipIf(redis.mayLack)("a handler for a whole stream gets no warning about ano
   await publish(queue);
   await expect.poll(committed).toEqual(['audit']);
   expect(logged(PROBLEM)).toEqual([]);
+});
+
+it.skipIf(redis.mayLack)("a handler for an aggregate type's stream is warned only about its events", async () => {
+  const queue = await openRedis();
+  const aggregate = queue.place;
+  @OutboxEvent('parcel.sent', { aggregate })
+  class ParcelSent {
+    @AggregateId() parcelId: string;
+  }
+  const stream = `outbox.event.${aggregate}`;
+  const { logged } = await startConsumer(queue.consumer({ streams: [stream] }), [
+    inboxController('audit', on(stream), {}),
+    inboxController('shipping', on('order.placed'), { events: [OrderPlaced] }),
+    inboxController('tracking', on('parcel.sent'), { events: [ParcelSent] }),
+  ]);
+  await expect.poll(() => logged(PROBLEM)).not.toEqual([]);
+  expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^warn: audit.handle .* add "parcel.sent" to/)]);
 });
 
 describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
