@@ -267,14 +267,14 @@ it.skipIf(nats.mayLack)(
     const ordinary = controller('Metrics', on('order.placed'));
     ordinary.work.mockImplementation(async (context) => {
       await context.accept();
-      const { isSettled } = context;
+      const answers = [context.isSettled, await context.wasAcknowledged()];
       await context.deliverAgain(0);
-      return isSettled;
+      return answers;
     });
     await startConsumer(queue.consumer(), [ordinary, inboxController('shipping', on('order.placed'))]);
     await publish(queue);
     await expect.poll(queue.remaining).toBe(0);
-    expect(ordinary.work.mock.settledResults).toEqual([{ type: 'fulfilled', value: true }]);
+    expect(ordinary.work.mock.settledResults).toEqual([{ type: 'fulfilled', value: [true, true] }]);
   },
 );
 
@@ -291,5 +291,19 @@ it.skipIf(redis.mayLack)(
     await publish(queue);
     await expect.poll(committed).toEqual(['audit', 'c0']);
     expect(logged(PROBLEM)).toEqual([]);
+  },
+);
+
+it.skipIf(redis.mayLack)(
+  'a mistyped pattern is reported beside a handler of both the stream and the type',
+  async () => {
+    const queue = await openRedis();
+    const { logged } = await startConsumer(queue.consumer(), [
+      inboxController('shipping', on('order.plcaed')),
+      inboxController('audit', on(queue.place, 'order.placed'), {}),
+    ]);
+    await expect
+      .poll(() => logged(PROBLEM))
+      .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.placed"/)]);
   },
 );

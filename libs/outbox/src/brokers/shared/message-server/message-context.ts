@@ -60,7 +60,7 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     return this.#isSettled || this.#seemsAccepted;
   }
 
-  /** Acknowledges the message, unless it is already settled, or is shared by handlers with and without the inbox. */
+  /** Acknowledges the message, unless it is already settled, or another handler gets it through the inbox. */
   async accept(): Promise<void> {
     if (this.#isReserved) this.#seemsAccepted = true;
     else await this.#accept();
@@ -79,8 +79,13 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     await this.#acknowledgement;
   }
 
-  /** Whether `accept()` was called and the broker confirmed it. */
+  /** Whether `accept()` was called, and the broker confirmed it or the inbox has taken over the acknowledgement. */
   async wasAcknowledged(): Promise<boolean> {
+    return (this.#seemsAccepted && !this.#isSettled) || this.wasConfirmed();
+  }
+
+  /** @internal Whether the broker has confirmed an acknowledgement. */
+  async wasConfirmed(): Promise<boolean> {
     if (this.#acknowledgement === undefined) return false;
     const [{ status }] = await Promise.allSettled([this.#acknowledgement]);
     return status === 'fulfilled';

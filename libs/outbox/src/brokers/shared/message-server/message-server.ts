@@ -202,7 +202,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
         await context.deliverAgain(REDELIVERY_MS).catch(() => undefined); // the broker's timeout redelivers it
       }
       this.noteProgress();
-      return context.wasAcknowledged();
+      return context.wasConfirmed();
     }, predecessor);
   }
 

@@ -73,10 +73,12 @@ export class RoutingCheck {
     for (const method of this.servers.length === 1 ? this.methods : []) {
       const { types, source } = this.handlers.require(method);
       const patterns = patternsOf(method, this.server).map(String);
-      const missed = [...(types ?? [])].filter((type) => subscriptions.every(({ pattern }) => pattern !== type));
+      const useless = patterns.filter((pattern) => !types?.has(pattern));
+      // Handlers can share a list of types, and subscribe to a part of it each.
+      const covered = useless.length > 0 ? patterns : subscriptions.map(({ pattern }) => pattern);
+      const missed = [...(types ?? [])].filter((type) => !covered.includes(type));
       if (missed.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
       const places = await Promise.all(subscriptions.map(({ pattern }) => routing?.isPlace(pattern)));
-      const useless = patterns.filter((pattern) => !types?.has(pattern));
       if (!places.includes(true) || patterns.length === 0) continue;
       mistyped.push(...useless);
       this.logger.error(
