@@ -58,7 +58,7 @@ export class RabbitmqMessage implements BrokerMessage {
   }
 
   reserveAcknowledgement(): void {
-    RESERVED.set(this.message, { seemsAcknowledged: false });
+    if (!RESERVED.has(this.message)) RESERVED.set(this.message, { seemsAcknowledged: false });
   }
 
   accept(): void {

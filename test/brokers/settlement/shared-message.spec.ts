@@ -1,0 +1,51 @@
+import { type ExecutionContext, UseGuards } from '@nestjs/common';
+import type { RmqContext } from '@nestjs/microservices';
+import { describe, expect, it, vi } from 'vitest';
+import type { MessageContext } from '../../../libs/outbox/src/brokers/shared/message-server/message-context.js';
+import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { inboxController, on, PLACED, publish, startConsumer, UNORDERED } from './consumer.js';
+import { openJetStream, openRabbitmq, openRedis, openSqs } from './queues.js';
+
+const BROKERS = [
+  { name: 'RabbitMQ', mayLack: rabbitmq.mayLack, open: openRabbitmq },
+  { name: 'JetStream', mayLack: nats.mayLack, open: openJetStream },
+  { name: 'Redis Streams', mayLack: redis.mayLack, open: openRedis },
+  { name: 'SQS', mayLack: false, open: openSqs },
+];
+
+const acknowledge = (context: RmqContext | MessageContext) =>
+  'accept' in context ? context.accept() : context.getChannelRef().ack(context.getMessage());
+
+for (const { name, mayLack, open } of BROKERS) {
+  describe.skipIf(mayLack)(`a message for two inbox handlers on ${name}`, () => {
+    it('is retried for the one that fails, although the other has acknowledged it', async () => {
+      const queue = await open();
+      const audit = inboxController('audit', on('order.placed'));
+      const shipping = inboxController('shipping', on('order.placed'));
+      audit.work.mockImplementation(acknowledge);
+      shipping.work.mockRejectedValueOnce(new Error('out of stock'));
+      const { committed, close } = await startConsumer(queue.consumer(), [audit, shipping]);
+      await publish(queue, UNORDERED);
+      await expect.poll(committed).toEqual(['audit', 'shipping']);
+      await close();
+      await expect.poll(queue.remaining).toBe(0);
+    });
+
+    it('is discarded by a guard that acknowledges it and stops both', async () => {
+      const queue = await open();
+      const canActivate = vi.fn(async (context: ExecutionContext) => {
+        await acknowledge(context.switchToRpc().getContext());
+        return false;
+      });
+      const controllers = ['audit', 'shipping'].map((consumer) =>
+        inboxController(consumer, on('order.placed'), PLACED, UseGuards({ canActivate })),
+      );
+      const { close } = await startConsumer(queue.consumer(), controllers, { parkAfter: 1000 });
+      await publish(queue, UNORDERED);
+      await expect.poll(() => canActivate).toHaveBeenCalled();
+      await close();
+      await expect.poll(queue.remaining).toBe(0);
+      expect(canActivate).toHaveBeenCalledTimes(2);
+    });
+  });
+}
