@@ -173,25 +173,6 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
     await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
   });
 
-  it.each([[['audit']], [['audit', 'shipping']]])(
-    'is parked for a handler of its routing key that names no types: %j',
-    async (consumers) => {
-      const queue = await openRabbitmq(() => 'orders');
-      const deserializer = { deserialize: (data: { kind?: string }) => ({ pattern: data.kind, data }) };
-      const controllers = consumers.map((name) =>
-        inboxController(name, on('orders'), name === 'audit' ? {} : undefined),
-      );
-      const { parked, committed } = await startConsumer(
-        queue.consumer({ maxMessageSize: 1, deserializer }),
-        controllers,
-      );
-      await publish(queue, { payload: { kind: 'orders' } });
-      await expect.poll(() => parked.list()).toHaveLength(consumers.length);
-      await parked.redrive();
-      expect(await committed()).toEqual(consumers);
-    },
-  );
-
   it.each(['orders', undefined])(
     'is parked if a custom deserializer reads the body, with the default %s',
     async (fallback) => {

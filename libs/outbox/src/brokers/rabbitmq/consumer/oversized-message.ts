@@ -39,20 +39,16 @@ export async function handlersOfOversized(
   // A custom deserializer may need the data, so Nest discards the message only for a pattern that its sender gave.
   const isCertain = pattern === (type ?? patternText(sentPattern));
   const selected = guarded.handlersFor(pattern);
-  // A redrive ignores patterns. So a handler that names no types needs a hint: the routing key, or a type in the body.
-  const ofRoutingKey = guarded.handlersFor(message.fields.routingKey ?? '');
-  const takers = guarded
-    .handlersFor()
-    .filter((handler) => type !== undefined && (handler.types?.has(type) ?? ofRoutingKey.includes(handler)));
+  const takers = guarded.handlersFor().filter(({ types }) => type !== undefined && types?.has(type));
   if (takers.length > 0 && !(isCertain && server.getHandlerByPattern(pattern))) return [...selected, ...takers];
   if (isCertain && !server.getHandlerByPattern(pattern)) guarded.countSkip(pattern, source);
   if (isCertain || (pattern !== UNREADABLE && selected.length > 0)) return selected;
 
+  // A redrive ignores patterns. So a handler that names no types needs a hint: the routing key, or a type in the body.
   const isInBody = (one: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${one}"`));
-  const hints = [...guarded.patterns].map(patternText).filter(isInBody);
+  const hints = [message.fields.routingKey ?? '', ...[...guarded.patterns].map(patternText).filter(isInBody)];
   const candidates = [
     ...selected,
-    ...ofRoutingKey,
     ...hints.flatMap((hint) => guarded.handlersFor(hint)),
     ...guarded.handlersFor().filter(({ types }) => types !== undefined),
   ];
