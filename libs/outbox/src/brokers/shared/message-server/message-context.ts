@@ -60,7 +60,7 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     return this.#isSettled || this.#seemsAccepted;
   }
 
-  /** Acknowledges the message, unless it is already settled, or another handler gets it through the inbox. */
+  /** Acknowledges the message, unless it is already settled, or the inbox is processing it for one of several handlers. */
   async accept(): Promise<void> {
     if (this.#isReserved) this.#seemsAccepted = true;
     else await this.#accept();

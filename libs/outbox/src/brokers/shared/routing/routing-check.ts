@@ -82,7 +82,7 @@ export class RoutingCheck {
       if (!places.includes(true) || patterns.length === 0) continue;
       mistyped.push(...useless);
       this.logger.error(
-        `${method.where} takes ${quoteTypes(missed)}, but subscribes only to ${quoteTypes(patterns)}, so a handler for the whole stream or queue gets those events instead. Add ${quoteTypes(missed)} to its @EventPattern if it should get them.`,
+        `${method.where} takes ${quoteTypes(missed)}, but subscribes only to ${quoteTypes(patterns)}, so those events go only to other handlers. Add ${quoteTypes(missed)} to its @EventPattern if it should get them.`,
       );
     }
     return mistyped;
