@@ -11,9 +11,6 @@ const compiled = fileURLToPath(new URL('dist/', import.meta.url));
 const dir = fileURLToPath(new URL('bundled/', import.meta.url));
 const programs = (await readdir(compiled)).filter((name) => /^(broker|crash|dispatcher).*\.js$/.test(name));
 
-/** Node writes `NODE_COMPILE_CACHE` when a process exits normally, but the tests kill these programs. */
-const FLUSH_COMPILE_CACHE = "process.getBuiltinModule('node:module').flushCompileCache?.();";
-
 await rm(dir, { recursive: true, force: true });
 await build({
   input: [...programs.map((name) => compiled + name), ...(await extractDocumentedSetups())],
@@ -22,6 +19,6 @@ await build({
   external: ['pg'],
   logLevel: 'silent', // of the packages that Nest does without
   // Otherwise a shared chunk can run before reflect-metadata.
-  output: { dir, strictExecutionOrder: true, footer: ({ isEntry }) => (isEntry ? FLUSH_COMPILE_CACHE : '') },
+  output: { dir, strictExecutionOrder: true },
 });
 await bundleApps(`${dir}apps`);
