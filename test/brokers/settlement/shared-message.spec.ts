@@ -3,7 +3,7 @@ import type { RmqContext } from '@nestjs/microservices';
 import { describe, expect, it, vi } from 'vitest';
 import type { MessageContext } from '../../../libs/outbox/src/brokers/shared/message-server/message-context.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
-import { inboxController, on, PLACED, publish, startConsumer, UNORDERED } from './consumer.js';
+import { controller, inboxController, on, PLACED, publish, startConsumer, UNORDERED } from './consumer.js';
 import { openJetStream, openRabbitmq, openRedis, openSqs } from './queues.js';
 
 const BROKERS = [
@@ -49,3 +49,22 @@ for (const { name, mayLack, open } of BROKERS) {
     });
   });
 }
+
+it.skipIf(rabbitmq.mayLack)('an ordinary handler cannot reject a message that it acknowledged earlier', async () => {
+  const queue = await openRabbitmq();
+  const ordinary = controller('Metrics', on('order.placed'));
+  const shipping = inboxController('shipping', on('order.placed'));
+  ordinary.work.mockImplementationOnce(async (context: RmqContext) => {
+    await acknowledge(context);
+    await expect.poll(() => shipping.work).toHaveBeenCalled();
+    context.getChannelRef().nack(context.getMessage(), false, false);
+  });
+  shipping.work.mockImplementationOnce(async () => {
+    await expect.poll(() => ordinary.work).toHaveResolved();
+    throw new Error('out of stock');
+  });
+  const audit = inboxController('audit', on('order.placed'));
+  const { committed } = await startConsumer(queue.consumer(), [ordinary, audit, shipping]);
+  await publish(queue, UNORDERED);
+  await expect.poll(committed).toEqual(['audit', 'shipping']);
+});
