@@ -37,15 +37,17 @@ describe('the documented setup', { timeout: 120_000 }, () => {
     },
   );
 
-  it("of dd-trace continues each emit's trace", async () => {
+  it("of dd-trace continues each emit's trace, and prepares statements with its comments", async () => {
     const agent = await startReceiver(() => ({ status: 200, body: '{}' }));
-    const { requests, calls } = await run(['datadog.mjs'], {
+    const { requests, calls, prepared } = await run(['datadog.mjs'], {
+      DD_DBM_PROPAGATION_MODE: 'full',
       DD_TRACE_AGENT_URL: agent.url,
       DD_INSTRUMENTATION_TELEMETRY_ENABLED: 'false',
       DD_REMOTE_CONFIGURATION_ENABLED: 'false',
       DD_CRASHTRACKING_ENABLED: 'false',
       DD_TRACE_STARTUP_LOGS: 'false',
     });
+    expect(prepared).toContainEqual(expect.stringMatching(/^\/\*ddd.*outbox_event/s));
     expect(requests.ann).not.toBe(requests.bob);
     expect(calls).toEqual([
       { name: 'ann', traceId: requests.ann },

@@ -111,6 +111,26 @@ describe('the statement of emit()', () => {
     expect(names).toEqual(names.map(() => expect.stringMatching(/^outbox_emit_[0-9a-f]{16}$/)));
   });
 
+  it.each<[string, (call: number) => string, number[]]>([
+    ['stays the same', () => '/* shop */', [10]],
+    ['differs each time', (call) => `/* ${call} */`, [1]],
+    ['is sometimes absent', (call) => (call % 2 === 0 ? '/* shop */' : ''), [5, 5]],
+  ])('is prepared with only the first comment of a wrapper, if that %s', async (_, commentOf, times) => {
+    const app = await start();
+    const runner = app.dataSource.createQueryRunner();
+    const client = await runner.connect();
+    const query = client.query.bind(client);
+    let calls = 0;
+    client.query = (config: { name?: string; text: string }, ...rest: unknown[]) => {
+      if (config.name) config.text = commentOf(calls++) + config.text;
+      return query(config, ...rest);
+    };
+    await runner.release();
+    await emitTimes(app, 11);
+    expect(await prepared(app)).toEqual(times);
+    expect(await stored()).toBe(11);
+  });
+
   it('is not prepared if the options disable prepared statements', async () => {
     const app = await start({ preparedStatements: false });
     await emitTimes(app, 3);

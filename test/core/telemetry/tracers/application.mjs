@@ -11,8 +11,13 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { drain } from 'nestjs-transactional-outbox/testing';
+import { DataSource } from 'typeorm';
 
-/** Emits an event for each name inside `inRequest`, and delivers it to `listener` before the next one. */
+/**
+ * Emits an event for each name inside `inRequest`, and delivers it to `listener` before the next one.
+ *
+ * @returns the texts of the statements that are then prepared on the application's connection.
+ */
 export async function runApplication({ names, inRequest, listener, inbox = {} }) {
   class SignedUp {}
   OutboxEvent('user.signed-up', { aggregate: 'user', aggregateId: 'name' })(SignedUp);
@@ -27,7 +32,7 @@ export async function runApplication({ names, inRequest, listener, inbox = {} })
 
   const listeners = { transport: new InProcessTransport(), maxAttempts: 2, backoff: () => 1 };
   const imports = [
-    TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE }),
+    TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE, poolSize: 1 }),
     InboxModule.forRoot(inbox),
     OutboxModule.forRoot({ destinations: {}, routes: [], listeners, dispatcher: { schedule: false } }),
   ];
@@ -40,5 +45,7 @@ export async function runApplication({ names, inRequest, listener, inbox = {} })
     await inRequest(name, () => outbox.transaction(() => outbox.emit(createEvent(SignedUp, { name }))));
     await drain(app);
   }
+  const prepared = await app.get(DataSource).query('select statement from pg_prepared_statements');
   await app.close();
+  return prepared.map(({ statement }) => statement);
 }

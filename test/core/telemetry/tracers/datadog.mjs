@@ -1,4 +1,4 @@
-// Prints the trace ids that dd-trace gives to requests and listeners.
+// Prints the trace ids that dd-trace gives to requests and listeners, and the prepared statements.
 import tracer from 'dd-trace';
 
 tracer.init();
@@ -8,7 +8,7 @@ const requests = {};
 const calls = [];
 const traceId = () => tracer.scope().active()?.context().toTraceId(true);
 const { runApplication } = await import('./application.mjs');
-await runApplication({
+const prepared = await runApplication({
   names: ['ann', 'bob'],
   inRequest: (name, emit) =>
     tracer.trace('request', () => {
@@ -17,4 +17,4 @@ await runApplication({
     }),
   listener: (name) => calls.push({ name, traceId: traceId() }),
 });
-process.stdout.write(JSON.stringify({ requests, calls }));
+process.stdout.write(JSON.stringify({ requests, calls, prepared }));

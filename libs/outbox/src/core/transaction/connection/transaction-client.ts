@@ -94,14 +94,14 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
   const session = PreparedSession.of(client, client.connection);
   const boundEpoch = observer.epoch;
 
-  function submitChecked(query: PgQuery, text: string, connection: EventEmitter): Error | null | undefined {
+  function submitChecked(query: PgQuery, built: PgQueryConfig, connection: EventEmitter): Error | null | undefined {
     const status = client.getTransactionStatus?.();
     if (observer.epoch !== boundEpoch || status === 'I' || status === null) {
       return hasPgTransactionalTests(dataSource) ? pgTransactionalTestsError() : endedError();
     }
     if (status === 'E') return failedError();
-    // A name belongs to one text, and a wrapper may add another comment each time.
-    if (!session.keepsStatements || query.text !== text) query.name = undefined;
+    if (!session.keepsStatements) query.name = undefined;
+    else if (query.text !== built.text) query.name &&= session.nameForChangedText(built.name, query.text);
     return Query?.prototype.submit.call(query, connection);
   }
 
@@ -117,7 +117,7 @@ function bindBySubmit(transaction: TrackedTransaction, client: PgClient): Transa
         let isSubmitted = false;
         function submit(this: PgQuery, connection: EventEmitter): Error | null | undefined {
           isSubmitted = true;
-          return submitChecked(this, statement.text, connection);
+          return submitChecked(this, statement, connection);
         }
         // A subclass per TransactionClient would give every query a new shape and deoptimize node-postgres.
         const returned = client.query(withMethods(query, { submit }));
@@ -199,6 +199,13 @@ export class PreparedSession {
   /** Accurate inside `submit()`. It stays false after a DISCARD ALL or DEALLOCATE, which may happen again. */
   get keepsStatements(): boolean {
     return this.isDirect && !this.hasForgotten;
+  }
+
+  /** A name belongs to one text. A wrapper may add another comment each time, so only its first text gets a name. */
+  nameForChangedText(name: string | undefined, text: string | undefined): string | undefined {
+    const texts = this.client.connection?.parsedStatements;
+    const second = `${name}_changed`;
+    return name !== undefined && texts !== undefined && (texts[second] ?? text) === text ? second : undefined;
   }
 
   /** @param backendPid of the process that has just run a statement of this client. */
