@@ -151,7 +151,7 @@ describe('unusual payload values', () => {
   it('the size is measured in UTF-8 bytes, and the limit is inclusive', () => {
     const text = 'é😀'.repeat(10);
     const bytes = Buffer.byteLength(JSON.stringify(text));
-    expect(toPayloadJson(text, bytes)).toEqual({ text: JSON.stringify(text), bytes: 62 });
+    expect(toPayloadJson(text, bytes)).toEqual({ text: JSON.stringify(text), bytes: 62, value: text });
     expect(() => toPayloadJson(text, bytes - 1)).toThrow('payload has 62 bytes, but the limit is 61.');
   });
 });

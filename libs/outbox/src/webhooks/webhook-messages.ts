@@ -1,3 +1,4 @@
+import { warnAboutExcludedData } from '../core/event/excluded-properties.js';
 import {
   AggregateId,
   createEvent,
@@ -52,7 +53,9 @@ export class WebhookMessages {
 
   /** @returns the id of the message, which the customer receives as `webhook-id`. */
   async emit(endpointId: string, source: MessageSource): Promise<string> {
-    const { message, headers } = this.messageFor(endpointId, source, bodyOf(source));
+    const body = bodyOf(source);
+    warnAboutExcludedData(this.classFor(source), source, body);
+    const { message, headers } = this.messageFor(endpointId, source, body);
     const [id] = await this.outbox.emit(message, { headers });
     return String(id);
   }
@@ -63,6 +66,7 @@ export class WebhookMessages {
     const each: PerEventOptions[] = [];
     let characters = 0;
     for (const { source, body, cause, endpointIds } of webhooks) {
+      if (endpointIds.length > 0) warnAboutExcludedData(this.classFor(source), source, body);
       for (const endpointId of endpointIds) {
         const { message, headers } = this.messageFor(endpointId, source, body);
         messages.push(message);

@@ -19,6 +19,7 @@ import {
   type ReceivedEvent,
 } from '../event/envelope.js';
 import { runForEvent } from '../event/event-context.js';
+import { warnAboutExcludedFields } from '../event/excluded-properties.js';
 import { isObject } from '../event/json.js';
 import { warnAboutMissedMarks } from '../event/missed-marks.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
@@ -222,12 +223,13 @@ async function prepareEvent(
   }
   const validation = validateEvent(event, definition.type);
   try {
-    const content = contentOf(event, definition, options, idFor(emit));
+    const { json, ...content } = contentOf(event, definition, options, idFor(emit));
     const { received, validate } = readAsReceived(event, content.payload, definition);
     const headers = headersJson(event, emit, options, trace);
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = sensitivePaths(event, received);
     warnAboutMissedMarks(definition, event, content.payload, marks);
+    warnAboutExcludedFields(definition, [event, received], json);
     const storable = {
       ...content,
       headers: withMarks(headers, marks, currentOrigin(headers)),
@@ -247,7 +249,7 @@ function contentOf(
   definition: EventDefinition,
   options: ResolvedOptions,
   id: string,
-): Omit<StorableEvent, 'headers' | 'destinations'> {
+): Omit<StorableEvent, 'headers' | 'destinations'> & { readonly json: unknown } {
   const aggregateId = aggregateIdOf(event, definition);
   requireLength('aggregateId', aggregateId);
   requireLength('aggregateType', definition.aggregateType);
@@ -260,6 +262,7 @@ function contentOf(
     aggregateId,
     payload: payload.text,
     payloadBytes: payload.bytes,
+    json: payload.value,
     version: definition.version,
     orderingKey: definition.ordered ? orderingKey(definition.aggregateType, aggregateId) : undefined,
   };

@@ -4,7 +4,7 @@ import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import type { StandardSchema } from '../event/event-schema.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
-import { isPlainObject } from '../event/json.js';
+import { isComposite, isPlainObject } from '../event/json.js';
 import { withDeclaredDates } from '../event/schema-dates.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
@@ -120,10 +120,6 @@ function compare(sent: unknown, received: unknown, path: string, differences: Di
 
 function overlaps(path: string, others: ReadonlySet<string>): boolean {
   return others.has(path) || [...others].some((other) => other.startsWith(path) || path.startsWith(other));
-}
-
-function isComposite(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
 }
 
 function rejectViolations(type: string, violations: readonly Violation[]): void {

@@ -199,6 +199,11 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** An object or an array. */
+export function isComposite(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}
+
 /** Also true for object literals of another realm, such as Jest's. */
 export function isPlainObject(value: unknown): value is JsonObject {
   return isObject(value) && Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;

@@ -7,6 +7,8 @@ export const MAX_DEPTH = 500;
 interface PayloadJson {
   readonly text: string;
   readonly bytes: number;
+  /** What parsing the text would return. */
+  readonly value: unknown;
 }
 
 /**
@@ -23,11 +25,12 @@ interface PayloadJson {
  * @throws LimitExceededError above `maxBytes`.
  */
 export function toPayloadJson(payload: unknown, maxBytes: number, name = 'payload'): PayloadJson {
-  const text = JSON.stringify(plainCopy(payload, name, '', new Set()));
+  const value = plainCopy(payload, name, '', new Set());
+  const text = JSON.stringify(value);
   if (text === undefined) throw new UnserializablePayloadError(name, 'undefined is not a JSON value. Emit an object.');
   const bytes = Buffer.byteLength(text, 'utf8');
   if (bytes > maxBytes) throw new LimitExceededError(name, bytes, maxBytes, 'bytes');
-  return { text, bytes };
+  return { text, bytes, value };
 }
 
 /** Like `toPayloadJson`, but refuses lone surrogates in values too, because a header can be an id. */

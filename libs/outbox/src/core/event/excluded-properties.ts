@@ -1,0 +1,84 @@
+import { TransformationType } from 'class-transformer';
+// @ts-expect-error The package has no declaration at this path.
+import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
+import { type EventClass, type EventDefinition, requireEventDefinition } from './definition.js';
+import { isComposite, isPlainObject } from './json.js';
+import { PropertyWarning } from './schema-warnings.js';
+
+const STORED = new PropertyWarning(
+  'a property with @Exclude() is stored and delivered, because an emit does not apply that decorator. Copy only the fields that receivers need into the event',
+);
+const SENT = new PropertyWarning(
+  'a property with @Exclude() is sent to customers, because webhook() does not apply that decorator. Copy only the fields that they may see into "data"',
+);
+
+/** Other keys of an array or a plain object are left out of a path, because they may be ids or personal data. */
+const FIELD_NAME = /^[a-z_]+$/i;
+
+/**
+ * Warns once about each stored property that class-transformer would have left out of a response.
+ *
+ * @param instances the event, and the instance of a handler, in which plain objects have the classes that `@Type` names.
+ */
+export function warnAboutExcludedFields(
+  definition: EventDefinition,
+  instances: readonly unknown[],
+  json: unknown,
+): void {
+  const paths = instances.flatMap((instance) => excludedPaths(instance, json));
+  if (paths.length > 0) STORED.logOnce(definition, paths);
+}
+
+/** Like `warnAboutExcludedFields`, for the body of a customer webhook. */
+export function warnAboutExcludedData(
+  messageClass: EventClass,
+  { type, data }: { readonly type: string; readonly data: unknown },
+  body: string,
+): void {
+  const paths = excludedPaths({ data }, JSON.parse(body));
+  if (paths.length > 0) SENT.logOnce(requireEventDefinition(messageClass), paths, { webhook: type });
+}
+
+/** Follows the JSON, which has no cycles. It calls no getter, which may change the value or load a lazy relation. */
+function excludedPaths(root: unknown, rootJson: unknown): string[] {
+  const paths = new Set<string>();
+  const pending: [value: unknown, json: unknown, prefix: string][] = [[root, rootJson, '']];
+  for (const [value, json, prefix] of pending) {
+    if (!isComposite(value) || !isComposite(json)) continue;
+    const isInstance = !Array.isArray(value) && !isPlainObject(value);
+    const keys = Object.keys(json);
+    const excluded = isInstance ? excludedKeys(value, keys) : [];
+    for (const key of keys) {
+      const stored = json[key];
+      if (excluded.includes(key) && isStoredAs(value, key, stored)) paths.add(prefix + key);
+      else if (isComposite(stored))
+        pending.push([ownValue(value, key), stored, `${prefix}${isInstance || FIELD_NAME.test(key) ? key : '*'}.`]);
+    }
+  }
+  return [...paths];
+}
+
+/** On a class, `@Exclude()` covers every key that has no `@Expose()`. */
+function excludedKeys(instance: object, keys: readonly string[]): string[] {
+  const type = ownValue(Object.getPrototypeOf(instance), 'constructor');
+  try {
+    const excluded: string[] = defaultMetadataStorage.getExcludedProperties(type, TransformationType.CLASS_TO_PLAIN);
+    if (defaultMetadataStorage.getStrategy(type) !== 'excludeAll') return excluded;
+    const exposed: string[] = defaultMetadataStorage.getExposedProperties(type, TransformationType.CLASS_TO_PLAIN);
+    return keys.filter((key) => excluded.includes(key) || !exposed.includes(key));
+  } catch {
+    return []; // class-transformer fails on prototypes that are not those of a class, and these have no decorators
+  }
+}
+
+/** False for null, and if `toJSON()` has put another value under the key, such as a mask. */
+function isStoredAs(instance: object, key: string, stored: unknown): boolean {
+  if (stored === null) return false;
+  if (!('toJSON' in instance)) return true;
+  const own = ownValue(instance, key);
+  return own === stored || (isComposite(own) && (isComposite(stored) || 'toJSON' in own));
+}
+
+function ownValue(holder: object, key: string): unknown {
+  return Object.getOwnPropertyDescriptor(holder, key)?.value;
+}
