@@ -68,25 +68,41 @@ describe.each([
   });
 });
 
-it('a method that receives null as its period states the period in effect', async () => {
+it('a method refuses an unset period and deletes nothing, but accepts zero', async () => {
   app = await startOutboxApp({ database });
-  await app.module.get(RetentionService).prune({ olderThanMs: null as never });
+  await logEvents(app, { daysAgo: 3, delivered: 2 });
+  const retention = app.module.get(RetentionService);
+  for (const unset of [undefined, null] as never[]) {
+    await expect(retention.enforce({ deliveredForMs: unset })).rejects.toThrow(ConfigurationError);
+    await expect(retention.prune({ olderThanMs: unset })).rejects.toThrow(ConfigurationError);
+  }
+  await expect(retention.prune({ deliveredForMs: 30 * DAY_MS } as never)).rejects.toThrow('"olderThanMs" is missing');
+  await retention.enforce({ deliveredForMs: Infinity });
+  expect(await countEvents()).toBe(2);
+  expect(await retention.enforce({ deliveredForMs: 0 })).toMatchObject({ events: 2 });
+});
+
+it('a method that receives an unset period beside aggregateTypes states the period in effect', async () => {
+  app = await startOutboxApp({ database });
+  await app.module.get(RetentionService).prune({ aggregateTypes } as never);
   await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
   expect(warnings).toEqual([
-    expect.stringContaining('"olderThanMs" is null, so delivered events are deleted after 0 days'),
+    expect.stringContaining('"olderThanMs" is missing, so delivered events are kept forever'),
     expect.stringContaining('"deliveredForMs" is null, so delivered events are kept forever'),
   ]);
 });
 
-it('a period of null drops no partition beside aggregateTypes, and warns where it drops one', async () => {
+it('a period of null drops no partition', async () => {
   app = await startOutboxApp({ database });
   await app.module.get(PartitionService).partition();
   await makeDay(app, 3);
   await logEvents(app, { daysAgo: 3, delivered: 2 });
   await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
   expect(await countEvents()).toBe(2);
-  await app.module.get(PartitionService).maintain({ deliveredForMs: null as never });
-  expect([await countEvents(), warnings.at(-1)]).toEqual([0, expect.stringContaining('deleted after 0 days')]);
+  const partitions = app.module.get(PartitionService);
+  await expect(partitions.maintain({ deliveredForMs: null as never })).rejects.toThrow('"deliveredForMs" is null');
+  await partitions.maintain({ deliveredForMs: undefined });
+  expect(await countEvents()).toBe(2);
 });
 
 it('enforce() reads a policy whose settings are getters of a class', async () => {

@@ -116,6 +116,12 @@ export function unknownTypeWarning(type: string, known: ReadonlySet<string>): st
   ];
 }
 
+/** @throws ConfigurationError if the period that a method has received is `null` or missing, as an unset setting is. */
+export function refuseMissingPeriod(name: string, givenMs: number | null | undefined): void {
+  if (givenMs === null || givenMs === undefined)
+    throw new ConfigurationError(describeMissingPeriod(name, givenMs, 'no events were deleted'));
+}
+
 /** Logs the `missingPeriodWarning` for the argument of a method. */
 export function warnAboutMissingPeriod(name: string, givenMs: number | null | undefined, effectiveMs: number): void {
   for (const warning of missingPeriodWarning(name, givenMs, effectiveMs)) new Logger('OutboxRetention').warn(warning);
@@ -128,9 +134,11 @@ function missingPeriodWarning(name: string, givenMs: number | null | undefined, 
     effectiveMs === Infinity
       ? 'delivered events are kept forever, except those of "aggregateTypes"'
       : `delivered events are deleted after ${effectiveMs / DAY_MS} days`;
-  return [
-    `"${name}" is ${givenMs === null ? 'null' : 'missing'}, so ${effect}. Set it to a number of milliseconds, or to Infinity to keep them. Set Infinity in code, because JSON turns it into null.`,
-  ];
+  return [describeMissingPeriod(name, givenMs, effect)];
+}
+
+function describeMissingPeriod(name: string, givenMs: null | undefined, effect: string): string {
+  return `"${name}" is ${givenMs === null ? 'null' : 'missing'}, so ${effect}. Set it to a number of milliseconds, or to Infinity to keep them. Set Infinity in code, because JSON turns it into null.`;
 }
 
 /** The period of a deferred event counts from its emit. Retries do not matter: after a failed attempt, it counts from the delivery. */

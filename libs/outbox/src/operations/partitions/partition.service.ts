@@ -1,4 +1,4 @@
-import { warnAboutMissingPeriod } from '../../core/config/resolve-retention.js';
+import { refuseMissingPeriod } from '../../core/config/resolve-retention.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
@@ -144,8 +144,8 @@ export class PartitionService {
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
     if (options.deliveredForMs === undefined || options.deliveredForMs === Infinity) return report;
+    refuseMissingPeriod('deliveredForMs', options.deliveredForMs);
     const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
-    warnAboutMissingPeriod('deliveredForMs', options.deliveredForMs, deliveredForMs);
     for (const partition of layout.partitions) {
       if (!report.shouldContinue(signal)) break;
       const { to } = partition;

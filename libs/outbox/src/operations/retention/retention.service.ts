@@ -1,6 +1,7 @@
 import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
 import {
   keepsOtherEvents,
+  refuseMissingPeriod,
   resolveShorterPeriods,
   warnAboutMissingPeriod,
 } from '../../core/config/resolve-retention.js';
@@ -92,7 +93,8 @@ export class RetentionService {
    * Deletes all expired rows in batches, whether or not the event log is partitioned.
    *
    * @param signal stops after the current batch.
-   * @throws the database's error, including a lock timeout. Earlier batches remain committed.
+   * @throws ConfigurationError for a missing or invalid period, before any SQL; the database's error, including a lock
+   *   timeout. Earlier batches remain committed.
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const request = requestOf('olderThanMs', options.olderThanMs, options);
@@ -111,6 +113,7 @@ export class RetentionService {
    * and deletes expired rows outside daily partitions. Expired events of `aggregateTypes` are deleted from all partitions.
    *
    * @param signal stops after the current batch.
+   * @throws the errors of `prune()`.
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const request = requestOf('deliveredForMs', policy.deliveredForMs, policy);
@@ -118,7 +121,7 @@ export class RetentionService {
     const partitions = await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
       // Completed deliveries go first, because they prevent the partition of their events from being dropped.
       if (run.hasGeneralPeriod) await run.removeDeliveries();
-      const deliveredForMs = policy.deliveredForMs === undefined ? undefined : request.olderThanMs;
+      const deliveredForMs = request.olderThanMs;
       // Spreading the policy would omit the getters of its class.
       const { aheadDays, lockTimeoutMs } = policy;
       const maintained = await this.partitions.maintain({ aheadDays, lockTimeoutMs, deliveredForMs }, signal);
@@ -137,6 +140,7 @@ function requestOf(
   age: number,
   { aggregateTypes, batchSize, lockTimeoutMs: given }: RunOptions,
 ): RunRequest {
+  if (!aggregateTypes) refuseMissingPeriod(ageName, age);
   const olderThanMs = keepsOtherEvents(age, aggregateTypes) ? Infinity : ageMs('retention period', age);
   warnAboutMissingPeriod(ageName, age, olderThanMs);
   return {
