@@ -327,9 +327,17 @@ function untilAbandoned<T>(manager: EntityManager, work: () => Promise<T>, signa
   if (signal === undefined) return work();
   return unlessAbandoned(
     work,
-    () => interruptStatement(manager),
+    () => interruptStatement(manager, interruptionError(manager)),
     () => isPastRollback(manager),
     signal,
+  );
+}
+
+function interruptionError(manager: EntityManager): ConnectionError {
+  return new ConnectionError(
+    isPastRollback(manager)
+      ? 'the listener exceeded its time limit during its COMMIT, so the outcome is unknown. If it has committed, a retry or a redrive skips the event as a duplicate.'
+      : 'the listener exceeded its time limit or the grace period of a shutdown, so its transaction was rolled back.',
   );
 }
 

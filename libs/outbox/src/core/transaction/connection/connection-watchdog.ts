@@ -253,17 +253,14 @@ async function askForPid(client: PgClient): Promise<unknown> {
 /**
  * Closes the connection of a transaction that must be rolled back now, if a statement or an open stream would make the
  * rollback wait. A backend notices that only when its statement ends, so the statement is canceled. The backend is
- * also terminated, because a function can catch a cancellation.
+ * also terminated, because a function can catch a cancellation. The statement fails with `error`.
  */
-export function interruptStatement(manager: EntityManager): void {
+export function interruptStatement(manager: EntityManager, error: ConnectionError): void {
   const client = manager.queryRunner?.isReleased === false ? clientOf(manager.queryRunner) : undefined;
   const dataSource = dataSourceOf(manager);
   const pool = dataSource && poolOf(dataSource);
   if (client?.readyForQuery !== false || dataSource === undefined || pool === undefined) return;
   ConnectionState.of(client).hasTimedOut = true;
-  const error = new ConnectionError(
-    'the listener exceeded its time limit or the grace period of a shutdown, so its transaction was rolled back.',
-  );
   cancelAndClose(pool, client, error)
     .then(() => new BackendProbe(pool, client, databaseTimeoutMs(dataSource)).terminate())
     .catch(() => undefined); // no client could be constructed, so the backend ends with its statement
