@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { processWide } from './process-state.js';
+import type { Savepoint } from './scope/savepoint-stack.js';
 
 interface Entry {
   readonly dataSource: DataSource;
@@ -25,7 +26,12 @@ export interface AmbientContext {
   /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
   readonly atomic?: { writes: number };
   /** The enclosing operation, which a scope waits for. `statementOn` is set if it is a single statement. */
-  readonly operation?: { readonly isRunning: boolean; readonly statementOn?: QueryRunner | undefined };
+  readonly operation?: {
+    readonly isRunning: boolean;
+    readonly statementOn?: QueryRunner | undefined;
+    /** Where it was started. A copy of version 0.7.0 or earlier does not set it. */
+    readonly savepoint?: Savepoint;
+  };
   /** The values of each TransactionLocal. */
   readonly locals?: ReadonlyMap<object, unknown>;
   /** The StatementOrder whose command, such as COMMIT, is running. TypeORM's subscribers for it inherit this. */

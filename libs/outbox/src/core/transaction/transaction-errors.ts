@@ -38,6 +38,12 @@ export function unfinishedWorkError(): TransactionNotCommittedError {
   );
 }
 
+export function commitInOperationError(): TransactionNotCommittedError {
+  return new TransactionNotCommittedError(
+    'a subscriber tried to commit the transaction in the middle of save() or another operation, and nothing was committed. Remove its commitTransaction() and startTransaction(). Move the work that needs the commit to a listener, or to afterCommit(), which waits for the commit only inside @EmitsEvent, outbox.transaction() or dataSource.transaction().',
+  );
+}
+
 export function lostWorkError(cause: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
     'a part of the transaction failed and could not be rolled back separately, so nothing was committed. Do not run other statements of the transaction concurrently with a call whose failure you catch.',

@@ -117,7 +117,7 @@ export class Scope {
 
   /** Runs an operation. The scope waits for it, and for what its subscribers do, so that the commit does not divide it. */
   runOperation<T>(work: () => Promise<T>, savepoint: Savepoint, statementOn?: QueryRunner): Promise<T> {
-    const operation = { isRunning: true, statementOn };
+    const operation = { isRunning: true, statementOn, savepoint };
     return this.track(runWith({ operation }, work), savepoint, () => {
       operation.isRunning = false;
     });
@@ -201,9 +201,12 @@ export class Scope {
 
   /** Waits for the unfinished work that was started in this savepoint. */
   async waitForWorkIn(savepoint: Savepoint): Promise<void> {
+    const { operation } = currentContext();
+    const mayAwaitCaller = (): boolean =>
+      operation?.isRunning === true && operation.savepoint !== undefined && savepoint.contains(operation.savepoint);
     for (const [work, startedIn] of this.pending) {
       if (startedIn.undone !== undefined) this.pending.delete(work);
-      else if (savepoint.contains(startedIn)) await this.transaction.waitFor(work);
+      else if (savepoint.contains(startedIn)) await this.transaction.waitFor(work, mayAwaitCaller);
     }
   }
 
