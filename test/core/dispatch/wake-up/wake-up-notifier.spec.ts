@@ -27,6 +27,19 @@ describe('the wake-up notifications of a process', () => {
   });
   afterEach(() => void vi.useRealTimers());
 
+  it('delay the shutdown only once if the database does not respond, unless there are new ones', async () => {
+    answer = () => new Promise(() => undefined);
+    const timeToStop = async () => {
+      const startedAt = performance.now();
+      await Promise.all([notifier.stop(), vi.runAllTimersAsync()]);
+      return performance.now() - startedAt;
+    };
+    notifier.notify('a');
+    expect([await timeToStop(), await timeToStop()]).toEqual([2000, 0]);
+    notifier.notify('a');
+    expect(await timeToStop()).toBe(2000);
+  });
+
   it('are sent immediately after a quiet period, and merged into one during the next 5 ms', async () => {
     notifier.notify('a');
     expect(at).toEqual([{ ms: 0, destinations: ['a'] }]);

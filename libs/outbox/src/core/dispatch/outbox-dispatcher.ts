@@ -1,4 +1,10 @@
-import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown, type OnModuleDestroy } from '@nestjs/common';
+import {
+  type BeforeApplicationShutdown,
+  Logger,
+  type OnApplicationBootstrap,
+  type OnApplicationShutdown,
+  type OnModuleDestroy,
+} from '@nestjs/common';
 import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
@@ -57,7 +63,9 @@ export interface OutboxDispatcherParts {
  *
  * retry/retry-rule.ts has the same list for a call that fails.
  */
-export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
+export class OutboxDispatcher
+  implements OnApplicationBootstrap, OnModuleDestroy, BeforeApplicationShutdown, OnApplicationShutdown
+{
   private readonly logger = new Logger('OutboxDispatcher');
   private readonly schedule: DispatchSchedule;
   /** Hooks, and listeners that outlived their publish. */
@@ -134,6 +142,11 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
       await Promise.all([this.stopClaiming(engine), this.scheduled?.stop()]);
       await engine?.close();
     });
+  }
+
+  /** Sends the pending wake-ups, because TypeORM may close its pool before `onApplicationShutdown()`. Called by Nest. */
+  async beforeApplicationShutdown(): Promise<void> {
+    await this.wakeUp?.flush();
   }
 
   /** Stops wake-ups last, because requests in progress can commit events until this point. Called by Nest. */

@@ -76,9 +76,15 @@ export class WakeUp {
   }
 
   /** Resolves when everything that was committed before is announced. */
-  async stop(): Promise<void> {
+  async flush(): Promise<void> {
     // Lets the callbacks of commits that have already finished run first. Fake timers would stop the global function.
     await yieldToEventLoop();
+    await this.notifier?.stop();
+  }
+
+  /** Like `flush()`, but later commits are not announced. */
+  async stop(): Promise<void> {
+    await yieldToEventLoop(); // as in flush()
     this.unsubscribe();
     await this.notifier?.stop();
   }
@@ -180,6 +186,7 @@ export class WakeUpNotifier {
   private readonly stopping = new AbortController();
   private wakeUps = 0;
   private sending: Promise<void> | undefined;
+  private lastWait: Promise<unknown> | undefined;
   private hasFailed = false;
 
   constructor(
@@ -192,14 +199,16 @@ export class WakeUpNotifier {
   notify(destination: string): void {
     this.waiting.add(destination);
     this.wakeUps += 1;
+    this.lastWait = undefined;
     this.sending ??= this.sendAll();
   }
 
-  /** Sends the pending notifications immediately, and waits for them. */
+  /** Sends the pending notifications immediately, and waits for them. Calls for the same ones share one time limit. */
   async stop(): Promise<void> {
     this.stopping.abort();
     if (this.sending === undefined) return;
-    await resolvesWithin(STOP_TIMEOUT_MS, this.sending);
+    this.lastWait ??= resolvesWithin(STOP_TIMEOUT_MS, this.sending);
+    await this.lastWait;
   }
 
   private async sendAll(): Promise<void> {
