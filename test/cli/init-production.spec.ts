@@ -218,3 +218,28 @@ export default new DataSource({ type: 'postgres', url: process.env.DATABASE_URL,
     expect(layout.read('ormconfig.ts')).toBe(ORMCONFIG);
   });
 });
+
+describe("outbox init with a schema in TypeORM's options", () => {
+  const layoutWith = (option: string) =>
+    layoutOf({
+      ...NEST_11,
+      ...moduleOf(`imports: [TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE_URL, ${option} })],`),
+    });
+
+  it.each([
+    ["schema: 'shop'", 'shop'],
+    ['schema: process.env.SCHEMA', '<your schema>'],
+    ['schema', '<your schema>'],
+  ])('says where the tables go before they are created, for %s', async (option, name) => {
+    const layout = layoutWith(option);
+    const migrations = `...outboxAndInboxMigrations({ schema: '${name}' })`;
+    expect((await init(layout, '--dry-run')).out).toContain(migrations);
+    const { code, out } = await init(layout);
+    expect([code, out]).toEqual([0, expect.stringMatching(/tables go to "public".*tables are created/s)]);
+    await expectSetUp(layout);
+  });
+
+  it('says nothing if the schema is public', async () => {
+    expect((await init(layoutWith("schema: 'public'"))).out).not.toContain('schema');
+  });
+});

@@ -50,6 +50,15 @@ export function chooseDataSources(literals: readonly DataSourceLiteral[]): reado
   throw new CannotEdit(`there are several DataSources (${places}), and none of them has "migrations" yet.`);
 }
 
+/** The option `schema`, unless it is missing or is `public`. Its `name` is undefined if it is known only at run time. */
+export function ownSchemaOf({ source, options }: DataSourceLiteral): { readonly name: string | undefined } | undefined {
+  const found = property(options, 'schema');
+  if (found === undefined) return undefined;
+  const value = expressionOf(source.compiler, found);
+  const name = value !== undefined && source.compiler.isStringLiteralLike(value) ? value.text : undefined;
+  return name === 'public' || name === '' ? undefined : { name };
+}
+
 function isNamed({ options }: DataSourceLiteral): boolean {
   const name = property(options, 'name');
   return name !== undefined && !/:\s*['"]default['"]$/.test(name.getText());

@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import type ts from 'typescript';
 import { describeUnsupported } from '../../core/support/optional-packages.js';
 import { type Addition, addToList, importFor, LIBRARY, withImports } from './additions.js';
-import { chooseDataSources, type DataSourceLiteral, findDataSources } from './data-source-options.js';
+import { chooseDataSources, type DataSourceLiteral, findDataSources, ownSchemaOf } from './data-source-options.js';
 import { EXAMPLE_FOLDER, exampleFiles } from './example.js';
 import { migrationCommand } from './migration-command.js';
 import { loadTypeScript, type Project } from './project.js';
@@ -202,9 +202,10 @@ function setUpMigrations(sources: Sources): MigrationSetup {
   const targets = withList.length > 0 ? withList : literals;
   const paths = [...new Set(targets.map(({ source }) => source.path))];
   const places = paths.length > 0 ? paths : ["each file with DataSource options, including that of TypeORM's CLI"];
+  const advice = [...reminders, ...schemaStep(literals, additions, sources)];
   return {
-    manually: [...places.map((place) => stepFor(place, additions)), ...reminders],
-    edit: () => [...chooseDataSources(literals).flatMap((literal) => register(literal, additions)), ...reminders],
+    manually: [...places.map((place) => stepFor(place, additions)), ...advice],
+    edit: () => [...chooseDataSources(literals).flatMap((literal) => register(literal, additions)), ...advice],
     migratedBy: targets.some((one) => isFirstList(one) || one.migrationsRun === 'migrationsRun: true')
       ? 'start'
       : 'command',
@@ -248,6 +249,21 @@ function reminderFor({ source }: DataSourceLiteral, literals: readonly DataSourc
   if (missing.length === 0) return [];
   const instruction = `In ${source.path}, add to the "migrations" of the DataSource, unless it inherits them or is another database:`;
   return [{ ...stepFor(source.path, spreadsOf(missing)), instruction, isRequired: false }];
+}
+
+/** The library does not follow TypeORM's `schema`. An application that already imports OutboxModule may have its tables. */
+function schemaStep(literals: readonly DataSourceLiteral[], additions: readonly Addition[], { all }: Sources): Step[] {
+  const literal = literals.find(ownSchemaOf);
+  if (literal === undefined || importerOf(all, 'OutboxModule') !== undefined) return [];
+  const option = `schema: '${ownSchemaOf(literal)?.name ?? '<your schema>'}'`;
+  const migrations = additions.map(({ code }) => `${code.replace('()', () => `({ ${option} })`)},`);
+  return [
+    {
+      instruction: `${literal.source.path} gives TypeORM a schema, but the library's tables go to "public" by default, and are not moved later. Before you run the migrations or start the application, name your schema, or 'public', in the new migrations and in each new module:`,
+      code: [...migrations, `OutboxModule.forRoot({ /* other options, */ ${option} }),`].join('\n'),
+      isRequired: false,
+    },
+  ];
 }
 
 function stepFor(place: string, additions: readonly Addition[]): Step {
