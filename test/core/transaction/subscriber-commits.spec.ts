@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setImmediate } from 'node:timers/promises';
 import { afterCommit, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
+import { firstValueFrom, from } from 'rxjs';
 import type { EntityManager, InsertEvent } from 'typeorm';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 
 type Hook = (event: InsertEvent<Order>) => unknown;
@@ -29,6 +30,11 @@ async function commitAndStart({ queryRunner }: InsertEvent<Order>) {
   await queryRunner.startTransaction();
 }
 
+async function commitAtDepth(depth: number, event: InsertEvent<Order>): Promise<void> {
+  await setImmediate();
+  await (depth === 0 ? commitAndStart(event) : commitAtDepth(depth - 1, event));
+}
+
 describe.each<[string, () => Promise<unknown>]>([
   ['save() in @EmitsEvent', () => app.service.place(order())],
   ['save() in a nested call', () => app.outbox.transaction(() => app.service.place(order()))],
@@ -41,12 +47,19 @@ describe.each<[string, () => Promise<unknown>]>([
 ])('a subscriber of %s', (_, run) => {
   it.each<[string, Hook]>([
     ['commitTransaction()', commitAndStart],
+    ['nested functions', (event) => commitAtDepth(20, event)],
     ['SQL', ({ queryRunner }) => queryRunner.query('COMMIT')],
   ])('fails and stores nothing if it commits with %s', async (_, hook) => {
     subscribe(hook);
     const result = run();
     await expect(result).rejects.toThrow(TransactionNotCommittedError);
     await expect(result).rejects.toThrow('afterCommit()');
+    expect(await stored()).toEqual({ orders: 0, events: 0 });
+  });
+
+  it('stores nothing if it swallows the error of its commit', async () => {
+    subscribe((event) => commitAndStart(event).catch(() => undefined));
+    await expect(run()).rejects.toThrow('rolled back');
     expect(await stored()).toEqual({ orders: 0, events: 0 });
   });
 
@@ -80,12 +93,6 @@ describe.each<[string, () => Promise<unknown>]>([
   });
 });
 
-it('a subscriber that swallows the error of its commit stores nothing', async () => {
-  subscribe((event) => commitAndStart(event).catch(() => undefined));
-  await expect(app.service.place(order())).rejects.toThrow('rolled back');
-  expect(await stored()).toEqual({ orders: 0, events: 0 });
-});
-
 it('a subscriber can emit and commit in a save() without a transaction around it', async () => {
   const seen: unknown[] = [];
   subscribe(async (event) => {
@@ -97,19 +104,25 @@ it('a subscriber can emit and commit in a save() without a transaction around it
   expect(seen).toEqual([{ orders: 1, events: 1 }]);
 });
 
-describe('a commit that a subscriber does not await', () => {
-  it.each<[string, Hook]>([
-    ['ends', () => undefined],
-    ['runs a slow statement', ({ manager }) => manager.query('select pg_sleep(1.3)')],
-    ['pauses after a write', ({ manager }) => manager.query('update orders set id = id').then(() => wait(1100))],
-  ])('succeeds if the operation %s', async (_, other) => {
-    let committed: Promise<void> | undefined;
-    subscribe(({ queryRunner }) => {
-      committed = queryRunner.commitTransaction();
-    });
-    subscribe(other);
-    await app.service.place(order());
-    await committed;
-    expect(await count('orders')).toBe(1);
+it.each<[string, Hook]>([
+  ['ends', () => undefined],
+  ['sends further statements', ({ manager }) => manager.find(Order)],
+  ['waits for another connection', () => app.database.query('select pg_sleep(0.1)')],
+])('a commit that a subscriber does not await succeeds if the subscriber then %s', async (_, rest) => {
+  let committed: Promise<void> | undefined;
+  subscribe(async (event) => {
+    committed = (async () => await event.queryRunner.commitTransaction())();
+    await rest(event);
   });
+  await app.service.place(order());
+  await committed;
+  expect(await stored()).toEqual({ orders: 1, events: 1 });
+});
+
+it('a commit that a subscriber awaits through a callback fails at the stall limit, and names afterCommit()', async () => {
+  const impatient = await startOutboxApp({ database: app.database, outbox: { databaseTimeoutMs: 2000 } });
+  onTestFinished(() => impatient.close());
+  impatient.dataSource.subscribers.push({ afterInsert: (event) => firstValueFrom(from(commitAndStart(event))) });
+  await expect(impatient.service.place(order())).rejects.toThrow('afterCommit()');
+  expect(await stored()).toEqual({ orders: 0, events: 0 });
 });

@@ -12,17 +12,8 @@ import { clientOf } from './connection/pg-client.js';
 import type { ObservedTransaction } from './connection/transaction-observer.js';
 import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';
 import { StatementOrder } from './scope/statement-order.js';
-import {
-  commitInOperationError,
-  lostWorkError,
-  rolledBackError,
-  stalledEmitError,
-  unfinishedWorkError,
-} from './transaction-errors.js';
+import { lostWorkError, rolledBackError, stalledEmitError, unfinishedWorkError } from './transaction-errors.js';
 import { SavepointCommands } from './typeorm/savepoint-commands.js';
-
-/** An operation that is idle for this long after its subscriber has asked to commit is waiting for that commit. */
-const SUBSCRIBER_STALL_MS = 1000;
 
 /** Callbacks for the final outcome of a piece of work. They run on a later iteration of the event loop. */
 interface OutcomeListener {
@@ -160,20 +151,9 @@ export class TrackedTransaction implements Opener {
     return false;
   }
 
-  /**
-   * Waits for work that was not awaited. The stall limit does not end a statement that the server is executing.
-   *
-   * @param mayAwaitCaller true while the caller is a subscriber of such work. That is a deadlock only if the subscriber
-   *   awaits the call, which cannot be seen, so the work gets a short time to make progress.
-   */
-  async waitFor(work: Promise<unknown>, mayAwaitCaller = (): boolean => false): Promise<void> {
+  /** Waits for work that was not awaited. The stall limit does not end a statement that the server is executing. */
+  async waitFor(work: Promise<unknown>): Promise<void> {
     const ended = Promise.allSettled([work]);
-    while (mayAwaitCaller() && !this.runner.isReleased) {
-      const { writes } = this;
-      if (await resolvesWithin(SUBSCRIBER_STALL_MS, ended)) return;
-      const isIdle = writes === this.writes && clientOf(this.runner)?.readyForQuery !== false;
-      if (isIdle && mayAwaitCaller()) throw commitInOperationError();
-    }
     for (let waitedMs = this.timeoutMs; !(await resolvesWithin(this.timeoutMs, ended)); waitedMs += this.timeoutMs) {
       if (this.runner.isReleased) throw unfinishedWorkError();
       if (clientOf(this.runner)?.readyForQuery === false) continue;

@@ -34,7 +34,7 @@ export function endedError(): TransactionEndedError {
 
 export function unfinishedWorkError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a nested transaction or call was still open when the outer one was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction().',
+    'a nested transaction or call was still open when the outer one was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction(). If a subscriber commits the transaction, move its work to afterCommit() or a listener.',
   );
 }
 

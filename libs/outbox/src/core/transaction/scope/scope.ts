@@ -3,7 +3,7 @@ import type { DataSource, QueryRunner } from 'typeorm';
 import { whenSettled } from '../../support/timing.js';
 import { currentContext, runWith } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
-import { overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
+import { commitInOperationError, overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
 import type { CallWatch } from '../watch/call-watch.js';
 import type { Savepoint } from './savepoint-stack.js';
 import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
@@ -202,12 +202,24 @@ export class Scope {
   /** Waits for the unfinished work that was started in this savepoint. */
   async waitForWorkIn(savepoint: Savepoint): Promise<void> {
     const { operation } = currentContext();
-    const mayAwaitCaller = (): boolean =>
-      operation?.isRunning === true && operation.savepoint !== undefined && savepoint.contains(operation.savepoint);
+    if (operation?.isRunning && operation.savepoint && savepoint.contains(operation.savepoint)) {
+      await this.refuseAwaitedCommit();
+    }
     for (const [work, startedIn] of this.pending) {
       if (startedIn.undone !== undefined) this.pending.delete(work);
-      else if (savepoint.contains(startedIn)) await this.transaction.waitFor(work, mayAwaitCaller);
+      else if (savepoint.contains(startedIn)) await this.transaction.waitFor(work);
     }
+  }
+
+  /** A commit waits for the operation, so a subscriber that awaits it would hang. One that does not await it may commit. */
+  private async refuseAwaitedCommit(): Promise<void> {
+    // Lets the callers reach their `await`.
+    await Promise.race([yieldToEventLoop(), Promise.allSettled(this.pending.keys())]);
+    // TypeORM awaits its subscribers in these classes.
+    if (!isAwaitedBy(/SubjectExecutor|BroadcasterResult/)) return;
+    const error = commitInOperationError();
+    this.transaction.abandon(error);
+    throw error;
   }
 
   private openAncestor(): Scope | undefined {
@@ -260,4 +272,14 @@ export function runInScope<T>(scope: Scope, work: () => T): T {
   const stillApplies = (outer: Scope): boolean =>
     outer.transaction !== scope.transaction && outer.activeOrOutcome() !== 'committed';
   return runWith({ scopes: [scope, ...currentScopes().filter(stillApplies)], commandOf: undefined }, work);
+}
+
+/** Reads the async stack trace, which ends at a callback or a promise with several handlers. So only true is certain. */
+function isAwaitedBy(caller: RegExp): boolean {
+  const limit = Error.stackTraceLimit;
+  const trace = { stack: '' };
+  Reflect.set(Error, 'stackTraceLimit', Infinity);
+  Error.captureStackTrace(trace);
+  Reflect.set(Error, 'stackTraceLimit', limit);
+  return caller.test(trace.stack);
 }
