@@ -1,10 +1,4 @@
-import {
-  type BeforeApplicationShutdown,
-  Logger,
-  type OnApplicationBootstrap,
-  type OnApplicationShutdown,
-  type OnModuleDestroy,
-} from '@nestjs/common';
+import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown, type OnModuleDestroy } from '@nestjs/common';
 import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
@@ -63,9 +57,7 @@ export interface OutboxDispatcherParts {
  *
  * retry/retry-rule.ts has the same list for a call that fails.
  */
-export class OutboxDispatcher
-  implements OnApplicationBootstrap, OnModuleDestroy, BeforeApplicationShutdown, OnApplicationShutdown
-{
+export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDispatcher');
   private readonly schedule: DispatchSchedule;
   /** Hooks, and listeners that outlived their publish. */
@@ -80,6 +72,7 @@ export class OutboxDispatcher
   constructor(private readonly parts: OutboxDispatcherParts) {
     this.schedule = new DispatchSchedule(parts.scheduleName, parts.options.dispatcher, parts.moduleRef);
     parts.shutdown.stopFirst(() => this.stopClaiming(this.engine));
+    parts.shutdown.flushBeforeDisconnect(async () => this.wakeUp?.flush());
   }
 
   /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
@@ -142,11 +135,6 @@ export class OutboxDispatcher
       await Promise.all([this.stopClaiming(engine), this.scheduled?.stop()]);
       await engine?.close();
     });
-  }
-
-  /** Sends the pending wake-ups, because TypeORM may close its pool before `onApplicationShutdown()`. Called by Nest. */
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.wakeUp?.flush();
   }
 
   /** Stops wake-ups last, because requests in progress can commit events until this point. Called by Nest. */

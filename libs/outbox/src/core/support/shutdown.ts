@@ -1,4 +1,4 @@
-import { Inject, Logger, Module, type OnModuleDestroy, type Type } from '@nestjs/common';
+import { Inject, Logger, Module, type OnApplicationShutdown, type OnModuleDestroy, type Type } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { runDetached } from './background.js';
 import { describeError, logLine } from './log-text.js';
@@ -6,6 +6,7 @@ import { describeError, logLine } from './log-text.js';
 /** Stops the background work of one application. It is called before any other module is destroyed. */
 export class ShutdownOrder {
   private readonly stops: (() => Promise<void>)[] = [];
+  private readonly flushes: (() => Promise<void>)[] = [];
   private stopped: Promise<unknown> | undefined;
 
   /** @param onFault receives the error of a stop, which must not keep the application from closing. */
@@ -21,6 +22,16 @@ export class ShutdownOrder {
     this.stopped ??= Promise.all(this.stops.map((stop) => runDetached(stop).catch(this.onFault)));
     await this.stopped;
   }
+
+  /** @param flush runs after the last request, and before TypeORM closes its pool. It needs its own deadline. */
+  flushBeforeDisconnect(flush: () => Promise<void>): void {
+    this.flushes.push(flush);
+  }
+
+  /** Runs all flushes together, once. Never rejects. */
+  async flushAll(): Promise<void> {
+    await Promise.all(this.flushes.splice(0).map((flush) => flush().catch(this.onFault)));
+  }
 }
 
 // Nest destroys modules in the order of their distance from the root: version 10 starts with the farthest, and later versions
@@ -35,7 +46,7 @@ function createShutdownOrder(): ShutdownOrder {
 }
 
 @Module({ providers: [{ provide: ShutdownOrder, useFactory: createShutdownOrder }], exports: [ShutdownOrder] })
-class OutboxShutdownModule implements OnModuleDestroy {
+class OutboxShutdownModule implements OnModuleDestroy, OnApplicationShutdown {
   constructor(
     @Inject(ShutdownOrder) private readonly order: ShutdownOrder,
     @Inject(ModulesContainer) modules: ModulesContainer,
@@ -46,10 +57,14 @@ class OutboxShutdownModule implements OnModuleDestroy {
   onModuleDestroy(): Promise<void> {
     return this.order.stopAll();
   }
+
+  onApplicationShutdown(): Promise<void> {
+    return this.order.flushAll();
+  }
 }
 
 @Module({ imports: [OutboxShutdownModule] })
-class OutboxShutdownNest10Module implements OnModuleDestroy {
+class OutboxShutdownNest10Module implements OnModuleDestroy, OnApplicationShutdown {
   constructor(
     @Inject(ShutdownOrder) private readonly order: ShutdownOrder,
     @Inject(ModulesContainer) modules: ModulesContainer,
@@ -59,6 +74,10 @@ class OutboxShutdownNest10Module implements OnModuleDestroy {
 
   onModuleDestroy(): Promise<void> {
     return this.order.stopAll();
+  }
+
+  onApplicationShutdown(): Promise<void> {
+    return this.order.flushAll();
   }
 }
 
