@@ -1,5 +1,5 @@
 import { Exclude, Expose, instanceToPlain, Type } from 'class-transformer';
-import { AggregateId, createEvent, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
+import { AggregateId, createEvent, EmitsEvent, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
 import { webhook } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
@@ -56,12 +56,33 @@ describe('an emit', () => {
     ['a list of a subclass', { value: { admins: [new Admin(), new Admin()] } }, 'value.admins.*.passwordHash'],
     ['a dictionary', { value: { 'ann@example.com': new User() } }, 'value.*.passwordHash'],
     ['a class that excludes all but some properties', { value: new Account() }, 'value.key'],
-    ['a plain object with @Type', { session: { token: 'the-token' } }, 'session.token'],
+    ['a class with toPlainOnly', { session: new Session() }, 'session.token'],
     ['an entity whose toJSON() keeps it', { value: withToJson((user) => ({ ...user })) }, 'value.passwordHash'],
   ])('stores an excluded property of %s, and warns once', async (_, fields, path) => {
     expect(await emitTwice(fields)).toMatchObject(JSON.parse(JSON.stringify(fields)));
     expect(warningsIn(logs).map((line) => /property="?([^"\n]+)/.exec(line)?.[1])).toEqual([path]);
     expect(logs.join()).not.toMatch(/the-(hash|token|key)|ann@/);
+  });
+
+  it.each(['created', 'mapped'] as const)('warns about an event that is %s from a whole entity', async (method) => {
+    @OutboxEvent('user.created', { aggregate: 'user' })
+    class UserCreated {
+      @AggregateId() name!: string;
+    }
+    class Users {
+      @EmitsEvent(UserCreated, (user: User) => createEvent(UserCreated, user))
+      async created() {
+        return new User();
+      }
+
+      @EmitsEvent(UserCreated, (user: User) => user)
+      async mapped() {
+        return new User();
+      }
+    }
+    const app = await start({ outbox: { routes: [{ events: [UserCreated], to: [] }] }, providers: [Users] });
+    await app.get(Users)[method]();
+    expect(warningsIn(logs)).toEqual([expect.stringContaining('property="passwordHash"')]);
   });
 
   it('does not warn if the JSON has no excluded value', async () => {
@@ -73,7 +94,7 @@ describe('an emit', () => {
       withToJson((user) => ({ ...user, passwordHash: '***' })),
       Object.create({ constructor: () => undefined }),
     ];
-    expect((await emitTwice({ value })).value).toHaveLength(6);
+    expect((await emitTwice({ value, session: { token: '***' } })).value).toHaveLength(6);
     expect(warningsIn(logs)).toEqual([]);
   });
 });

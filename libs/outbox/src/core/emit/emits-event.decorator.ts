@@ -3,7 +3,7 @@ import 'reflect-metadata';
 import { Inject, type InjectionToken } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { outboxToken } from '../config/tokens.js';
-import { type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
+import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
 import type { CallWatch } from '../transaction/watch/call-watch.js';
@@ -262,7 +262,7 @@ function eventsOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[
 function toEvent(spec: EmitsEventSpec, value: unknown): object {
   if (value instanceof spec.eventClass) return value;
   if (typeof value !== 'object' || value === null) throw notAnEvent(spec, value === null ? 'null' : typeof value);
-  return Object.assign(construct(spec.eventClass, spec), value);
+  return assignFields(construct(spec.eventClass, spec), value);
 }
 
 function notAnEvent(spec: EmitsEventSpec, given: string): InvalidEventError {

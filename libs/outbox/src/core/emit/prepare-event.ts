@@ -229,7 +229,7 @@ async function prepareEvent(
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = sensitivePaths(event, received);
     warnAboutMissedMarks(definition, event, content.payload, marks);
-    warnAboutExcludedFields(definition, [event, received], json);
+    warnAboutExcludedFields(definition, event, json);
     const storable = {
       ...content,
       headers: withMarks(headers, marks, currentOrigin(headers)),

@@ -1,12 +1,12 @@
 import { TransformationType } from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
 import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
-import { type EventClass, type EventDefinition, requireEventDefinition } from './definition.js';
+import { type EventClass, type EventDefinition, fieldSourceOf, requireEventDefinition } from './definition.js';
 import { isComposite, isPlainObject } from './json.js';
 import { PropertyWarning } from './schema-warnings.js';
 
 const STORED = new PropertyWarning(
-  'a property with @Exclude() is stored and delivered, because an emit does not apply that decorator. Copy only the fields that receivers need into the event',
+  'a property with @Exclude() is stored and delivered, because an emit does not apply that decorator. Emit only the fields that receivers need',
 );
 const SENT = new PropertyWarning(
   'a property with @Exclude() is sent to customers, because webhook() does not apply that decorator. Copy only the fields that they may see into "data"',
@@ -15,17 +15,9 @@ const SENT = new PropertyWarning(
 /** Other keys of an array or a plain object are left out of a path, because they may be ids or personal data. */
 const FIELD_NAME = /^[a-z_]+$/i;
 
-/**
- * Warns once about each stored property that class-transformer would have left out of a response.
- *
- * @param instances the event, and the instance of a handler, in which plain objects have the classes that `@Type` names.
- */
-export function warnAboutExcludedFields(
-  definition: EventDefinition,
-  instances: readonly unknown[],
-  json: unknown,
-): void {
-  const paths = instances.flatMap((instance) => excludedPaths(instance, json));
+/** Warns once about each stored property that class-transformer would have left out of a response. */
+export function warnAboutExcludedFields(definition: EventDefinition, event: object, json: unknown): void {
+  const paths = [...excludedPaths(event, json), ...excludedPaths(fieldSourceOf(event), json)];
   if (paths.length > 0) STORED.logOnce(definition, paths);
 }
 
