@@ -227,16 +227,22 @@ describe("outbox init with a schema in TypeORM's options", () => {
     });
 
   it.each([
-    ["schema: 'shop'", 'shop'],
-    ['schema: process.env.SCHEMA', '<your schema>'],
-    ['schema', '<your schema>'],
+    ["schema: 'shop'", "'shop'"],
+    ['schema: process.env.SCHEMA', '<the same value>'],
+    ['schema', '<the same value>'],
   ])('says where the tables go before they are created, for %s', async (option, name) => {
     const layout = layoutWith(option);
-    const migrations = `...outboxAndInboxMigrations({ schema: '${name}' })`;
+    const migrations = `...outboxAndInboxMigrations({ schema: ${name} })`;
     expect((await init(layout, '--dry-run')).out).toContain(migrations);
     const { code, out } = await init(layout);
     expect([code, out]).toEqual([0, expect.stringMatching(/tables go to "public".*tables are created/s)]);
     await expectSetUp(layout);
+  });
+
+  it("names each module that it adds, and the commands' flag", async () => {
+    const layout = layoutWith("schema: 'shop'");
+    layout.write({ 'src/webhooks.ts': WEBHOOKS });
+    expect((await init(layout)).out).toMatch(/--schema:\n\n.*\n +InboxModule.*'shop'.*\n +OutboxModule.*'shop'/);
   });
 
   it('says nothing if the schema is public', async () => {

@@ -7,7 +7,7 @@ import { chooseDataSources, type DataSourceLiteral, findDataSources, ownSchemaOf
 import { EXAMPLE_FOLDER, exampleFiles } from './example.js';
 import { migrationCommand } from './migration-command.js';
 import { loadTypeScript, type Project } from './project.js';
-import { importerOf, setUpModules } from './set-up-modules.js';
+import { importerOf, neededModules, setUpModules } from './set-up-modules.js';
 import {
   callersOf,
   descendants,
@@ -255,12 +255,16 @@ function reminderFor({ source }: DataSourceLiteral, literals: readonly DataSourc
 function schemaStep(literals: readonly DataSourceLiteral[], additions: readonly Addition[], { all }: Sources): Step[] {
   const literal = literals.find(ownSchemaOf);
   if (literal === undefined || importerOf(all, 'OutboxModule') !== undefined) return [];
-  const option = `schema: '${ownSchemaOf(literal)?.name ?? '<your schema>'}'`;
+  const name = ownSchemaOf(literal)?.name;
+  const option = `schema: ${name === undefined ? '<the same value>' : `'${name}'`}`;
+  const modules = neededModules(all)
+    .filter(([module]) => importerOf(all, module) === undefined)
+    .map(([module]) => `${module}.forRoot({ /* other options, */ ${option} }),`);
   const migrations = additions.map(({ code }) => `${code.replace('()', () => `({ ${option} })`)},`);
   return [
     {
-      instruction: `${literal.source.path} gives TypeORM a schema, but the library's tables go to "public" by default, and are not moved later. Before you run the migrations or start the application, name your schema, or 'public', in the new migrations and in each new module:`,
-      code: [...migrations, `OutboxModule.forRoot({ /* other options, */ ${option} }),`].join('\n'),
+      instruction: `${literal.source.path} gives TypeORM a schema, but the library's tables go to "public" by default, and are not moved later. Before you run the migrations or start the application, name your schema, or 'public', as follows. Pass it to doctor and the other commands too, with --schema:`,
+      code: [...migrations, ...modules].join('\n'),
       isRequired: false,
     },
   ];

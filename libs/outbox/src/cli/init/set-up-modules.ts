@@ -58,7 +58,7 @@ export function setUpModules(project: Project, sources: Sources, { retention, ex
 }
 
 /** The modules that the application has or needs, each with the options to write if it is missing. */
-function neededModules(sources: readonly SourceText[]): [ModuleName, Addition[]][] {
+export function neededModules(sources: readonly SourceText[]): [ModuleName, Addition[]][] {
   const outbox: [ModuleName, Addition[]] = ['OutboxModule', [plain('listeners: true')]];
   if (importerOf(sources, 'OutboxModule') !== undefined && !sources.some(hasBuiltInListeners)) {
     return [['InboxModule', [plain('globalEnhancers: false')]], outbox];
