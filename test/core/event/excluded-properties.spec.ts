@@ -4,7 +4,7 @@ import { webhook } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { InvoicePaid, useEndpoint } from '../../webhooks/webhook-app.js';
-import { useApplications } from '../listeners/listener-app.js';
+import { ItemSold, useApplications } from '../listeners/listener-app.js';
 
 class User {
   name = 'Ann';
@@ -83,6 +83,16 @@ describe('an emit', () => {
     const app = await start({ outbox: { routes: [{ events: [UserCreated], to: [] }] }, providers: [Users] });
     await app.get(Users)[method]();
     expect(warningsIn(logs)).toEqual([expect.stringContaining('property="passwordHash"')]);
+  });
+
+  it('does not warn about a field that the event has not taken from its entity', async () => {
+    const app = await start({ outbox: { routes: [{ events: [ItemSold], to: [] }] } });
+    const events = [new User(), new Account()].map((entity) =>
+      Object.assign(createEvent(ItemSold, entity as never), { sku: 'lamp', passwordHash: '***', key: '***' }),
+    );
+    const outbox = app.get(OutboxService);
+    expect(await outbox.transaction(() => outbox.emit(events))).toHaveLength(2);
+    expect(warningsIn(logs)).toEqual([]);
   });
 
   it('does not warn if the JSON has no excluded value', async () => {

@@ -223,13 +223,12 @@ async function prepareEvent(
   }
   const validation = validateEvent(event, definition.type);
   try {
-    const { json, ...content } = contentOf(event, definition, options, idFor(emit));
+    const content = contentOf(event, definition, options, idFor(emit));
     const { received, validate } = readAsReceived(event, content.payload, definition);
     const headers = headersJson(event, emit, options, trace);
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = sensitivePaths(event, received);
     warnAboutMissedMarks(definition, event, content.payload, marks);
-    warnAboutExcludedFields(definition, event, json);
     const storable = {
       ...content,
       headers: withMarks(headers, marks, currentOrigin(headers)),
@@ -249,12 +248,13 @@ function contentOf(
   definition: EventDefinition,
   options: ResolvedOptions,
   id: string,
-): Omit<StorableEvent, 'headers' | 'destinations'> & { readonly json: unknown } {
+): Omit<StorableEvent, 'headers' | 'destinations'> {
   const aggregateId = aggregateIdOf(event, definition);
   requireLength('aggregateId', aggregateId);
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
+  warnAboutExcludedFields(definition, event, payload.value);
   return {
     id,
     type: definition.type,
@@ -262,7 +262,6 @@ function contentOf(
     aggregateId,
     payload: payload.text,
     payloadBytes: payload.bytes,
-    json: payload.value,
     version: definition.version,
     orderingKey: definition.ordered ? orderingKey(definition.aggregateType, aggregateId) : undefined,
   };

@@ -3,6 +3,7 @@ import { TransformationType } from 'class-transformer';
 import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
 import { type EventClass, type EventDefinition, fieldSourceOf, requireEventDefinition } from './definition.js';
 import { isComposite, isPlainObject } from './json.js';
+import { MAX_DEPTH } from './payload-json.js';
 import { PropertyWarning } from './schema-warnings.js';
 
 const STORED = new PropertyWarning(
@@ -14,6 +15,7 @@ const SENT = new PropertyWarning(
 
 /** Other keys of an array or a plain object are left out of a path, because they may be ids or personal data. */
 const FIELD_NAME = /^[a-z_]+$/i;
+const NONE: readonly string[] = [];
 
 /** Warns once about each stored property that class-transformer would have left out of a response. */
 export function warnAboutExcludedFields(definition: EventDefinition, event: object, json: unknown): void {
@@ -32,22 +34,21 @@ export function warnAboutExcludedData(
 }
 
 /** Follows the JSON, which has no cycles. It calls no getter, which may change the value or load a lazy relation. */
-function excludedPaths(root: unknown, rootJson: unknown): string[] {
-  const paths = new Set<string>();
-  const pending: [value: unknown, json: unknown, prefix: string][] = [[root, rootJson, '']];
-  for (const [value, json, prefix] of pending) {
-    if (!isComposite(value) || !isComposite(json)) continue;
-    const isInstance = !Array.isArray(value) && !isPlainObject(value);
-    const keys = Object.keys(json);
-    const excluded = isInstance ? excludedKeys(value, keys) : [];
-    for (const key of keys) {
-      const stored = json[key];
-      if (excluded.includes(key) && isStoredAs(value, key, stored)) paths.add(prefix + key);
-      else if (isComposite(stored))
-        pending.push([ownValue(value, key), stored, `${prefix}${isInstance || FIELD_NAME.test(key) ? key : '*'}.`]);
+function excludedPaths(value: unknown, json: unknown, depth = 0): readonly string[] {
+  if (!isComposite(value) || !isComposite(json) || depth > MAX_DEPTH) return NONE;
+  const isInstance = !Array.isArray(value) && !isPlainObject(value);
+  const keys = Object.keys(json);
+  const excluded = isInstance ? excludedKeys(value, keys) : NONE;
+  const paths: string[] = [];
+  for (const key of keys) {
+    const stored = json[key];
+    if (excluded.includes(key) && isStoredAs(ownValue(value, key), stored)) paths.push(key);
+    else if (isComposite(stored)) {
+      for (const below of excludedPaths(ownValue(value, key), stored, depth + 1))
+        paths.push(`${isInstance || FIELD_NAME.test(key) ? key : '*'}.${below}`);
     }
   }
-  return [...paths];
+  return paths.length > 1 ? [...new Set(paths)] : paths;
 }
 
 /** On a class, `@Exclude()` covers every key that has no `@Expose()`. */
@@ -63,11 +64,9 @@ function excludedKeys(instance: object, keys: readonly string[]): string[] {
   }
 }
 
-/** False for null, and if `toJSON()` has put another value under the key, such as a mask. */
-function isStoredAs(instance: object, key: string, stored: unknown): boolean {
+/** False for null, and if `toJSON()` or an assignment has put another value under the key, such as a mask. */
+function isStoredAs(own: unknown, stored: unknown): boolean {
   if (stored === null) return false;
-  if (!('toJSON' in instance)) return true;
-  const own = ownValue(instance, key);
   return own === stored || (isComposite(own) && (isComposite(stored) || 'toJSON' in own));
 }
 
