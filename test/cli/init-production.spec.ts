@@ -245,6 +245,21 @@ describe("outbox init with a schema in TypeORM's options", () => {
     expect((await init(layout)).out).toMatch(/--schema:\n\n.*\n +InboxModule.*'shop'.*\n +OutboxModule.*'shop'/);
   });
 
+  it('prints a command that creates the tables in that schema', async () => {
+    const layout = layoutWith("schema: 'shop', migrations: []");
+    const database = await createTestDatabase();
+    onTestFinished(() => database.drop());
+    const command = String(/\(npx outbox (migrate .*)\)/.exec((await init(layout)).out)?.[1]);
+    await outboxHere([
+      ...command.replace('<database URL>', database.url).replace('<schema>', 'shop').split(' '),
+      '--yes',
+    ]);
+    const tables = await database.query(
+      "select schemaname from pg_tables where tablename in ('outbox_event', 'processed_events')",
+    );
+    expect(tables).toEqual([{ schemaname: 'shop' }, { schemaname: 'shop' }]);
+  });
+
   it('says nothing if the schema is public', async () => {
     expect((await init(layoutWith("schema: 'public'"))).out).not.toContain('schema');
   });

@@ -7,8 +7,12 @@ import { DATA_SOURCE_ARGUMENT, descendants, type Sources, type SourceText } from
 const OTHER_PURPOSE = /start|serve|deploy|build|test|e2e|seed|reset|fresh|prod|staging|install/i;
 const MIGRATION_RUN = /\bmigrations?:run\b/;
 
-/** The command that runs the migrations in this project: its own script if it has one, and otherwise this library's. */
-export function migrationCommand({ directory, scripts }: Project, { all }: Sources): string {
+/**
+ * The command that runs the migrations in this project: its own script if it has one, and otherwise this library's.
+ *
+ * @param flags appended to this library's command.
+ */
+export function migrationCommand({ directory, scripts }: Project, { all }: Sources, flags: string): string {
   const has = (file: string): boolean => existsSync(join(directory, file));
   const manager = (has('pnpm-lock.yaml') && 'pnpm') || (has('yarn.lock') && 'yarn') || 'npm';
   const [own] = Object.entries(scripts)
@@ -20,8 +24,10 @@ export function migrationCommand({ directory, scripts }: Project, { all }: Sourc
   const file = all.find(exportsDataSource)?.path;
   const typeorm = `${manager} run typeorm${manager === 'npm' ? ' --' : ''} migration:run`;
   if (scripts.typeorm?.match(DATA_SOURCE_ARGUMENT)) return typeorm;
-  if (file === undefined) return 'npx outbox migrate --inbox --url <database URL>';
-  return scripts.typeorm === undefined ? `npx outbox migrate --inbox --config ${file}` : `${typeorm} -d ${file}`;
+  if (file === undefined) return `npx outbox migrate --inbox --url <database URL>${flags}`;
+  return scripts.typeorm === undefined
+    ? `npx outbox migrate --inbox --config ${file}${flags}`
+    : `${typeorm} -d ${file}`;
 }
 
 /** Whether a script at most builds and migrates. One that drops or reverts first must never be recommended. */

@@ -76,7 +76,7 @@ export function planChanges(project: Project, { modulePath, example, retention }
       files: [...edited, ...created.map(([name, after]) => ({ path: join(folder, name), before: undefined, after }))],
       steps,
       migratedBy: migrations.migratedBy,
-      migrationCommand: migrationCommand(project, sources),
+      migrationCommand: migrationCommand(project, sources, migrations.needsSchema ? ' --schema <schema>' : ''),
       warning: describeUnsupported('typescript', compiler.version),
       keepsEventsForever: !hasOutbox && !retention,
     };
@@ -188,6 +188,8 @@ const COMBINED = 'outboxAndInboxMigrations';
 export interface MigrationSetup extends Setup {
   /** Whether the added migrations run at startup or through TypeORM's CLI; undefined if none are added. */
   readonly migratedBy: 'start' | 'command' | undefined;
+  /** Whether a step asks the user to choose the schema of the tables. */
+  readonly needsSchema?: boolean;
 }
 
 /** Adds the migrations to every DataSource with `migrations`, because TypeORM reverts only listed migrations. */
@@ -202,8 +204,10 @@ function setUpMigrations(sources: Sources): MigrationSetup {
   const targets = withList.length > 0 ? withList : literals;
   const paths = [...new Set(targets.map(({ source }) => source.path))];
   const places = paths.length > 0 ? paths : ["each file with DataSource options, including that of TypeORM's CLI"];
-  const advice = [...reminders, ...schemaStep(literals, additions, sources)];
+  const aboutSchema = schemaStep(literals, additions, sources);
+  const advice = [...reminders, ...aboutSchema];
   return {
+    needsSchema: aboutSchema.length > 0,
     manually: [...places.map((place) => stepFor(place, additions)), ...advice],
     edit: () => [...chooseDataSources(literals).flatMap((literal) => register(literal, additions)), ...advice],
     migratedBy: targets.some((one) => isFirstList(one) || one.migrationsRun === 'migrationsRun: true')
