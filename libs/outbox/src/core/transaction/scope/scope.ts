@@ -274,7 +274,7 @@ export function runInScope<T>(scope: Scope, work: () => T): T {
   return runWith({ scopes: [scope, ...currentScopes().filter(stillApplies)], commandOf: undefined }, work);
 }
 
-/** Reads the async stack trace, which ends at a callback or a promise with several handlers. So only true is certain. */
+/** Reads the async stack trace. It ends at a callback or a promise with several handlers, and follows `Promise.race()`. */
 function isAwaitedBy(caller: RegExp): boolean {
   const limit = Error.stackTraceLimit;
   const trace = { stack: '' };
