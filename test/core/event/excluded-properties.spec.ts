@@ -70,7 +70,11 @@ describe('an emit', () => {
       @AggregateId() name!: string;
     }
     class Users {
-      @EmitsEvent(UserCreated, (user: User) => createEvent(UserCreated, user))
+      @EmitsEvent(UserCreated, (user: User) => {
+        const event = createEvent(UserCreated, user);
+        user.passwordHash = undefined; // too late for the event
+        return event;
+      })
       async created() {
         return new User();
       }

@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { isWholeBetween, type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
 import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
-import { copyJson, isPlainObject } from './json.js';
+import { copyJson, isObject, isPlainObject } from './json.js';
 import { Sensitive } from './sensitive.js';
 
 /** A class decorated with `@OutboxEvent`, with any constructor parameters. */
@@ -264,11 +264,12 @@ export function createEvent<E extends object, Schema = never>(
 const FIELD_SOURCES = new WeakMap<object, unknown>();
 
 export function assignFields<E extends object>(event: E, fields: unknown): E {
-  if (!isPlainObject(fields)) FIELD_SOURCES.set(event, fields);
+  if (isObject(fields) && !isPlainObject(fields))
+    FIELD_SOURCES.set(event, Object.create(Object.getPrototypeOf(fields), Object.getOwnPropertyDescriptors(fields)));
   return Object.assign(event, fields);
 }
 
-/** The instance, such as an entity, whose fields `assignFields()` has copied into the event. */
+/** The instance, such as an entity, whose fields `assignFields()` has copied into the event, as it was then. */
 export function fieldSourceOf(event: object): unknown {
   return FIELD_SOURCES.get(event);
 }

@@ -64,7 +64,7 @@ function excludedKeys(instance: object, keys: readonly string[]): string[] {
   }
 }
 
-/** False for null, and if `toJSON()` or an assignment has put another value under the key, such as a mask. */
+/** False for null, and if `toJSON()` or an assignment has masked a primitive value. Objects are not compared. */
 function isStoredAs(own: unknown, stored: unknown): boolean {
   if (stored === null) return false;
   return own === stored || (isComposite(own) && (isComposite(stored) || 'toJSON' in own));
