@@ -16,14 +16,3 @@
     - file: test/brokers/nats/jetstream-server.spec.ts
       test: JetStreamServer > the consuming contract > acknowledges and counts an event of an unsubscribed type
       failure: to deeply equal [ [ 2 ], '' ]
-
-- kind: corrected
-  reason: >-
-    A retention method took a period of null for zero, so an unset setting deleted all delivered events. It now refuses that period.
-  tests:
-    - file: test/operations/retention/retention-warnings.spec.ts
-      test: a method that receives null as its period states the period in effect
-      failure: is null, so no events were deleted
-    - file: test/operations/retention/retention-warnings.spec.ts
-      test: a period of null drops no partition beside aggregateTypes, and warns where it drops one
-      failure: is null, so no events were deleted
