@@ -48,6 +48,7 @@ describe('the documented setup', { timeout: 120_000 }, () => {
       DD_TRACE_STARTUP_LOGS: 'false',
     });
     expect(prepared).toContainEqual(expect.stringMatching(/^\/\*ddd.*outbox_event/s));
+    expect(prepared).toContainEqual(expect.stringMatching(/^\/\*ddd.*processed_events/s));
     expect(requests.ann).not.toBe(requests.bob);
     expect(calls).toEqual([
       { name: 'ann', traceId: requests.ann },

@@ -51,9 +51,11 @@ describe.each<[string, () => Promise<unknown>]>([
     ['SQL', ({ queryRunner }) => queryRunner.query('COMMIT')],
   ])('fails and stores nothing if it commits with %s', async (_, hook) => {
     subscribe(hook);
+    const { stackTraceLimit } = Error;
     const result = run();
     await expect(result).rejects.toThrow(TransactionNotCommittedError);
     await expect(result).rejects.toThrow('afterCommit()');
+    expect(Error.stackTraceLimit).toBe(stackTraceLimit);
     expect(await stored()).toEqual({ orders: 0, events: 0 });
   });
 
