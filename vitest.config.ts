@@ -65,6 +65,7 @@ const shared = {
     name: 'shared',
     // Loading Nest and TypeORM for each file took longer than many a file's tests.
     isolate: false,
+    setupFiles: [...PATIENCE.setupFiles, 'test/support/stall-watches.ts'],
     include: TESTS,
     exclude: [...EXCLUDED, PATCHES_TYPEORM, SIMULATIONS],
   },
