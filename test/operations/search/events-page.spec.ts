@@ -119,6 +119,19 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.getByText(warning).waitFor();
   });
 
+  it('calls a destination by one word on every tab, and marks a consumer as such', async () => {
+    for (const section of ['', 'events', 'dead-letters', 'failures']) {
+      await open(section);
+      await page
+        .getByRole('cell', { name: 'billing' })
+        .or(page.getByRole('button', { name: 'billing' }))
+        .first()
+        .waitFor();
+      expect((await page.locator('th').allTextContents()).join(), section).toContain('Destination');
+    }
+    expect(await page.getByRole('row', { name: 'unknown SKU' }).textContent()).toContain('consumer stock');
+  });
+
   it('shows markup as text, legibly on a phone', async () => {
     const aggregateId = 'A<img src=x>&?#+%';
     const [id] = await app.emit(step(aggregateId, 1));

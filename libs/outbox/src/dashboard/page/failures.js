@@ -36,7 +36,7 @@ export class Failures {
     /** @type {{ groups: Group[], hasMore: boolean, ungrouped?: UngroupedFailures }} */
     const { groups, hasMore, ungrouped } = await get('events/failures', filter);
     const scope = filter.endpoint === undefined ? '' : ' for this endpoint';
-    const columns = ['State', 'Receiver', 'Cause', { title: 'Events', isNumber: true }, 'Oldest', 'Actions'];
+    const columns = ['State', 'Destination', 'Cause', { title: 'Events', isNumber: true }, 'Oldest', 'Actions'];
     const noGroups = ungrouped ? '' : nothing('No failures', `Nothing is retrying, dead or parked${scope}.`);
     this.#list.replaceChildren(
       groups.length === 0
@@ -60,7 +60,7 @@ export class Failures {
     return {
       cells: [
         stateTag(state),
-        state === 'parked' ? group.consumer : el('div', {}, group.destination, endpointLink(group)),
+        state === 'parked' ? `consumer ${group.consumer}` : el('div', {}, group.destination, endpointLink(group)),
         el(
           'div',
           {},
