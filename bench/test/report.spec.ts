@@ -60,10 +60,10 @@ describe('the benchmark report', () => {
 
   it("the user's page keeps the figures of a missed target, and leaves the verdict to the contributors' page", () => {
     const missed = compare('slow', figure('a', 'ms', [3]), figure('b', 'ms', [1]), { atMost: 2 });
-    const results = { 'emit-cost': result({ comparisons: [missed] }), inbox: result() };
+    const results = { 'emit-cost': result({ comparisons: [missed] }), ordering: result() };
     const { page } = userReport(results);
     expect(page).toContain('| slow | a: 3 ms | b: 1 ms | 3.00 |\n');
-    expect(page).not.toMatch(/target|missed|### inbox/i);
+    expect(page).not.toMatch(/target|missed|### ordering/i);
     expect(contributorReport(results).page).toContain('| slow | at most 2 | **missed** |');
     expect(contributorReport(results).page).not.toContain('a: 3 ms');
   });
@@ -75,6 +75,13 @@ describe('the benchmark report', () => {
     const shown = /Rates|Round trips|Includes COMMIT/g;
     expect(userReport(results).page.match(shown)).toEqual(['Rates']);
     expect(contributorReport(results).page.match(shown)).toEqual(['Round trips', 'Includes COMMIT']);
+  });
+
+  it('begins with the comparisons at an equal guarantee, and leaves out no row', () => {
+    const names = ['new case', 'backlog: once against at least once', 'backlog: at least once', 'backlog: once'];
+    const comparisons = names.map((name) => compare(name, figure('x', 'ms', [3]), figure('y', 'ms', [1]), undefined));
+    const { page } = userReport({ 'whole-job': result({ comparisons }) });
+    expect(page.match(/(?<=^\| ).+(?= \| x: 3 ms)/gm)).toEqual(names.toReversed());
   });
 
   it('adds the quotient of the medians if the ratio is far from it', () => {
@@ -111,7 +118,7 @@ describe('the benchmark report', () => {
 
   it('does not round a missed ratio to its bound', () => {
     const close = compare('close', figure('a', 'events/s', [599.6]), figure('b', 'events/s', [1000]), { atLeast: 0.6 });
-    const { page } = contributorReport({ inbox: result({ comparisons: [close] }) });
+    const { page } = contributorReport({ ordering: result({ comparisons: [close] }) });
     expect(page).toContain('| 0.5996 | at least 0.6 | **missed** |');
     expect(page).toContain('close: 0.5996 (at least 0.6)');
   });

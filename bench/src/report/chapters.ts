@@ -6,8 +6,15 @@ export interface Chapter {
   readonly title: string;
   readonly text: string;
   readonly ids: readonly string[];
+  /** Splits the rows into tables. A row goes to the first group that matches its name, or else to a last table. */
+  readonly groups?: readonly RowGroup[];
   /** For a target that the text states and that is no bound for a ratio: whether each row meets it. */
   readonly verdicts?: (result: TargetResult) => readonly boolean[];
+}
+
+export interface RowGroup {
+  readonly text: string;
+  readonly names: RegExp;
 }
 
 /** The chapters of docs/performance.md. */
@@ -16,12 +23,27 @@ export const USER_CHAPTERS: readonly Chapter[] = [
     title: 'How fast is a listener, compared with a job queue?',
     text: 'Each side does the whole job: it saves an order, stores the event or job in the same transaction, and inserts a row for it.',
     ids: ['whole-job'],
+    groups: [
+      {
+        text: '**A default listener.** Both sides apply each event once. The listener drains a backlog more slowly.',
+        names: /^[^,]+: once$/,
+      },
+      { text: '**A listener without a transaction.** Both sides run at least once.', names: /: at least once/ },
+      { text: '**A batch listener.** Both sides apply each event once.', names: /^[^,]+: once, / },
+      { text: '**A distant database.** Both sides apply each event once.', names: /away, / },
+      { text: '**Unequal guarantees.** The baseline promises less than the listener.', names: / against / },
+    ],
   },
   {
     title: 'What does an event add to my transaction?',
     text: `The business transaction inserts one row with TypeORM, so an event's relative cost is lower in a transaction that does more.
 With several writers, a duration is the elapsed time divided by the number of transactions.`,
     ids: ['emit-cost'],
+  },
+  {
+    title: 'What does the inbox add to my handler?',
+    text: 'The effect is one insert. A duplicate does not reach it.',
+    ids: ['inbox'],
   },
   {
     title: 'What does the library cost code that does not use it?',
@@ -31,7 +53,8 @@ so the table separates their shares.`,
   },
   {
     title: 'What does an event cost the database?',
-    text: '[Sizing](operations/scaling.md#sizing) applies these figures.',
+    text: `[Sizing](operations/scaling.md#sizing) applies these figures. The connections are those of ordinary load; under contention, a process
+[can open more](operations/scaling.md#connections).`,
     ids: ['sizing'],
   },
 ];
@@ -55,39 +78,9 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     ids: ['end-to-end'],
   },
   {
-    title: 'What does the inbox add to my handler?',
-    text: 'The effect is one insert. A duplicate does not reach it.',
-    ids: ['inbox'],
-  },
-  {
-    title: 'What does a large webhook cost?',
-    text: 'The baseline is a plain Nest route that parses the body and does not verify, digest or store it.',
-    ids: ['large-body'],
-  },
-  {
     title: 'How fast are customer webhooks?',
     text: 'The [module](../guides/sending-webhooks.md) also stores a message for each endpoint, reads the endpoint before each request, and logs the attempt.',
     ids: ['webhook-rate'],
-  },
-  {
-    title: 'Does a broken receiver delay the others?',
-    text: 'One destination [sends webhooks](../guides/sending-webhooks.md) to many endpoints.',
-    ids: ['endpoints'],
-  },
-  {
-    title: 'Do customer webhooks stay fast at scale?',
-    text: 'These add a large backlog and a long log to the [usual rates](#webhook-rate).',
-    ids: ['webhook-backlog', 'webhook-log'],
-  },
-  {
-    title: 'Does a backfill disturb the application?',
-    text: 'A [backfill](../guides/changing-listeners.md) queues the stored events for one destination, while another keeps receiving new ones.',
-    ids: ['backfill'],
-  },
-  {
-    title: 'What does a shorter retention for an aggregate type cost?',
-    text: 'Each [run](../operations/personal-data.md#delete-events-after-their-delivery) reads the whole event log, 10,000 events in each statement.',
-    ids: ['aggregate-retention'],
   },
   {
     title: 'What does a long outage leave behind?',
@@ -105,12 +98,6 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
 aggregate, and "half in one" means that half of the events belong to one aggregate.`,
     ids: ['ordering'],
   },
-  {
-    title: 'Do more dispatchers help?',
-    text: `The destination does no work and the cores are already busy, so this shows what coordination costs.
-[Scaling](../operations/scaling.md) says when another dispatcher helps. The idle load is measured once.`,
-    ids: ['scale-out'],
-  },
 ];
 
 /** The benchmarks of both pages. The others are tools for contributors. */
@@ -120,7 +107,7 @@ export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `The figures come from [one virtual machine](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
 by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
-other results, such as the rates of the inbox, ordered events, delivery to another service and customer webhooks.`;
+other results, such as the rates of ordered events, delivery to another service and customer webhooks.`;
 
 export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. Unless a section states another, a target is
 a bound for the ratio of a measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;
@@ -137,8 +124,8 @@ export const NOT_MEASURED = `- Separate machines. A delay on loopback stands in 
 - PgBouncer, replication, and a database with other load.
 - \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.`;
 
-export const UNPUBLISHED =
-  'These check how a cost grows, which no test does. Run one before and after a change to its subject, and do not commit its figures.';
+export const UNPUBLISHED = `Run one of these with \`npm run bench -- --only NAME\` before and after a change to its subject, and do not commit its figures.
+Its output has the details of its method.`;
 
 export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: string])[] = [
   [
@@ -148,17 +135,45 @@ export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: 
   ['`memory`', "A dispatcher's memory, against its [documented bound](../operations/scaling.md#memory)"],
   ['`scheduled`', 'The rate of dispatch and the delay of due events, beside a million scheduled events'],
   ['`partitioned-emit`', 'The duration of an emit, by the number of partitions'],
+  [
+    '`large-body`',
+    'The CPU time for an incoming webhook of 1.9 MiB. Target: at most three times that of a plain Nest route, which only parses the body',
+  ],
+  [
+    '`endpoints`',
+    'The p99 delay of healthy endpoints when 5% of 1,000 are dead or slow, and one has half of the events. Target: at most twice the undisturbed delay',
+  ],
+  [
+    '`webhook-backlog`',
+    "A backlog of 20,000 webhooks, and the wait behind another tenant's 3,000. Targets with `batch`: at least half the rate of the bare transport, and at most a third of the wait without `batch`",
+  ],
+  [
+    '`webhook-log`',
+    "The time to read a page of a customer's log, with 10,000 and with a million messages. A filter that few messages match takes longer in the long log",
+  ],
+  [
+    '`backfill`',
+    'A backfill of a million events beside 50 live events a second, which it slows down. Targets: at most 1.5 times the heap for 100,000 events, and no live event waits longer than 1% of the backfill',
+  ],
+  [
+    '`aggregate-retention`',
+    'A run that deletes 1,000 events of one aggregate type from a log of 100,000 or a million, and the latency of deliveries meanwhile. The run reads the whole log, 10,000 events in each statement',
+  ],
+  [
+    '`scale-out`',
+    'The rate, fairness and idle load of up to eight dispatchers on the same cores, and the takeover after a kill. The destination does no work, so this shows the cost of coordination, which is highest for ordered events',
+  ],
 ];
 
 export const MISSED = `- **whole-job.** The Node process is the limit on two shared cores, even with the delay, and its profile is flat. A default listener needs
   one round trip less than a task with an inbox, but about twice its CPU time in Node. Every listener builds and validates each event,
   which the job queues do not. The slowest events wait for a new connection or in the business transaction, on both sides.
-- **last-release.** An \`@EmitsEvent\` method stores its event before it commits, which takes one round trip more than in 0.6.0. The rows of the
+- **last-release.** An \`@EmitsEvent\` method stores its event before it commits, which takes a round trip of its own. The rows of the
   emitting method show that cost, and the latencies and sustained rates include it. A backlog does not.
-- **last-release-cpu.** Unlike 0.6.0, each transaction takes its outcome from the server's responses. In a profile, that is the largest addition.
+- **last-release-cpu.** Each transaction takes its outcome from the server's responses. In a profile, that is the largest addition.
 - **unrelated-find.** On Node 24, almost none of the cost is \`AsyncLocalStorage\`. In a profile, the patches' own code is about a third of it, led by
   the accessor that each query runner's manager gets. The rest is not attributed.
-- **webhook-rate.** With batches, sending is the limit: the bare transport itself is only three to five times as fast as the module without them.
+- **webhook-rate.** With batches, sending is the limit: the bare transport itself is only a few times as fast as the module without them.
 - **large-body.** The inbox also verifies, scans and digests the body. A background route then stores it, and parses and digests it again.
 - **emit-cost.** An emit validates the event and writes two rows with their index entries, whereas the baseline writes one row.
 - **long-outage.** The views of the failures and of a rare cause match a pattern in every error. The delivered events lie behind the whole backlog.

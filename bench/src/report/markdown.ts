@@ -12,6 +12,7 @@ import {
   NOT_MEASURED,
   PREAMBLE,
   PUBLISHED,
+  type RowGroup,
   UNPUBLISHED,
   UNPUBLISHED_CHECKS,
   USER_CHAPTERS,
@@ -158,10 +159,14 @@ function worstOf(comparisons: readonly Comparison[]): string {
   return `${worst.name}: ${ratioText(worst)}${worst.bound === undefined ? '' : ` (${boundText(worst.bound)})`}`;
 }
 
-function chapterText({ title, text, ids }: Chapter, results: StoredResults, plots: Map<string, string>): string {
+function chapterText(
+  { title, text, ids, groups = [] }: Chapter,
+  results: StoredResults,
+  plots: Map<string, string>,
+): string {
   const measured = ids.flatMap((id) => {
     const result = results[id];
-    return result === undefined ? [] : [resultText(id, result, plots)];
+    return result === undefined ? [] : [resultText(id, result, groups, plots)];
   });
   return measured.length === 0 ? '' : [`## ${title}`, text, ...measured].filter((part) => part !== '').join('\n\n');
 }
@@ -171,11 +176,11 @@ function furtherChapter(results: StoredResults): Chapter {
   return { title: FURTHER_TITLE, text: '', ids: Object.keys(results).filter((id) => !PUBLISHED.includes(id)) };
 }
 
-function resultText(id: string, result: StoredResult, plots: Map<string, string>): string {
+function resultText(id: string, result: StoredResult, groups: readonly RowGroup[], plots: Map<string, string>): string {
   const { title, comparisons, tables = [], notes = [], run } = result;
   const parts = [`### ${id}`, `${title}, measured with ${versionText(run)}: \`${commandOf(id, run)}\``];
   if (run.isQuick) parts.push('**From a quick run: these figures are not meaningful.**');
-  if (comparisons.length > 0) parts.push(comparisonTable(comparisons));
+  parts.push(...groupedTables(comparisons, groups));
   parts.push(...tables.map(titledTable));
   if (notes.length > 0) parts.push(notes.map((note) => `- ${note}`).join('\n'));
   for (const [index, plot] of (result.plots ?? []).entries()) {
@@ -184,6 +189,14 @@ function resultText(id: string, result: StoredResult, plots: Map<string, string>
     parts.push(`![${plot.title}](${PLOT_FOLDER}/${file})`);
   }
   return parts.join('\n\n');
+}
+
+function groupedTables(comparisons: readonly Comparison[], groups: readonly RowGroup[]): string[] {
+  return [...groups, undefined].flatMap((group) => {
+    const rows = comparisons.filter(({ name }) => groups.find(({ names }) => names.test(name)) === group);
+    if (rows.length === 0) return [];
+    return group === undefined ? [comparisonTable(rows)] : [group.text, comparisonTable(rows)];
+  });
 }
 
 function comparisonTable(comparisons: readonly Comparison[]): string {
