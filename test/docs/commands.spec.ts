@@ -4,12 +4,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type DeadOrders, startDeadOrders } from '../cli/dead-orders.js';
 import { LAYOUTS, Layout, NEST_12 } from '../cli/init-layouts.js';
 import { outboxHere } from '../cli/outbox-cli.js';
-import { codeBlocks, pages, ROOT } from './pages.js';
+import { codeBlocks, outputOf, pages, ROOT, wordsOf } from './pages.js';
 
 /** `npx outbox …` in the shell snippets of all pages; a line that ends with a backslash goes on. */
 const commands = codeBlocks('sh')
   // Its commands need the application of changing-listeners.spec.ts, which runs them.
   .filter(({ place }) => !place.includes('changing-listeners.md'))
+  // operations/outputs.spec.ts runs those that are followed by their output.
+  .filter((block) => outputOf(block) === undefined)
   .flatMap(({ place, text }) =>
     text
       .replaceAll(/\\\n\s*/g, '')
@@ -18,12 +20,6 @@ const commands = codeBlocks('sh')
       .filter((line) => line.startsWith('npx outbox '))
       .map((line) => [place, line] as const),
   );
-
-/** As a shell would, for what the pages use of it: words, quotes, comments, and pipes left out. */
-function wordsOf(line: string): string[] {
-  const [command = ''] = line.replace(/ #.*$/, '').split(/ [|>] /);
-  return [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '').slice(2);
-}
 
 /** The pages use example ids and filters, which may select nothing in the test database. */
 const NOTHING_SELECTED =

@@ -37,3 +37,17 @@ export function blocksOf(path: string, text: string): CodeBlock[] {
     text: match[3] ?? '',
   }));
 }
+
+/** As a shell would, for what the pages use of it: words, quotes, comments, and pipes left out. */
+export function wordsOf(line: string): string[] {
+  const [command = ''] = line.replace(/ #.*$/, '').split(/ [|>] /);
+  return [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '').slice(2);
+}
+
+/** The text of a block that is marked as `text output`, and directly follows this one. */
+export function outputOf({ place, text }: CodeBlock): string | undefined {
+  const [path = '', line] = place.split(':');
+  const next = `${path}:${Number(line) + text.split('\n').length + 2}`;
+  const blocks = blocksOf(path, readFileSync(join(ROOT, path), 'utf8'));
+  return blocks.find((block) => block.place === next && block.note === 'output')?.text;
+}

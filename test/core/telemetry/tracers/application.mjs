@@ -1,15 +1,7 @@
 import 'reflect-metadata';
 import { NestFactory } from '@nestjs/core';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import {
-  createEvent,
-  InboxModule,
-  OnOutboxEvent,
-  OutboxEvent,
-  OutboxModule,
-  OutboxService,
-} from 'nestjs-transactional-outbox';
-import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
+import { createEvent, OnOutboxEvent, OutboxEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 
@@ -18,7 +10,7 @@ import { DataSource } from 'typeorm';
  *
  * @returns the texts of the statements that are then prepared on the application's connection.
  */
-export async function runApplication({ names, inRequest, listener, inbox = {} }) {
+export async function runApplication({ names, inRequest, listener, outboxOptions = {} }) {
   class SignedUp {}
   OutboxEvent('user.signed-up', { aggregate: 'user', aggregateId: 'name' })(SignedUp);
   class Welcome {
@@ -30,11 +22,10 @@ export async function runApplication({ names, inRequest, listener, inbox = {} })
   OnOutboxEvent('welcome', SignedUp)(Welcome.prototype, 'onSignedUp', descriptor);
   Object.defineProperty(Welcome.prototype, 'onSignedUp', descriptor);
 
-  const listeners = { transport: new InProcessTransport(), maxAttempts: 2, backoff: () => 1 };
+  const listeners = { maxAttempts: 2, backoff: () => 1 };
   const imports = [
     TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE, poolSize: 1 }),
-    InboxModule.forRoot(inbox),
-    OutboxModule.forRoot({ destinations: {}, routes: [], listeners, dispatcher: { schedule: false } }),
+    OutboxModule.forRoot({ ...outboxOptions, listeners, dispatcher: { schedule: false } }),
   ];
   const app = await NestFactory.createApplicationContext(
     { module: class App {}, imports, providers: [Welcome] },

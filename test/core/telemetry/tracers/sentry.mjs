@@ -15,7 +15,7 @@ Sentry.init({
   }),
 });
 
-const inbox = {
+const outboxOptions = {
   aroundHandler: (_event, next) =>
     Sentry.withIsolationScope(() =>
       next().catch((error) => {
@@ -31,7 +31,7 @@ const traceId = () => Sentry.getActiveSpan()?.spanContext().traceId;
 const { runApplication } = await import('./application.mjs');
 await runApplication({
   names: ['ann', 'bob', 'job 1', 'job 2'],
-  inbox,
+  outboxOptions,
   inRequest(name, emit) {
     if (name.startsWith('job')) return emit();
     return Sentry.startNewTrace(() =>

@@ -1,0 +1,79 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { HttpTransport } from 'nestjs-transactional-outbox/http';
+import { expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../../cli/outbox-cli.js';
+import { codeBlocks, outputOf, pages, wordsOf } from '../pages.js';
+import { type Shop, startShop } from './shop.js';
+
+const INCIDENT = 'docs/operations/README.md';
+const PAGES = pages();
+
+const examples = codeBlocks('sh').flatMap((block) => {
+  const output = outputOf(block);
+  if (output === undefined) return [];
+  const [page = '', line] = block.place.split(':');
+  const above = PAGES.get(page)?.split('\n').slice(0, Number(line));
+  const heading = above?.findLast((text) => text.startsWith('#'))?.replace(/^#+ /, '') ?? '';
+  // The incident is one story. Elsewhere, each section begins with a new shop.
+  return { story: page === INCIDENT ? page : `${page}, "${heading}"`, heading, command: block.text.trim(), output };
+});
+
+/** What has happened before the command of a section. */
+const PREPARATIONS: Record<string, (shop: Shop) => Promise<unknown>> = {
+  '5. Confirm the recovery': (shop) => shop.repairAndDeliver(),
+  'Audit log': (shop) => run(shop, "npx outbox pause mail --reason 'quota exceeded' --by on-call --yes"),
+  'With another tool': ({ database }) => database.query('drop schema public cascade; create schema public'),
+  'Logical replication and blue/green upgrades': ({ database }) =>
+    database.query("select setval(pg_get_serial_sequence('outbox_delivery', 'id'), 1)"),
+};
+
+it('every output in the manual follows its command', () => {
+  expect(examples.filter(({ story }) => story === INCIDENT).length).toBeGreaterThan(4);
+  expect(examples).toHaveLength(codeBlocks('text').filter(({ note }) => note === 'output').length);
+});
+
+it.each([...new Set(examples.map(({ story }) => story))])('%s shows what its commands print', async (name) => {
+  const steps = examples.filter(({ story }) => story === name);
+  const shop = await startShop(steps[0]?.heading === 'Endpoints' ? await failingPartner() : {});
+  for (const { heading, command, output } of steps) {
+    await PREPARATIONS[heading]?.(shop);
+    const { out, err } = await run(shop, command);
+    expect(withoutTimes(err + out), `${command}\n${err}${out}`).toMatch(patternOf(withIdsOf(shop, output)));
+  }
+});
+
+function run(shop: Shop, command: string) {
+  return outboxHere(wordsOf(withIdsOf(shop, command)), { env: { DATABASE_URL: shop.database.url } });
+}
+
+function withIdsOf({ ids }: Shop, text: string): string {
+  return text.replaceAll(/[\da-f-]{36}/g, (id) => ids.get(id) ?? id);
+}
+
+/** Also removes the padding, because the width of a column depends on its times. */
+function withoutTimes(text: string): string {
+  return text
+    .replaceAll(/\d{4}-\d\d-\d\d [\d:]{8}Z/g, 'TIME')
+    .replaceAll(/\d+ minutes/g, 'N minutes')
+    .replaceAll(/ +/g, ' ');
+}
+
+/** An ellipsis stands for a part of its line or, if it is alone there, for whole lines. */
+function patternOf(output: string): RegExp {
+  const literal = withoutTimes(output).replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  return new RegExp(`^${literal.replaceAll(/^…\n/gm, '(.*\n)+').replaceAll('…', '.+')}$`);
+}
+
+async function failingPartner() {
+  const server = createServer((_, response) => response.writeHead(500).end()).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const transport = new HttpTransport({
+    url: () => `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    endpoint: () => 'customer-42',
+    ssrfGuard: { allow: ['127.0.0.1'] },
+  });
+  return { destinations: { partners: { transport } }, routes: [{ events: ['order.placed'], to: ['partners'] }] };
+}
