@@ -90,7 +90,7 @@ describe('a listener that depends on the request', () => {
     class Receipts {
       constructor(private readonly modules: ModuleRef) {}
 
-      @OnOutboxEvent('mail', ItemSold)
+      @OnOutboxEvent('mail', ItemSold, { timeoutMs: 30_000 })
       async onSold(event: ItemSold, @InboxEnvelope() { headers }: ReceivedEvent): Promise<void> {
         if (!headers.tenant) throw new Error('The event has no tenant.');
         const id = ContextIdFactory.create();

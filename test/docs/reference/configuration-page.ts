@@ -8,7 +8,7 @@ const USUAL_OPTIONS = [
   ['OutboxRootOptions', 'listeners', 'true', 'Deliver events to `@OnOutboxEvent` methods'],
   ['OutboxRootOptions', 'retention', '{ deliveredForMs }', 'Delete old events; otherwise they are kept forever'],
   ['OutboxRootOptions', 'hooks', '{ onDeadLettered }', 'Report an event that has failed for good'],
-  ['OutboxRootOptions', 'schema', "'outbox'", 'Keep the tables out of `public`'],
+  ['OutboxRootOptions', 'schema', "'outbox'", 'Keep the tables out of `public`; give the migrations the same `schema`'],
   ['OutboxRootOptions', 'dispatcher', '{ schedule: false }', 'Deliver only on request, in tests and scripts'],
   ['OutboxRootOptions', 'destinations', '{ name: { transport } }', 'Reach another service or a broker'],
   ['OutboxRootOptions', 'routes', '[{ events, to }]', 'Choose the events for those destinations'],

@@ -8,6 +8,7 @@ export const ESSENTIAL_TESTS: readonly string[] = [
   'core/dispatch/retry/breaker-across-dispatchers',
   'core/inbox/inbox-once',
   'core/inbox/inbox-service',
+  'core/listeners/healthy-beside-hanging',
 
   // The basic cases of the outbox pattern: storing, claiming, outcomes, order and wake-ups.
   'core/dispatch/dispatch-broken-reproduced',

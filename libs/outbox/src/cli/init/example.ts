@@ -54,7 +54,7 @@ export class GreetingListener {
   private readonly logger = new Logger(GreetingListener.name);
 
   /** Runs after the commit. Give each listener a stable name for its queue. */
-  @OnOutboxEvent('greeting-log', GreetingSent)
+  @OnOutboxEvent('greeting-log', GreetingSent, { timeoutMs: 30_000 })
   onGreetingSent({ name }: GreetingSent): void {
     this.logger.log(\`received a greeting for \${name}\`);
   }

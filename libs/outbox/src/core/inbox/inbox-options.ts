@@ -91,8 +91,9 @@ export interface InboxModuleOptions {
   /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */
   readonly isolation?: IsolationLevel;
   /**
-   * Longest wait for a stalled pool, a silent connection, an idle transaction, or a lock in one of the library's
-   * statements; 1,000 to 3,600,000. If unset, it is 30,000, but five minutes for an idle transaction. If modules share a
+   * Longest wait for a stalled pool, a silent connection, or a lock in one of the library's statements; 1,000 to
+   * 3,600,000. It also sets the stall limit: how long work inside a transaction may wait for a second connection or for
+   * that transaction's locks. If unset, the wait is 30,000 and the stall limit is five minutes. If modules share a
    * DataSource, the lowest value set applies to all.
    */
   readonly databaseTimeoutMs?: number;

@@ -62,8 +62,8 @@ export class DatabaseUnreachableError extends OutboxError {
 /**
  * An event class is incomplete, or an event or emit option failed validation. Nothing was sent to PostgreSQL.
  *
- * What to do: fix the class or field that the message names. An event class needs `@OutboxEvent` and `@AggregateId`.
- * Let the error roll back the transaction.
+ * What to do: fix the class or field that the message names. An event class needs `@OutboxEvent`, and either its
+ * option `aggregateId` or a property with `@AggregateId`. Let the error roll back the transaction.
  */
 export class InvalidEventError extends OutboxError {
   constructor(message: string, cause?: unknown) {
