@@ -105,7 +105,7 @@ export const PUBLISHED: readonly string[] = [...USER_CHAPTERS, ...CONTRIBUTOR_CH
 
 export const FURTHER_TITLE = 'Further measurements';
 
-export const PREAMBLE = `The figures come from [one virtual machine](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
+export const PREAMBLE = `The figures come from [virtual machines](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
 by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
 other results, such as the rates of ordered events, delivery to another service and customer webhooks.`;
 

@@ -8,6 +8,7 @@ import { codeBlocks, outputOf, pages, wordsOf } from '../pages.js';
 import { type Shop, startShop } from './shop.js';
 
 const INCIDENT = 'docs/operations/README.md';
+const RECOVERY = '5. Confirm the recovery';
 const PAGES = pages();
 
 const examples = codeBlocks('sh').flatMap((block) => {
@@ -22,7 +23,7 @@ const examples = codeBlocks('sh').flatMap((block) => {
 
 /** What has happened before the command of a section. */
 const PREPARATIONS: Record<string, (shop: Shop) => Promise<unknown>> = {
-  '5. Confirm the recovery': (shop) => shop.repairAndDeliver(),
+  [RECOVERY]: (shop) => shop.repairAndDeliver(),
   'Audit log': (shop) => run(shop, "npx outbox pause mail --reason 'quota exceeded' --by on-call --yes"),
   'With another tool': ({ database }) => database.query('drop schema public cascade; create schema public'),
   'Logical replication and blue/green upgrades': ({ database }) =>
@@ -39,8 +40,11 @@ it.each([...new Set(examples.map(({ story }) => story))])('%s shows what its com
   const shop = await startShop(steps[0]?.heading === 'Endpoints' ? await failingPartner() : {});
   for (const { heading, command, output } of steps) {
     await PREPARATIONS[heading]?.(shop);
-    const { out, err } = await run(shop, command);
-    expect(withoutTimes(err + out), `${command}\n${err}${out}`).toMatch(patternOf(withIdsOf(shop, output)));
+    const { code, out, err } = await run(shop, command);
+    // The exit code of doctor also depends on the settings of the server.
+    const isUnhealthy = out.includes('PROBLEM') || (command.includes(' status') && heading !== RECOVERY);
+    expect({ code, err }, `${command}\n${out}`).toEqual({ code: isUnhealthy ? 1 : 0, err: '' });
+    expect(withoutTimes(out), `${command}\n${out}`).toMatch(patternOf(withIdsOf(shop, output)));
   }
 });
 

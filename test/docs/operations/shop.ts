@@ -95,7 +95,7 @@ export async function startShop(options: OutboxRootOptions = {}) {
   // The dispatcher records its deliveries with a delay.
   await eventually(async () => {
     const destinations = await app.get(DestinationService).list();
-    expect(destinations.filter(({ delivered }) => delivered > 0)).toHaveLength(2);
+    expect(destinations.reduce((sum, { delivered }) => sum + delivered, 0)).toBe(21);
   });
   await emit(products(240));
   await database.query(`
