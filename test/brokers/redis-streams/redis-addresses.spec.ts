@@ -126,7 +126,7 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
     const options = { redis: { url: address('redis://HOST/2'), password }, queue: name };
     expect(resolveBullmqOptions(options).createClient().options).toMatchObject({ port, db: 2 });
     await publishAll(closedAfterTest(new BullmqTransport(options)), [1]);
-    expect(log()).toBe('');
+    expect(log()).not.toContain('"redis.url" is ignored');
   });
 
   it('a host takes precedence over "url", with a warning', async () => {

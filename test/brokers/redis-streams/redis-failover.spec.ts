@@ -83,7 +83,7 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     const log = captureLog();
     const { primary } = await startPair('redis');
     await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, minReplicas: 1 })), [1]);
-    expect(log()).toBe('');
+    expect(log()).not.toMatch(/"maxLength"|"minReplicas"/);
     await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, maxLength: 10 })), [2]);
     await expect.poll(log, PATIENT).toMatch(/"maxLength".*"minReplicas"/s);
   });

@@ -48,7 +48,8 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       await publish(2);
       await untilEmpty();
       await expect.poll(() => server.health(), PATIENT).toEqual({ state: 'up', ignored: 1 });
-      expect([calls, log()]).toEqual([[2], expect.stringMatching(/^skipping an event type .*"order.paid".*$/)]);
+      expect(calls).toEqual([2]);
+      expect(log().match(/^skipping an event type .*/gm)).toEqual([expect.stringContaining('"order.paid"')]);
     });
 
     it('finds the handler of a type with non-ASCII characters', async () => {

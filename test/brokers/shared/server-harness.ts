@@ -41,7 +41,10 @@ export function closedAfterTest<T extends { close?(): Promise<void> }>(resource:
   return resource;
 }
 
-/** Captures what is logged until the test ends. */
+/**
+ * Captures what is logged until the test ends. Files share a process, so that can include lines from the application of
+ * an earlier file, such as one whose startup failed while TypeORM was connecting. Never compare the whole log.
+ */
 export function captureLog(): () => string {
   const spies = (['log', 'warn', 'error'] as const).map((level) =>
     vi.spyOn(Logger.prototype, level).mockImplementation(() => undefined),
@@ -49,7 +52,5 @@ export function captureLog(): () => string {
   onTestFinished(() => {
     for (const spy of spies) spy.mockRestore();
   });
-  // Files share a process, and TypeORM can still be connecting for an application whose startup failed in an earlier one.
-  const isOurs = ([line]: unknown[]) => !String(line).startsWith('Unable to connect to the database');
-  return () => spies.flatMap((spy) => spy.mock.calls.filter(isOurs)).join('\n');
+  return () => spies.flatMap((spy) => spy.mock.calls).join('\n');
 }
