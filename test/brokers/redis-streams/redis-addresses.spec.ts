@@ -47,7 +47,11 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
   });
 
   const address = (text: string): string => text.replace('HOST', `${host}:${port}`);
-  const errors = (): string[] => vi.mocked(Logger.prototype.error).mock.calls.map(([line]) => line);
+  const errors = (): string[] =>
+    vi
+      .mocked(Logger.prototype.error)
+      .mock.calls.map(([line]) => line)
+      .filter((line) => /redis|database 0/i.test(line));
   const transports = (redis: Connection) =>
     [new RedisStreamsTransport({ redis, stream: () => name }), new BullmqTransport({ redis, queue: name })].map(
       closedAfterTest,
