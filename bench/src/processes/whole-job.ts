@@ -14,6 +14,8 @@ const SHOPS: Readonly<Record<ShopName, () => Promise<StartShop>>> = {
     (await import('../whole-job/listener-shop.js')).startListenerWithoutTransaction,
   'batch listener': async () => (await import('../whole-job/listener-shop.js')).startBatchListener,
   'batch listener, one statement': async () => (await import('../whole-job/listener-shop.js')).startBulkListener,
+  emit: async () => (await import('../whole-job/partial-shops.js')).startEmitter,
+  'inbox route': async () => (await import('../whole-job/partial-shops.js')).startInboxRoute,
   'graphile-worker': async () => (await import('../whole-job/graphile-shop.js')).startGraphile,
   'graphile-worker with an inbox': async () => (await import('../whole-job/graphile-shop.js')).startGraphileWithInbox,
   'pg-boss': async () => (await import('../whole-job/pg-boss-shop.js')).startPgBoss,

@@ -68,7 +68,7 @@ export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
     verdicts: ({ comparisons }) => comparisons.map((comparison) => !isWorseThanEveryRound(comparison)),
   },
   {
-    title: 'Does a listener use more CPU time than in the last release?',
+    title: 'Does the library use more CPU time than its last release?',
     text: 'Rates vary too much to show a difference of a few percent. Two processes that run at the same time share that noise, so their CPU times can be compared.',
     ids: ['last-release-cpu'],
   },

@@ -30,13 +30,13 @@ import {
 const APPLY = Symbol('apply');
 
 @OutboxEvent('order.placed', { aggregate: 'order' })
-class OrderPlaced {
+export class OrderPlaced {
   @AggregateId() id: string;
   order: number;
   note: string;
 }
 
-function fieldsOf(order: number): OrderPlaced {
+export function fieldsOf(order: number): OrderPlaced {
   return { id: `o${order}`, order, note: NOTE };
 }
 

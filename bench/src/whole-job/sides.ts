@@ -5,13 +5,15 @@ export type ShopName =
   | 'listener, no transaction'
   | 'batch listener'
   | 'batch listener, one statement'
+  | 'emit'
+  | 'inbox route'
   | 'graphile-worker'
   | 'graphile-worker with an inbox'
   | 'pg-boss'
   | 'pg-boss, one statement'
   | 'hand-written';
 
-/** After the name of a listener's side, this selects the library of the last release. */
+/** After the name of a side that uses the library, this selects the last release. */
 export const OF_LAST_RELEASE = ', last release';
 
 export type SideName = ShopName | `${ShopName}${typeof OF_LAST_RELEASE}`;
