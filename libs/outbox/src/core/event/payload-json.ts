@@ -101,8 +101,10 @@ function copyMembers(value: object, path: string, ancestors: Set<object>): unkno
     requireStorableText(key, memberPath);
     const member = readMember(value, key, memberPath);
     if (member === undefined) continue;
-    // defineProperty, because an assignment to "__proto__" would set the prototype instead of a member.
-    Object.defineProperty(copy, key, { value: plainCopy(member, memberPath, key, ancestors), enumerable: true });
+    const copied = plainCopy(member, memberPath, key, ancestors);
+    // An assignment is faster, but it would call an inherited setter, such as that of "__proto__".
+    if (key in copy) Object.defineProperty(copy, key, { value: copied, enumerable: true });
+    else copy[key] = copied;
   }
   return copy;
 }
