@@ -193,6 +193,37 @@ describe('a restore beside the renamed original', () => {
     }
   });
 
+  it.each(MODES)('continues to read the slot that 0.7.0 has named with an OID, in %s mode', async (mode) => {
+    const restored = await createWithSlot(mode);
+    await replaceWithCopy(restored);
+    const app = await start(restored);
+    const released = await importRelease('0.7.0');
+    const old = await Test.createTestingModule({
+      imports: [
+        TypeOrmModule.forRoot({ type: 'postgres', url: restored.url }),
+        released.OutboxModule.forRoot({
+          relay: 'wal',
+          destinations: { memory: { transport: app.memory } },
+          routes: [{ events: ['order.step'], to: ['memory'] }],
+        }),
+      ],
+    }).compile();
+    try {
+      await old.init();
+      await expect.poll(() => old.get(released.RelayService).status()).toMatchObject({ slotState: 'active' });
+    } finally {
+      await old.close();
+    }
+    await expect
+      .poll(() => slotsOf(restored))
+      .toEqual([{ name: expect.stringMatching(/^outbox_\w{16}_\d+$/), pid: null }]);
+    const [slot] = await slotsOf(restored);
+
+    await emitSteps(app, 'a', 1, 2);
+    await expectDelivered(await startReader(restored), 1, 2);
+    expect(await slotsOf(restored)).toMatchObject([{ name: slot?.name }]);
+  });
+
   it('names the schema in the commands that switch to polling', async () => {
     const restored = await createWithPast();
     const log = recordLog();

@@ -16,8 +16,8 @@ export function readExamples(checkout: string): ExampleProject {
       .map((path) => [path, readFileSync(join(checkout, path), 'utf8')]);
 
   const blocks = read('*.md').flatMap(([page, text]) => blocksOf(page, text));
-  // A quotation is an excerpt of a file, without its imports and its class.
-  const programs = blocks.filter(({ language, note }) => language === 'ts' && !note.startsWith('quote='));
+  // A quotation or a fragment is an excerpt, without its imports and its class.
+  const programs = blocks.filter(({ language, note }) => language === 'ts' && !/^(quote=|fragment$)/.test(note));
   const ofPages = Object.fromEntries(programs.map((block) => [pathOf(block), asEsModule(block.text)]));
   if (Object.keys(ofPages).length < programs.length) throw new Error('Two examples have the same file name.');
 
