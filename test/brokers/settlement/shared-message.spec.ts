@@ -48,6 +48,28 @@ for (const { name, mayLack, open } of BROKERS) {
       expect(canActivate).toHaveBeenCalledTimes(2);
     });
   });
+
+  it.skipIf(mayLack).each(['guard', 'method'])(
+    `on ${name}, the %s of the only inbox handler can acknowledge beside an ordinary handler`,
+    async (part) => {
+      const queue = await open();
+      const giveUp = vi.fn(async (context: RmqContext | MessageContext) => {
+        await acknowledge(context);
+        throw new Error('not wanted');
+      });
+      const canActivate = (context: ExecutionContext) =>
+        part === 'method' || giveUp(context.switchToRpc().getContext());
+      const shipping = inboxController('shipping', on('order.placed'), PLACED, UseGuards({ canActivate }));
+      shipping.work.mockImplementation(giveUp);
+      const controllers = [controller('Metrics', on('order.placed')), shipping];
+      const { close } = await startConsumer(queue.consumer(), controllers, { parkAfter: 1000 });
+      await publish(queue, UNORDERED);
+      await expect.poll(() => giveUp).toHaveBeenCalled();
+      await close();
+      await expect.poll(queue.remaining).toBe(0);
+      expect(giveUp).toHaveBeenCalledOnce();
+    },
+  );
 }
 
 it.skipIf(rabbitmq.mayLack)('an ordinary handler cannot reject a message that it acknowledged earlier', async () => {
@@ -67,4 +89,15 @@ it.skipIf(rabbitmq.mayLack)('an ordinary handler cannot reject a message that it
   const { committed } = await startConsumer(queue.consumer(), [ordinary, audit, shipping]);
   await publish(queue, UNORDERED);
   await expect.poll(committed).toEqual(['audit', 'shipping']);
+});
+
+it.skipIf(rabbitmq.mayLack)('an ordinary handler can acknowledge its earlier messages with a shared one', async () => {
+  const queue = await openRabbitmq();
+  const flush = controller('Flush', on('order.placed'));
+  flush.work.mockImplementation((context: RmqContext) => context.getChannelRef().ack(context.getMessage(), true));
+  const controllers = [controller('Collect', on('tick')), flush, inboxController('shipping', on('order.placed'))];
+  const { committed } = await startConsumer(queue.consumer({ prefetchCount: 2 }), controllers);
+  // Two unacknowledged ticks would keep the last message in the queue.
+  for (const type of ['tick', 'order.placed', 'tick', 'order.placed']) await publish(queue, { type });
+  await expect.poll(committed).toHaveLength(2);
 });

@@ -43,8 +43,8 @@ export interface BrokerMessage {
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
   takesRejection?(failure: HandlerFailure): boolean;
-  /** Makes an acknowledgement by the application's code have no effect. */
-  reserveAcknowledgement?(): void;
+  /** Makes an acknowledgement by the application's code have no effect, unless `isAllowed` returns true for that call. */
+  reserveAcknowledgement?(isAllowed: () => boolean): void;
 
   accept?(): void | Promise<void>;
   deliverAgain?(delayMs: number): void | Promise<void>;
@@ -128,7 +128,7 @@ interface SettlingContext {
   /** Lets another message use this one's concurrency slot until `wait` resolves. */
   idle?(wait: Promise<unknown>): Promise<void>;
   /** Only in the library's servers. */
-  reserveAcknowledgement?(): Settler;
+  reserveAcknowledgement?(isAllowed: () => boolean): Settler;
   getMessage(): RawMessage;
   accept(): Promise<void>;
   deliverAgain(delayMs: number): Promise<void>;
@@ -150,8 +150,8 @@ export const settlingAdapter: BrokerAdapter = {
       closing: context.signal,
       raw: () => context.getMessage(),
       idle: (wait) => context.idle?.(wait),
-      reserveAcknowledgement() {
-        settler = context.reserveAcknowledgement?.() ?? context;
+      reserveAcknowledgement(isAllowed) {
+        settler = context.reserveAcknowledgement?.(isAllowed) ?? context;
       },
       accept: () => settler.accept(),
       deliverAgain: (delayMs) => settler.deliverAgain(delayMs),

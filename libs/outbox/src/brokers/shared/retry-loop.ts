@@ -116,7 +116,7 @@ export class RetryLoop implements Sender {
   /** An event that an InboxSource reads joins its aggregate's queue here, because its sequence was unknown before. */
   async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
     // One handler must not acknowledge for the others. Guards can discard the message until a handler has passed them.
-    if (this.messages.length > 1) this.broker.reserveAcknowledgement?.();
+    if (this.messages.length > 1) this.broker.reserveAcknowledgement?.(() => false);
     if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
       this.turn = this.takeTurn((turn) => this.crashWatch.suspendDuring(() => this.idle(turn)));
     }

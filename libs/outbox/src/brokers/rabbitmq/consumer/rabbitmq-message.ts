@@ -11,8 +11,8 @@ export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: obj
 
 /** For each channel, a signal that aborts when it closes, which returns its messages to the queue. */
 const CLOSING = new WeakMap<object, AbortSignal>();
-/** The messages that only the inbox may acknowledge. Once a handler has tried to, it cannot reject the message either. */
-const RESERVED = new WeakMap<object, { seemsAcknowledged: boolean }>();
+/** The messages that not every handler may acknowledge. After an attempt, a handler cannot reject the message either. */
+const RESERVED = new WeakMap<object, { seemsAcknowledged?: boolean; isAllowed(): boolean }>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
 export const MISMATCHED = new WeakSet<object>();
 
@@ -57,8 +57,8 @@ export class RabbitmqMessage implements BrokerMessage {
     return toRawMessage(this.message);
   }
 
-  reserveAcknowledgement(): void {
-    if (!RESERVED.has(this.message)) RESERVED.set(this.message, { seemsAcknowledged: false });
+  reserveAcknowledgement(isAllowed: () => boolean): void {
+    RESERVED.set(this.message, { ...RESERVED.get(this.message), isAllowed });
   }
 
   accept(): void {
@@ -101,7 +101,9 @@ function settleOnce(channel: Channel): void {
   for (const method of ['ack', 'nack', 'reject'] as const) {
     wrapMethod(channel, method, (settle) => (message, ...flags) => {
       const reservation = RESERVED.get(message);
-      if (reservation && method === 'ack') reservation.seemsAcknowledged = true;
+      // With `allUpTo`, the handler's earlier messages depend on this call.
+      const [allUpTo] = flags;
+      if (reservation && method === 'ack') reservation.seemsAcknowledged = !allUpTo && !reservation.isAllowed();
       if (settled.has(message) || reservation?.seemsAcknowledged) return undefined;
       const result = settle(message, ...flags);
       settled.add(message);

@@ -24,7 +24,7 @@ export interface Settlement {
  */
 export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   #isSettled = false;
-  #isReserved = false;
+  #mayAccept: (() => boolean) | undefined;
   /** A handler has called `accept()` on a reserved message, which is then settled as far as handlers can tell. */
   #seemsAccepted = false;
   #acknowledgement: Promise<void> | undefined;
@@ -62,13 +62,13 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
 
   /** Acknowledges the message, unless it is already settled, or the inbox is processing it for one of several handlers. */
   async accept(): Promise<void> {
-    if (this.#isReserved) this.#seemsAccepted = true;
+    if (this.#mayAccept?.() === false) this.#seemsAccepted = true;
     else await this.#accept();
   }
 
-  /** @internal Keeps `accept()` from reaching the broker, and returns the methods that still do. */
-  reserveAcknowledgement(): Settlement {
-    this.#isReserved = true;
+  /** @internal Lets `accept()` reach the broker only if `isAllowed`, and returns the methods that always do. */
+  reserveAcknowledgement(isAllowed: () => boolean): Settlement {
+    this.#mayAccept = isAllowed;
     return { accept: () => this.#accept(), deliverAgain: (delayMs) => this.#deliverAgain(delayMs) };
   }
 

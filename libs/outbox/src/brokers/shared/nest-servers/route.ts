@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import {
   catchError,
@@ -38,6 +39,9 @@ export interface RouteMember {
 
 type Values = readonly unknown[];
 
+/** For a message that ordinary handlers share: set in its inbox handlers and their guards, which may acknowledge it. */
+const SHARED_MESSAGE = new AsyncLocalStorage<BrokerMessage>();
+
 /**
  * The handlers of one message, at least one of which uses the inbox. They are called one by one instead of through Nest's
  * chain, so that a handler without the inbox runs once for each delivery, and cannot delay or fail the others.
@@ -67,8 +71,9 @@ export class Route {
   /** Emits the results of the handlers after the message is settled. */
   receiveEvent(broker: BrokerMessage, [data, context, ...others]: Values): Observable<unknown> {
     const unguarded = broker.isOnlyForInbox ? [] : this.members.filter(({ guarded }) => guarded.length === 0);
-    if (unguarded.length > 0) broker.reserveAcknowledgement?.();
-    const loop = new RetryLoop(broker, this.handlers, this.queues, unguarded.length > 0 ? undefined : this.noteSkip);
+    const isShared = unguarded.length > 0;
+    if (isShared) broker.reserveAcknowledgement?.(() => SHARED_MESSAGE.getStore() === broker);
+    const loop = new RetryLoop(broker, this.handlers, this.queues, isShared ? undefined : this.noteSkip);
     attachMessages(Object(context), loop.messages);
     const callAll = (members: readonly RouteMember[], input: unknown): Promise<Values> =>
       valuesOfAll(members.map((member) => callWithEvent(member, loop, [input, context, ...others])));
@@ -77,7 +82,7 @@ export class Route {
     const guardedValues = loop.run(data, (input) => {
       unguardedValues ??= handledLater(callAll(unguarded, input));
       const due = this.members.filter(({ guarded }) => guarded.some((handler) => loop.isDue(handler)));
-      return callAll(due, input);
+      return isShared ? SHARED_MESSAGE.run(broker, callAll, due, input) : callAll(due, input);
     });
     const values = guardedValues.then(async (first = []) => [...first, ...((await unguardedValues) ?? [])]);
     return from(handledLater(values)).pipe(mergeAll(), defaultIfEmpty(undefined));
