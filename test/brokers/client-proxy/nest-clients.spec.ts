@@ -60,10 +60,13 @@ describe('a result of encode with a field that Kafka records do not have', () =>
     expect(emit).toHaveBeenCalledWith('order.placed', extended);
   });
 
-  it.each(['key', 'value'])('is sent as data if %j is its only field of a record', async (field) => {
-    const data = { [field]: id, user: 'a' };
-    expect(await sentBy(new ClientKafka({}), data)).toMatchObject({ value: JSON.stringify(data) });
-  });
+  it.each([[['key']], [['value']], [['key', 'value']]])(
+    'is sent as data if it has %j, but no headers',
+    async (fields) => {
+      const data = { ...Object.fromEntries(fields.map((field) => [field, id])), user: 'a' };
+      expect(await sentBy(new ClientKafka({}), data)).toMatchObject({ value: JSON.stringify(data) });
+    },
+  );
 });
 
 it.each([

@@ -185,10 +185,9 @@ function needsExactRecords(client: object): boolean {
 }
 
 function toExactRecord(record: Record<string, unknown>): object {
-  const main = ['key', 'value', 'headers'].filter((field) => field in record);
-  // With only one of these fields, the object is more likely data.
-  if (main.length < 2) return record;
-  const kept = [...main, 'partition', 'timestamp'];
+  // Without headers, the object may be data, whose other fields must not be lost.
+  if (!('headers' in record)) return record;
+  const kept = ['key', 'value', 'headers', 'partition', 'timestamp'];
   return Object.fromEntries(Object.entries(record).filter(([field]) => kept.includes(field)));
 }
 
