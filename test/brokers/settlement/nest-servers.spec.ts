@@ -173,6 +173,23 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
     await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
   });
 
+  it.each(['order.placed', 'order.*'])(
+    'of an ordinary handler is left to Nest, beside an inbox handler of %s',
+    async (pattern) => {
+      const queue = await openRabbitmq();
+      const controllers = [controller('Photos', on('photo')), inboxController('shipping', on(pattern), {})];
+      const { parked, logged } = await startConsumer(queue.consumer({ ...WILDCARDS, maxMessageSize: 1 }), controllers);
+      for (const type of ['photo', 'order.placed']) {
+        const event = { specversion: '1.0', id: type, source: '/orders', data: { type: 'photo' }, type };
+        queue.channel.sendToQueue(queue.place, Buffer.from(JSON.stringify(event)));
+      }
+      await expect.poll(() => logged(/Message skipped/)).toHaveLength(1);
+      await expect
+        .poll(async () => (await parked.list()).map(({ body }) => JSON.parse(String(body)).id))
+        .toEqual(['order.placed']);
+    },
+  );
+
   it.each(['orders', undefined])(
     'is parked if a custom deserializer reads the body, with the default %s',
     async (fallback) => {

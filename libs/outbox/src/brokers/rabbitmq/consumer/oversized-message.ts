@@ -8,6 +8,8 @@ import { UNREADABLE } from '../../shared/routing/routing.js';
 /** Nest's clients write the pattern before the data. */
 const PACKET_START = /^\{"pattern":(.+?),"data":/;
 const PACKET_START_BYTES = 1024;
+const TYPE_MEMBER = /^"type"\s*:\s*"([^"]*)"/;
+const MAX_TYPE_MEMBERS = 1000;
 
 export interface Packet {
   readonly pattern?: unknown;
@@ -47,12 +49,24 @@ export async function handlersOfOversized(
   // A redrive ignores patterns. So a handler that names no types needs a hint: the routing key, or a type in the body.
   const isInBody = (one: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${one}"`));
   const hints = [message.fields.routingKey ?? '', ...[...guarded.patterns].map(patternText).filter(isInBody)];
-  const candidates = [
-    ...selected,
-    ...hints.flatMap((hint) => guarded.handlersFor(hint)),
-    ...guarded.handlersFor().filter(({ types }) => types !== undefined),
-  ];
+  const hinted = [...selected, ...hints.flatMap((hint) => guarded.handlersFor(hint))];
+  const typed = guarded.handlersFor().filter(({ types }) => types !== undefined);
+  const mayBeForInbox = (one: string): boolean =>
+    guarded.handlersFor(one).length > 0 || typed.some(({ types }) => types?.has(one));
+  const inBody = hinted.length === 0 ? typesIn(body) : [];
+  if (inBody.some((one) => server.getHandlerByPattern(one)) && !inBody.some(mayBeForInbox)) return [];
+  const candidates = [...hinted, ...typed];
   return candidates.length > 0 ? candidates : [guarded.firstHandler()];
+}
+
+/** The values of all members named `type`, at any depth. Empty if there are too many to examine. */
+function typesIn(body: Buffer): string[] {
+  const types: string[] = [];
+  for (let at = body.indexOf('"type"'); at >= 0; at = body.indexOf('"type"', at + 1)) {
+    if (types.length === MAX_TYPE_MEMBERS) return [];
+    types.push(TYPE_MEMBER.exec(body.toString('utf8', at, at + PACKET_START_BYTES))?.[1] ?? '');
+  }
+  return types.filter((type) => type !== '');
 }
 
 export function patternText(pattern: unknown): string {
