@@ -7,22 +7,22 @@ import { openGolevelup } from './queues.js';
 const PAID = { events: ['order.paid'] };
 
 describe.skipIf(rabbitmq.mayLack)('two golevelup handlers', () => {
-  it.each([
-    ['another type', PAID, '"order.paid"'],
-    ['all types', {}, 'its events'],
-  ])('are refused on one queue if the second takes %s', async (_, options, lost) => {
+  it('are refused on one queue if they take different types', async () => {
     const { consumer, subscribe, place } = await openGolevelup();
-    const controllers = [inboxController('shipping', subscribe()), inboxController('billing', subscribe(), options)];
+    const controllers = [inboxController('shipping', subscribe()), inboxController('billing', subscribe(), PAID)];
     await expect(startConsumer(consumer(), controllers)).rejects.toThrow(
-      new RegExp(`share the queue "${place}".* billing.handle would lose a part of ${lost}`),
+      new RegExp(`share the queue "${place}".* billing.handle would lose a part of "order.paid"`),
     );
   });
 
-  it('get a warning on one queue if only one has the inbox', async () => {
+  it.each([
+    ['has the inbox', controller],
+    ['names its types', inboxController],
+  ])('get a warning on one queue if only one %s', async (_, create) => {
     const { consumer, subscribe } = await openGolevelup();
     const { logged } = await startConsumer(consumer(), [
-      inboxController('shipping', subscribe()),
-      controller('Metrics', subscribe()),
+      inboxController('shipping', subscribe(), {}),
+      create('Metrics', subscribe()),
     ]);
     expect(logged(/^warn/)).toEqual([expect.stringMatching(/shipping.handle gets only a part .* Metrics.handle/)]);
   });

@@ -38,14 +38,16 @@ export function refuseUnsafeSubscribers(modules: ModulesContainer, handlers: Inb
     connections.filter((connection) => !isOfRenamedClass(connection)),
   );
   if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
-  for (const connection of connections) warnAboutOrdinaryRivals(handlers, connection);
+  for (const connection of connections) warnAboutRivals(handlers, connection);
 }
 
-/** The types of a handler without the inbox are not known, so sharing a queue with it is not refused. */
-function warnAboutOrdinaryRivals({ all, methods }: InboxHandlers, connection: AmqpConnection): void {
-  for (const { method } of all) {
+/** A shared queue is not refused if the types of one handler are not known, because it may have only those of the other. */
+function warnAboutRivals(handlers: InboxHandlers, connection: AmqpConnection): void {
+  for (const { method, handler } of handlers.all) {
+    const mayDiffer = (other: HandlerMethod): boolean =>
+      !other.isGuarded || (handler.types === undefined && handlers.require(other).types !== undefined);
     for (const queue of queuesOf(method, connection)) {
-      const rival = methods.find((other) => !other.isGuarded && queuesOf(other, connection).includes(queue));
+      const rival = handlers.methods.find((other) => queuesOf(other, connection).includes(queue) && mayDiffer(other));
       if (rival === undefined) continue;
       new Logger('Inbox').warn(
         `${method.where} gets only a part of the messages in the queue "${queue}", because RabbitMQ gives the others to ${rival.where}, whatever their routing keys. Give each method its own queue.`,
@@ -81,8 +83,8 @@ function findSharedQueues(handlers: InboxHandlers, connection: AmqpConnection): 
 
 function describeLoss(queue: string, { where, types }: GuardedHandler, other: GuardedHandler): string | undefined {
   if (types === undefined) return undefined;
-  const ignored = other.types && [...other.types].filter((type) => !types.has(type));
-  if (ignored?.length === 0) return undefined;
+  const ignored = [...(other.types ?? [])].filter((type) => !types.has(type));
+  if (ignored.length === 0) return undefined;
   return `${where} and ${other.where} share the queue "${queue}". RabbitMQ gives each message to only one of them, so ${other.where} would lose a part of ${quoteTypes(ignored)}. Handle all types of the queue in one method, or give each method its own queue.`;
 }
 
