@@ -133,6 +133,12 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
     expect(log()).not.toContain('"redis.url" is ignored');
   });
 
+  it('a "url" that repeats the other options causes no warning', async () => {
+    const redis = { url: address('redis://HOST/2'), host, port, password, db: 2 };
+    await expectToUse(redis, 2);
+    expect(log()).not.toContain('"redis.url" is ignored');
+  });
+
   it('a host takes precedence over "url", with a warning', async () => {
     const redis = { url: address('redis://HOST/2'), host, port, password };
     await expectToUse(redis, 0);

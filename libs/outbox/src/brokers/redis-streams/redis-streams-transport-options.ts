@@ -81,11 +81,18 @@ export function clientFactory(user: string, redis: RedisConnection, url?: string
   };
 }
 
+function isAddressOf({ host = 'localhost', port = 6379, db = 0, tls }: RedisOptions, text: string): boolean {
+  if (!URL.canParse(text)) return false;
+  const url = new URL(text);
+  const isSameServer = url.hostname === host && Number(url.port || 6379) === Number(port);
+  return isSameServer && Number(url.pathname.slice(1)) === Number(db) && (url.protocol === 'redis:' || Boolean(tls));
+}
+
 function toFactory(user: string, redis: RedisConnection, url: string | undefined): () => Redis | Cluster {
   if (typeof redis === 'function') return redis;
   if (typeof redis === 'object' && redis !== null) {
     if (url) return () => new Redis(url, { ...redis, ...WITHOUT_RETRIES });
-    if ('url' in redis && redis.url)
+    if ('url' in redis && redis.url && !isAddressOf(redis, String(redis.url)))
       new Logger(user).warn('"redis.url" is ignored. To use it, pass the URL itself as "redis".');
     return () => new Redis({ ...redis, ...WITHOUT_RETRIES });
   }
