@@ -172,6 +172,18 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       await expect.poll(app.counts).toEqual(ONCE);
     });
 
+    it('is not advised to throw after a timeout has responded 408', async () => {
+      const { controllers, expired, end } = slowRoute();
+      const app = await start({
+        controllers,
+        prepare: (nest) => nest.useGlobalInterceptors(timeout(expired)).useGlobalFilters(filter(sending(408))),
+      });
+      expect(await app.send()).toMatchObject({ status: 408 });
+      end();
+      await expect.poll(app.counts).toEqual(ONCE);
+      expect(linesAbout(app.warnings)).toEqual([]);
+    });
+
     it('commits after the timer of an interceptor on its method has responded', async () => {
       const mayEnd = gate();
       const app = await start({

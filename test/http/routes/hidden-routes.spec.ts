@@ -1,4 +1,19 @@
-import { All, Controller, Get, Module, Next, Post, type Type, Version, VersioningType } from '@nestjs/common';
+import {
+  All,
+  type ArgumentsHost,
+  Controller,
+  Get,
+  Module,
+  Next,
+  Post,
+  Req,
+  Res,
+  type Type,
+  UseFilters,
+  UseGuards,
+  Version,
+  VersioningType,
+} from '@nestjs/common';
 import { RouterModule } from '@nestjs/core';
 import { Inbox } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
@@ -92,15 +107,32 @@ describe('an inbox route behind another route on Express', () => {
     expect(errors).toEqual([expect.stringContaining('Handle the events of both in one method')]);
   });
 
-  it('gets its events and no error if the other calls next()', async () => {
-    @Controller()
-    class Passing {
-      @All('*path')
-      pass(@Next() next: () => void) {
-        next();
-      }
+  @Controller()
+  class WithNext {
+    @All('*path')
+    pass(@Next() next: () => void) {
+      next();
     }
-    const app = await start({ controllers: [Passing, refunded()] });
+  }
+  @Controller()
+  class WithRequest {
+    @All('*path')
+    pass(@Req() request: { next(): void }, @Res() _response: unknown) {
+      request.next();
+    }
+  }
+  class PassOn {
+    catch(_: unknown, host: ArgumentsHost) {
+      host.switchToHttp().getNext()();
+    }
+  }
+
+  it.each([
+    ['@Next()', WithNext],
+    ['request.next()', WithRequest],
+    ['a filter', handler('Pages', [All('*path'), UseGuards({ canActivate: () => false }), UseFilters(PassOn)])],
+  ])('gets its events and no error if the other passes them on with %s', async (_, passing) => {
+    const app = await start({ controllers: [passing, refunded()] });
     await app.send('/stripe', 'charge.refunded');
     expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['Refunded'] });
   });

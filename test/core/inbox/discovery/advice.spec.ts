@@ -515,6 +515,34 @@ describe('a handler that cannot get its events', () => {
     ]);
   });
 
+  it('is reported if its constructor has a helper bind it', async () => {
+    const bindAll = (target: { take(): void }) => {
+      const { take } = target;
+      target.take = () => take.call(target);
+    };
+    class Binding extends handler('Base', [post, inbox]) {
+      constructor() {
+        super();
+        bindAll(this as never);
+      }
+    }
+    expect((await start({ controllers: [Binding] })).errors).toEqual([
+      expect.stringContaining('Do not bind the method'),
+    ]);
+  });
+
+  it('is reported if it is an override that only the listener of another type calls', async () => {
+    class Mail extends handler('Override', [], { base: handler('Base', [onPlaced]) }) {
+      @OnOutboxEvent('mail', OrderPaid)
+      onPaid() {
+        this.take();
+      }
+    }
+    expect((await start({ providers: [Mail] })).errors).toEqual([
+      expect.stringContaining('will not get "order.placed"'),
+    ]);
+  });
+
   it('is reported by an API process that only lists it', async () => {
     const { errors } = await start({ outbox: { listeners: { classes: mail(stacked(false)).providers } } });
     expect(errors).toEqual([expect.stringMatching(STACKED)]);

@@ -1,9 +1,10 @@
-import { Controller, Post } from '@nestjs/common';
+import { Controller, Dependencies, Post } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
 import { Test, type TestingModuleBuilder } from '@nestjs/testing';
-import { Inbox, InboxEvent, OnOutboxEvent } from 'nestjs-transactional-outbox';
+import { enableInboxRoutes, Inbox, InboxConsumer, InboxEvent, OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { inboxImports, OrderPaid, OrderPlaced } from '../inbox-app.js';
+import { captureLog, inboxImports, OrderPaid, OrderPlaced } from '../inbox-app.js';
 import { calls, handler, type Program, Timed, usePrograms } from './handler-app.js';
 
 const start = usePrograms();
@@ -19,7 +20,67 @@ const TimedWithMetadata: MethodDecorator = (target, member, descriptor: Property
     Reflect.defineMetadata(key, Reflect.getMetadata(key, original), descriptor.value);
 };
 
+const Reused = handler('Reused', route);
+
+class Disabled extends Base {
+  take() {
+    // This edition sends no mail.
+  }
+}
+
+function delegatingTo(base: typeof Base) {
+  @Controller()
+  class Delegating extends base {
+    @Post('events')
+    @Inbox('billing')
+    receive() {
+      this.take();
+    }
+  }
+  return Delegating;
+}
+
 it.each<[string, Program, string[]]>([
+  ['an empty override', { providers: [Disabled] }, []],
+  [
+    'an @InboxConsumer that renames an @Inbox',
+    {
+      controllers: [handler('Billing', [InboxConsumer('audit'), ...route], { parameters: [InboxEvent(OrderPlaced)] })],
+    },
+    ['Billing'],
+  ],
+  [
+    'an @InboxConsumer that limits an @Inbox',
+    { controllers: [handler('Billing', [InboxConsumer('billing', { events: [OrderPlaced] }), ...route])] },
+    ['Billing'],
+  ],
+  [
+    'a wrapped route whose class has the same @Inbox',
+    {
+      controllers: [
+        handler('Billing', [Post('events'), Timed(), Inbox('billing')], { onClass: [Controller(), Inbox('billing')] }),
+      ],
+    },
+    ['Billing'],
+  ],
+  [
+    'a route that calls a method with the same @Inbox',
+    { controllers: [delegatingTo(handler('Base', [Inbox('billing')]))] },
+    ['Base'],
+  ],
+  [
+    'a route that has moved to another method',
+    { controllers: [delegatingTo(handler('Old', [], { base: handler('Base', route) }))] },
+    ['Old'],
+  ],
+  [
+    'a controller that is injected as a provider',
+    {
+      providers: [Reused],
+      controllers: [handler('Admin', [Post('admin')], { onClass: [Controller(), Dependencies(Reused)] })],
+    },
+    [],
+  ],
   [
     'a wrapper that copies the metadata',
     {
@@ -75,6 +136,37 @@ it('a listener that instrumentation wraps before init() runs, and is not reporte
   await app.emit();
   await app.drain();
   expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['traced'] });
+});
+
+it('a route that instrumentation wraps in onModuleInit() keeps its guard, and is not reported', async () => {
+  const Billing = handler('Billing', route);
+  const metrics = {
+    provide: 'metrics',
+    inject: [ModuleRef],
+    useFactory: (modules: ModuleRef) => ({
+      onModuleInit() {
+        const billing = modules.get(Billing, { strict: false });
+        const { take } = billing;
+        billing.take = () => take.call(billing);
+      },
+    }),
+  };
+  const { database } = await start({});
+  const module = await Test.createTestingModule({
+    imports: [
+      { module: class Metrics {}, global: true, providers: [metrics] },
+      ...(inboxImports(database, { database }) ?? []),
+    ],
+    controllers: [Billing],
+  }).compile();
+  const app = module.createNestApplication();
+  onTestFinished(() => app.close());
+  const { errors } = captureLog(app);
+  enableInboxRoutes(app);
+  await app.listen(0, '127.0.0.1');
+  expect(errors).toEqual([]);
+  const unsigned = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' };
+  expect(await fetch(`${await app.getUrl()}/events`, unsigned)).toMatchObject({ status: 401 });
 });
 
 it('a worker starts with a wrapped route, which it does not register', async () => {

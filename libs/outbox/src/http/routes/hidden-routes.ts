@@ -1,5 +1,6 @@
 import { Logger, RequestMethod, VERSION_NEUTRAL, VersioningType } from '@nestjs/common';
 import {
+  EXCEPTION_FILTERS_METADATA,
   HOST_METADATA,
   METHOD_METADATA,
   MODULE_PATH,
@@ -67,21 +68,28 @@ export function reportHiddenRoutes(handlers: readonly RegisteredHandler[], appli
   }
 }
 
-/** In the order of their registration. A method with `@Next()` is left out, because it may pass its requests on. */
+/** In the order of their registration. A method that may pass its requests on is left out. */
 function addressesOf({ modules, config }: Application): Address[] {
   const scanner = new MetadataScanner();
   return [...modules.values()].flatMap(({ controllers, metatype }) => {
     const modulePath: string | undefined =
       Reflect.getMetadata(MODULE_PATH + modules.applicationId, metatype) ?? Reflect.getMetadata(MODULE_PATH, metatype);
     return [...controllers.values()].flatMap(({ metatype: controller }) => {
-      const routes = methodsOf(controller, scanner).filter(
-        (method) => method.isRoute && !takesNext(method.controller, method.name),
-      );
+      const routes = methodsOf(controller, scanner).filter((method) => method.isRoute && !mayPassOn(method));
       return listed<string>(PATH_METADATA, Object(controller)).flatMap((ctrlPath) =>
         routes.flatMap((method) => addressesOfMethod(method, { modulePath, ctrlPath }, config)),
       );
     });
   });
+}
+
+/** Besides `@Next()`, there are `request.next()` and a filter's `getNext()`, which only the source reveals. */
+function mayPassOn({ controller, name, method, isGuarded }: HandlerMethod): boolean {
+  if (takesNext(controller, name)) return true;
+  if (isGuarded) return false;
+  const filters = [controller, method].flatMap((target) => listed<object>(EXCEPTION_FILTERS_METADATA, target));
+  const functions = [method, ...filters.map((filter) => (Object(filter).prototype ?? filter)?.catch)];
+  return functions.some((one) => /\.(next|getNext)\b/.test(String(one)));
 }
 
 function addressesOfMethod(

@@ -52,6 +52,7 @@ export class RouteResponse implements ResponseWatch {
     const status = written?.status ?? raw.statusCode;
     if (status < 400) return false;
     if (status < 500 && status !== 429) {
+      if (!message.isAwaited) return false;
       warnOnce(
         handler,
         'client error',

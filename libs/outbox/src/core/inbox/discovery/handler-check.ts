@@ -4,7 +4,7 @@ import { ConfigurationError } from '../../support/errors.js';
 import { hasInboxInterceptor } from '../nest/inbox.interceptor.js';
 import { inboxParametersOf } from '../nest/parameter.decorators.js';
 import { consumerOf } from './describe-handler.js';
-import { describeMethod, type HandlerMethod, isCalled } from './handler-method.js';
+import { describeMethod, type HandlerMethod, isCalled, isInjectedController } from './handler-method.js';
 import { findLostDeclarations, isMock, type LostDeclaration, quoteTypes, typeNamesOf } from './lost-declarations.js';
 import type { ProviderWrapper } from './overridden-class.js';
 import { classesBehind } from './replaced-listeners.js';
@@ -63,10 +63,24 @@ export class HandlerCheck {
   private isHarmless(lost: LostDeclaration): boolean {
     const { cause, controller, name, isUnprotected } = lost;
     // An application can add a route or a pattern while it starts.
-    if (cause === 'never called') return isCalled(describeMethod(controller, name));
-    if (cause === 'overridden')
-      return this.replacesBaseClass(lost) || (!isUnprotected && this.isHandledElsewhere(lost));
-    return cause === 'mocked';
+    if (cause === 'never called') return isCalled(describeMethod(controller, name)) || this.hasSuccessor(lost);
+    if (cause !== 'overridden') return cause === 'mocked';
+    if (this.replacesBaseClass(lost)) return true;
+    if (isUnprotected) return false;
+    // An empty override turns an inherited handler off.
+    return isEmpty(describeMethod(controller, name).method) || this.isHandledElsewhere(lost) || this.hasSuccessor(lost);
+  }
+
+  /** Whether a handler of the same class and consumer name takes the method's events, and calls it. */
+  private hasSuccessor({ controller, name, declaration, types }: LostDeclaration): boolean {
+    return this.methods.some(
+      (other) =>
+        other.controller === controller &&
+        isCalled(other) &&
+        consumerOf(other)?.consumer === declaration.consumer &&
+        (typesOf(other).length === 0 || (types.length > 0 && types.every((type) => typesOf(other).includes(type)))) &&
+        String(other.method).includes(`this.${name}(`),
+    );
   }
 
   /** A subclass that stands for the listener's class gets its events. See replaced-listeners.ts. */
@@ -106,12 +120,16 @@ export class HandlerCheck {
     if (!(isRoute && this.servesHttp()) && method.subscription === undefined) return undefined;
     if (!isOfController) {
       if (isDispatched || method.subscription || this.isInheritedByController(method)) return undefined;
+      if (isInjectedController(method, this.methods)) return undefined;
       return `${where} will not get ${events}, because Nest registers only the routes of controllers. List ${controller.name} in "controllers".`;
     }
     // Nest takes a path or a pattern from the prototype, but its guards from the function that the instance has.
     const own: unknown = wrapper?.instance?.[name];
     if (typeof own !== 'function' || own === Reflect.get(controller.prototype, name)) return undefined;
     if (isMock(own) || hasInboxInterceptor(own)) return undefined;
+    // Other code, such as instrumentation, may have wrapped it in `onModuleInit()`, after Nest has registered the original.
+    const isWrapper = Object.hasOwn(wrapper?.instance, name) && !own.name.startsWith('bound ');
+    if (isWrapper && !mayReplace(controller, name)) return undefined;
     return `${where} would get ${events} without verification or deduplication, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`;
   }
 
@@ -123,6 +141,19 @@ export class HandlerCheck {
   private servesHttp(): boolean {
     return this.wrappers.some(({ token, instance }) => token === HttpAdapterHost && Boolean(instance?.httpAdapter));
   }
+}
+
+function isEmpty(method: object): boolean {
+  return /^[^{]*\{\s*\}$/.test(String(method).replace(/\/\/.*|\/\*[\s\S]*?\*\//g, ''));
+}
+
+/** Whether the source of the class or of a base class sets this property or a computed one, or passes `this` to a helper. */
+function mayReplace(type: unknown, name: string): boolean {
+  if (typeof type !== 'function') return false;
+  const source = Function.prototype.toString.call(type);
+  const assigned: string[] = source.match(/[\w$]+(?=\s*=[^=])/g) ?? [];
+  if (assigned.includes(name) || /\bthis\[\w+\]\s*=[^=]|[(,]\s*this\s*[,)]/.test(source)) return true;
+  return mayReplace(Object.getPrototypeOf(type), name);
 }
 
 function classOfInstance({ instance }: ProviderWrapper): unknown {

@@ -1,5 +1,11 @@
 import 'reflect-metadata';
-import { GUARDS_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
+import {
+  CONTROLLER_WATERMARK,
+  GUARDS_METADATA,
+  METHOD_METADATA,
+  PARAMTYPES_METADATA,
+  PATH_METADATA,
+} from '@nestjs/common/constants.js';
 import type { DiscoveryService, MetadataScanner } from '@nestjs/core';
 import { isClassNamed } from '../../support/class-name.js';
 import { DeliveryError } from '../../support/errors.js';
@@ -75,6 +81,14 @@ export function isCalled({ isRoute, isInProcess, subscription }: Omit<HandlerMet
   return isRoute || isInProcess || subscription !== undefined;
 }
 
+/** Whether the method's class is a controller that another class injects, and so is listed as a provider on purpose. */
+export function isInjectedController({ controller }: HandlerMethod, all: readonly HandlerMethod[]): boolean {
+  return (
+    Reflect.hasMetadata(CONTROLLER_WATERMARK, controller) &&
+    all.some((other) => Reflect.getMetadata(PARAMTYPES_METADATA, other.controller)?.includes(controller))
+  );
+}
+
 export function describeMethod(
   controller: HandlerMethod['controller'],
   name: string,
@@ -118,7 +132,7 @@ export function withMetadataOf(declared: object, method: (...args: unknown[]) =>
   return decorated;
 }
 
-function isInboxGuard(guard: unknown): boolean {
+export function isInboxGuard(guard: unknown): boolean {
   return (
     guard === InboxGuard || guard instanceof InboxGuard || (isClass(guard) && guard.prototype instanceof InboxGuard)
   );

@@ -1,7 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type EventClass, findEventDefinition } from '../../event/definition.js';
 import { findConsumer, type MemberDeclaration, memberDeclarationsOf } from '../nest/consumer.decorator.js';
 import { inboxParametersOf } from '../nest/parameter.decorators.js';
-import { describeMethod, type HandlerMethod, isCalled, isClass } from './handler-method.js';
+import { describeMethod, guardsOf, type HandlerMethod, isCalled, isClass, isInboxGuard } from './handler-method.js';
 
 type Class = HandlerMethod['controller'];
 type Events = readonly (EventClass | string)[];
@@ -97,15 +98,20 @@ function diagnose(member: DeclaredMember): Diagnosis | undefined {
   const listener = declarations.filter(({ decorator }) => decorator !== '@Inbox').at(-1);
   const lostListener = method.isInProcess ? undefined : listener;
   if (lostListener === undefined && findConsumer(value) !== undefined) {
-    return isCalled(method) ? diagnoseStack(member) : neverCalled(top);
+    return isCalled(method) ? diagnoseStack(member, value) : neverCalled(top);
   }
   // With @Inbox on its class, an override is a handler in its own right, unless it has lost its source.
   const isOwnHandler = method.isGuarded && isCalled(method) && (!top.source || findConsumer(controller)?.source);
-  if (holder !== owner && lostListener === undefined && isOwnHandler) return undefined;
+  if (lostListener === undefined && isOwnHandler && (holder !== owner || isRepeatedOnClass(member))) return undefined;
   const isUnprotected = isCalled(method) && !method.isGuarded && declarations.some((one) => one.decorator === '@Inbox');
   const cause = isMock(value) ? 'mocked' : holder === owner ? 'wrapped' : 'overridden';
   const declaration = lostListener ?? top;
   return { declaration, cause, isUnprotected, explanation: explainReplacement(cause, declaration, owner) };
+}
+
+function isRepeatedOnClass({ controller, declarations }: DeclaredMember): boolean {
+  const { form, ...ofClass } = findConsumer(controller) ?? {};
+  return declarations.every(({ decorator, member, ...own }) => isDeepStrictEqual(own, ofClass));
 }
 
 function explainReplacement(cause: Diagnosis['cause'], { decorator }: MemberDeclaration, owner: object): string {
@@ -127,7 +133,7 @@ function neverCalled(declaration: MemberDeclaration): Diagnosis {
 }
 
 /** Of several decorators, only the top one counts. That is harmless if it covers what the others declare. */
-function diagnoseStack({ controller, declarations, top }: DeclaredMember): Diagnosis | undefined {
+function diagnoseStack({ controller, declarations, top }: DeclaredMember, method: object): Diagnosis | undefined {
   const lower = declarations.slice(0, -1);
   if (lower.length === 0) return undefined;
   const stacked = (declaration: MemberDeclaration, fix: string, events?: Events): Diagnosis => ({
@@ -146,13 +152,16 @@ function diagnoseStack({ controller, declarations, top }: DeclaredMember): Diagn
   const taken = typeNamesOf(eventsOf(controller, top));
   // Without types, a route accepts every event, but nothing is routed to a listener.
   if (taken.length === 0 && listener === undefined) return undefined;
-  const unlimited = lower.find((one) => one.decorator === top.decorator && eventsOf(controller, one).length === 0);
+  // `@InboxConsumer` adds no guard. Above an `@Inbox`, it changes the name or limits the types on purpose.
+  const isOverride = top.decorator === '@Inbox' && guardsOf(method).filter(isInboxGuard).length === 1;
+  const rivals = isOverride ? [] : lower.filter(({ decorator }) => decorator === top.decorator);
+  const unlimited = rivals.find((one) => eventsOf(controller, one).length === 0);
   if (unlimited !== undefined) return stacked(unlimited, 'Keep one @Inbox. Without "events", it accepts every type.');
 
   const all = [...new Set([top, ...lower].flatMap(({ events = [] }) => events))];
   const missed = typeNamesOf(all).filter((type) => !taken.includes(type));
   if (missed.length > 0) return stacked(listener ?? top, adviseToMerge(top, all), missed);
-  const renamed = lower.find((one) => one.decorator === top.decorator && one.consumer !== top.consumer);
+  const renamed = rivals.find((one) => one.consumer !== top.consumer);
   return renamed && stacked(renamed, 'Remove one decorator, or give each consumer name its own handler.');
 }
 
