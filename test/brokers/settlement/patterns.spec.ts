@@ -1,4 +1,5 @@
-import { type CustomStrategy, MessagePattern, type Server } from '@nestjs/microservices';
+import { Dependencies } from '@nestjs/common';
+import { type CustomStrategy, MessagePattern, type Server, Transport } from '@nestjs/microservices';
 import { AggregateId, type InboxSource, OutboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
 import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
@@ -222,6 +223,24 @@ describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
     await expect.poll(committed).toEqual(['audit', 'shipping']);
   });
 
+  it.each(['>', 'event.*'])(
+    "leave an ordinary handler to Nest's NATS server, beside an inbox handler of %s",
+    async (rest) => {
+      const queue = await openJetStream();
+      const feed = controller('Feed', on(`${queue.prefix}.>`));
+      const { committed } = await startConsumer(
+        [queue.consumer(), { transport: Transport.NATS, options: { servers: [nats.url] } }],
+        [feed, inboxController('shipping', on(`${queue.prefix}.${rest}`))],
+      );
+      await publish(queue);
+      await expect.poll(queue.remaining).toBe(0);
+      expect(await committed()).toEqual(['shipping']);
+      await expect
+        .poll(() => feed.work.mock.calls.map(([context]) => context.constructor.name))
+        .toEqual(['NatsContext']);
+    },
+  );
+
   it.each(['pattern', 'place'] as const)('yield to an exact %s, with a warning', async (exact) => {
     const queue = await openJetStream();
     const controllers = [
@@ -305,5 +324,46 @@ it.skipIf(redis.mayLack)(
     await expect
       .poll(() => logged(PROBLEM))
       .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.placed"/)]);
+  },
+);
+
+describe.skipIf(redis.mayLack)('a handler for one of two streams', () => {
+  const events = ['order.placed', 'payment.made'];
+
+  it.each([
+    ['on one server', 1, {}, PLACED],
+    ['on two servers', 2, {}, PLACED],
+    ['with a shared list of types', 1, { events }, { events }],
+  ])("gets only information about the other stream's type, %s", async (_, servers, ofLedger, ofShipping) => {
+    const queue = await openRedis();
+    const payments = `${queue.place}-payments`;
+    const groups = servers === 1 ? [[queue.place, payments]] : [[queue.place], [payments]];
+    const { logged } = await startConsumer(
+      groups.map((streams) => queue.consumer({ streams })),
+      [inboxController('ledger', on(payments), ofLedger), inboxController('shipping', on('order.placed'), ofShipping)],
+    );
+    await expect.poll(() => logged(/\.handle /)).toEqual([expect.stringMatching(/^log: ledger.handle subscribes/)]);
+  });
+});
+
+it.skipIf(redis.mayLack)("another worker's controller that is injected as a provider is not reported", async () => {
+  const billing = inboxController('billing', on('order.paid'), {});
+  const shipping = inboxController('shipping', on('order.placed'));
+  Dependencies(billing)(shipping);
+  const { logged } = await startConsumer((await openRedis()).consumer(), [shipping], { providers: [billing] });
+  expect(logged(PROBLEM)).toEqual([]);
+});
+
+it.skipIf(redis.mayLack)(
+  'a forgotten pattern is reported although a handler for the stream names its type',
+  async () => {
+    const queue = await openRedis();
+    const { logged } = await startConsumer(queue.consumer(), [
+      inboxController('shipping', on('order.placed'), { events: ['order.placed', 'order.paid'] }),
+      inboxController('ledger', on(queue.place), { events: ['order.paid'] }),
+    ]);
+    await expect
+      .poll(() => logged(PROBLEM))
+      .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.paid"/)]);
   },
 );

@@ -109,6 +109,13 @@ export class JetStreamServer extends MessageServer {
     return hasWildcard(pattern) || pattern.startsWith('outbox.event.') || undefined;
   }
 
+  protected override async readsOnly(pattern: string): Promise<boolean> {
+    const prefix = pattern.replace(/[*>]$/, '');
+    const isCovered = (subject: string): boolean =>
+      prefix === pattern ? subject === pattern : subject.startsWith(prefix);
+    return (await this.streamSubjects)?.every(isCovered) ?? false;
+  }
+
   protected async disconnect(): Promise<void> {
     await this.releaseWithheld();
     await this.election?.resign();

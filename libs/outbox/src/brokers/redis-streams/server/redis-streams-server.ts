@@ -82,6 +82,10 @@ export class RedisStreamsServer extends MessageServer {
     return this.settings.streams.includes(pattern);
   }
 
+  protected override async readsOnly(): Promise<boolean> {
+    return this.settings.streams.length === 1;
+  }
+
   protected async disconnect(): Promise<void> {
     await Promise.all(this.elections.map((election) => election.resign()));
     await Promise.all([this.commands, ...this.readers].map((connection) => connection.close()));

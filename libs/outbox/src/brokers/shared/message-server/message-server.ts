@@ -103,6 +103,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     const syntax = this.wildcardSyntax;
     return {
       isPlace: async (pattern) => typeof pattern === 'string' && this.readsPlace(pattern),
+      isOnlyPlace: (pattern) => this.readsOnly(pattern),
       yieldsTo: (pattern, other) =>
         syntax !== undefined && !syntax.isUsedIn(other) && syntax.matches(String(pattern), other),
     };
@@ -162,6 +163,11 @@ export abstract class MessageServer extends Server implements CustomTransportStr
   /** Whether the pattern selects a stream, subject or queue of this server. Undefined if that is not known. */
   protected async readsPlace(_pattern: string): Promise<boolean | undefined> {
     return undefined;
+  }
+
+  /** For a pattern that selects one of them: whether it selects all. */
+  protected async readsOnly(_pattern: string): Promise<boolean> {
+    return true;
   }
 
   /** Aborts when the server starts closing. */
@@ -233,7 +239,9 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     const exact = patterns.find((pattern) => this.messageHandlers.has(pattern) && !shared.includes(pattern));
     // Nest calls the other handlers of a pattern along with the first.
     if (exact !== undefined) return [this.messageHandlers.get(exact)?.(data, context)];
-    const matching = shared.filter((one) => patterns.includes(one) || this.wildcardSyntax?.matches(one, place));
+    const matching = shared
+      .filter((one) => patterns.includes(one) || this.wildcardSyntax?.matches(one, place))
+      .filter((one) => !this.inboxSupervisor?.isLeftToNest(one));
     const supervised = this.inboxSupervisor?.receive(matching, data, context);
     if (supervised !== undefined) return [supervised];
     return this.wildcardHandlers.unchained(matching).map(async (call) => call(data, context));

@@ -3,7 +3,11 @@ import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
 import { typesOf } from '../../../core/inbox/discovery/handler-check.js';
-import { type HandlerMethod, isRegisteredAs } from '../../../core/inbox/discovery/handler-method.js';
+import {
+  type HandlerMethod,
+  isInjectedController,
+  isRegisteredAs,
+} from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { quoteTypes } from '../../../core/inbox/discovery/lost-declarations.js';
 import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
@@ -13,7 +17,7 @@ import { isOfRenamedClass } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
 import { AggregateQueues } from '../retry-loop.js';
-import { joinHandlers, type Routing, type Supervisor } from '../routing/routing.js';
+import { joinHandlers, type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
 import { type RoutedServer, RoutingCheck, type Subscription } from '../routing/routing-check.js';
 import { type NestHandler, Route } from './route.js';
 import { microserviceServers } from './server-registry.js';
@@ -47,6 +51,9 @@ interface Registration extends Subscription {
   route?: Route;
 }
 
+/** `Transport.NATS` of `@nestjs/microservices`, which is optional. */
+const NEST_NATS = 2;
+
 /** Several inboxes can share a server, which is wrapped once for all of them. */
 const SUPERVISED = new WeakSet<object>();
 
@@ -60,7 +67,7 @@ export async function superviseServers(
   const hasBrokerHandlers = handlers.guardedMethods.some(
     ({ subscription, isRoute, isInProcess }) => subscription !== undefined || !(isRoute || isInProcess),
   );
-  const supervised: RoutedServer[] = [];
+  const supervised: SupervisedServer[] = [];
   servers.subscribe((server) => {
     handlers.inbox.shutdown.signal.addEventListener('abort', () => server.stopReceiving?.());
     if (!hasBrokerHandlers || SUPERVISED.has(server)) return;
@@ -77,6 +84,7 @@ function describeProviders({ guardedMethods, methods }: InboxHandlers): string[]
   return guardedMethods
     .filter(({ subscription, golevelup, isInProcess }) => subscription && !golevelup && !isInProcess)
     .filter(({ method }) => !methods.some((other) => other.isOfController && other.method === method))
+    .filter((method) => !isInjectedController(method, methods))
     .map((method) => `${method.where} will not get ${quoteTypes(typesOf(method))}, because it is in a provider.`);
 }
 
@@ -111,13 +119,14 @@ class SupervisedServer implements RoutedServer {
     private readonly server: MicroserviceServer,
     private readonly handlers: InboxHandlers,
     private readonly adapters: readonly BrokerAdapter[],
-    allServers: readonly RoutedServer[],
+    private readonly allServers: readonly SupervisedServer[],
   ) {
     this.check = new RoutingCheck(this, allServers, handlers);
   }
 
   wrapHandlers(): void {
     this.routing = this.server.attachSupervisor?.({
+      isLeftToNest: (pattern) => this.isServedByNest(pattern) && !this.patterns.has(pattern),
       receive: (patterns, data, context) => this.receiveJoined(patterns, data, context),
       noteSkip: (type, source) => this.check.noteSkip(type, source),
       describeProviders: () => describeProviders(this.handlers),
@@ -235,9 +244,19 @@ class SupervisedServer implements RoutedServer {
     const broker = isGuarded ? this.brokerMessageOf(context, data) : undefined;
     if (broker === undefined) return undefined;
     const key = JSON.stringify(patterns);
-    const route = this.joinedRoutes.get(key) ?? this.routeOf(joinHandlers(registrations.map(({ members }) => members)));
+    const membersOf = ({ pattern, members }: Registration): Member[] =>
+      members.filter(({ methods }) => methods.length > 0 || !this.isServedByNest(pattern));
+    const route = this.joinedRoutes.get(key) ?? this.routeOf(joinHandlers(registrations.map(membersOf)));
     this.joinedRoutes.set(key, route);
     return route.receiveEvent(broker, [data, context]);
+  }
+
+  /** Nest's NATS server gets the messages of a stream too, so a handler without the inbox would run twice. */
+  private isServedByNest(pattern: unknown): boolean {
+    return (
+      pattern !== UNREADABLE &&
+      this.allServers.some(({ server }) => server.transportId === NEST_NATS && server.getHandlers().has(pattern))
+    );
   }
 
   private routeOf(members: readonly Member[]): Route {

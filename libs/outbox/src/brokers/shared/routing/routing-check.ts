@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
 import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
@@ -7,6 +8,9 @@ import { SkippedTypes } from './skipped-types.js';
 
 /** The transports' default place is this prefix and the aggregate type. */
 const DEFAULT_PLACE = /^outbox\.event\.([^*>]+)$/;
+
+const LEVELS = ['warn', 'log'] as const;
+type Level = (typeof LEVELS)[number];
 
 /** One pattern of a server. */
 export interface Subscription {
@@ -49,15 +53,18 @@ export class RoutingCheck {
     const mistyped = await this.reportMistypedPatterns();
     const others = this.server.subscriptions.filter(({ pattern }) => !mistyped.includes(pattern));
     for (const method of this.methods) {
-      const hiding: string[] = [];
+      const hiding: Record<Level, string[]> = { warn: [], log: [] };
       for (const other of others) {
-        if (await this.hides(other, method)) hiding.push(String(other.pattern));
+        const level = await this.hides(other, method);
+        if (level !== undefined) hiding[level].push(String(other.pattern));
       }
-      if (hiding.length === 0) continue;
       const own = quoteTypes(patternsOf(method, this.server).map(String));
-      this.logger.warn(
-        `${method.where} subscribes to ${own}, but any messages for ${quoteTypes(hiding)} go only to the handlers with those patterns. If it should get them too, add ${quoteTypes(hiding)} to the list in its @EventPattern.`,
-      );
+      for (const level of LEVELS.filter((one) => hiding[one].length > 0)) {
+        const hidden = quoteTypes(hiding[level]);
+        this.logger[level](
+          `${method.where} subscribes to ${own}, but any messages for ${hidden} go only to the handlers with those patterns. If it should get them too, add ${hidden} to the list in its @EventPattern.`,
+        );
+      }
     }
   }
 
@@ -75,6 +82,7 @@ export class RoutingCheck {
       const patterns = patternsOf(method, this.server).map(String);
       const useless = patterns.filter((pattern) => !types?.has(pattern));
       // Handlers can share a list of types, and subscribe to a part of it each.
+      if (useless.length === 0 && this.sharesTypes(method)) continue;
       const covered = useless.length > 0 ? patterns : subscriptions.map(({ pattern }) => pattern);
       const missed = [...(types ?? [])].filter((type) => !covered.includes(type));
       if (missed.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
@@ -86,6 +94,13 @@ export class RoutingCheck {
       );
     }
     return mistyped;
+  }
+
+  private sharesTypes(method: HandlerMethod): boolean {
+    const { types } = this.handlers.require(method);
+    return this.methods.some(
+      (other) => other !== method && isDeepStrictEqual(this.handlers.require(other).types, types),
+    );
   }
 
   private async examineSkip(type: string, source: string): Promise<void> {
@@ -115,21 +130,25 @@ export class RoutingCheck {
     return (await Promise.all(answers)).some((isPlace) => isPlace !== false);
   }
 
-  private async hides(other: Subscription, method: HandlerMethod): Promise<boolean> {
+  /** `warn` if the other pattern takes messages from the method, and `log` if its type may arrive in another place. */
+  private async hides(other: Subscription, method: HandlerMethod): Promise<Level | undefined> {
     const { routing } = this.server;
     const name = other.pattern;
-    if (routing === undefined || typeof name !== 'string' || name === UNREADABLE) return false;
+    if (routing === undefined || typeof name !== 'string' || name === UNREADABLE) return undefined;
     const patterns = patternsOf(method, this.server);
     // An ordinary handler may be meant for requests, or for a server such as Nest's TCP server.
     const mayBeUnrelated = other.methods.length === 0 && (!other.isEvent || this.servers.some((one) => !one.routing));
-    if (mayBeUnrelated || patterns.includes(name)) return false;
+    if (mayBeUnrelated || patterns.includes(name)) return undefined;
     const takesType = this.handlers.require(method).types?.has(name) ?? true;
+    let level: Level | undefined;
     for (const pattern of patterns) {
-      if (routing.yieldsTo(pattern, name) && (takesType || !(await this.isType(other)))) return true;
-      if (!takesType || !this.mayArriveIn(pattern, other)) continue;
-      if ((await routing.isPlace(pattern)) && !(await this.isAnyPlace(name))) return true;
+      if (routing.yieldsTo(pattern, name) && (takesType || !(await this.isType(other)))) return 'warn';
+      if (!takesType || !(await routing.isPlace(pattern)) || (await this.isAnyPlace(name))) continue;
+      const arrives = await this.arrivesIn(String(pattern), other);
+      if (arrives) return 'warn';
+      if (arrives === undefined) level = 'log';
     }
-    return false;
+    return level;
   }
 
   private async isType({ pattern, methods }: Subscription): Promise<boolean> {
@@ -137,12 +156,15 @@ export class RoutingCheck {
     return methods.some((method) => this.handlers.require(method).types?.has(String(pattern)));
   }
 
-  /** False if the place has the default name for another aggregate type than that of the pattern's event class. */
-  private mayArriveIn(place: unknown, { pattern, methods }: Subscription): boolean {
-    const [, aggregateType] = DEFAULT_PLACE.exec(String(place)) ?? [];
+  /** Whether the pattern's type arrives in this place. Undefined if there are other places, and its name does not tell. */
+  private async arrivesIn(place: string, { pattern, methods }: Subscription): Promise<boolean | undefined> {
+    const [, aggregateType] = DEFAULT_PLACE.exec(place) ?? [];
     const classes = methods.flatMap((method) => this.handlers.require(method).knownClasses ?? []);
     const event = classes.find(({ type }) => type === pattern);
-    return aggregateType === undefined || event === undefined || event.aggregateType === aggregateType;
+    if (aggregateType !== undefined && event !== undefined) return event.aggregateType === aggregateType;
+    if (String(pattern).startsWith(`${place.split('.').at(-1)}.`)) return true;
+    const isOnlyServer = this.servers.every((server) => server === this.server || !server.routing);
+    return (isOnlyServer && (await this.server.routing?.isOnlyPlace?.(place))) || undefined;
   }
 
   private async isAnyPlace(pattern: string): Promise<boolean> {

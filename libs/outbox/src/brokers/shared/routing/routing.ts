@@ -5,12 +5,16 @@ export const UNREADABLE = 'unreadable';
 export interface Routing {
   /** Whether the pattern selects a place that the server reads. Undefined if that cannot be known. Never rejects. */
   isPlace(pattern: unknown): Promise<boolean | undefined>;
+  /** For a pattern that selects a place: whether the server reads no other. Never rejects. */
+  isOnlyPlace?(pattern: string): Promise<boolean>;
   /** Whether `pattern` has wildcards, and the server prefers `other` for some of the names that they match. */
   yieldsTo(pattern: unknown, other: string): boolean;
 }
 
 /** What the inbox provides to one of the library's servers. */
 export interface Supervisor {
+  /** Whether all handlers of this pattern get its messages from Nest's NATS server instead. */
+  isLeftToNest(pattern: string): boolean;
   /** Takes a message through the handlers of several patterns. Returns undefined if none of them uses the inbox. */
   receive(patterns: readonly string[], data: unknown, context: object): unknown;
   noteSkip(type: string, source: string): void;
