@@ -33,7 +33,7 @@ export function isRemovedField(eventClass: EventClass, key: string): boolean {
   return !instanceFieldsOf(eventClass).has(key);
 }
 
-function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
+export function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
   return Reflect.getMetadataKeys(eventClass.prototype, key).length > 0;
 }
 

@@ -1,6 +1,7 @@
 import { TransformationType } from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
 import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
+import { isDecorated } from './declared-fields.js';
 import { type EventClass, type EventDefinition, fieldSourceOf, requireEventDefinition } from './definition.js';
 import { isComposite, isPlainObject } from './json.js';
 import { MAX_DEPTH } from './payload-json.js';
@@ -19,7 +20,9 @@ const NONE: readonly string[] = [];
 
 /** Warns once about each stored property that class-transformer would have left out of a response. */
 export function warnAboutExcludedFields(definition: EventDefinition, event: object, json: unknown): void {
-  const paths = [...excludedPaths(event, json), ...excludedPaths(fieldSourceOf(event), json)];
+  // A field that the event's class declares is meant for its receivers.
+  const copied = excludedPaths(fieldSourceOf(event), json).filter((path) => !isDecorated(definition.eventClass, path));
+  const paths = [...excludedPaths(event, json), ...copied];
   if (paths.length > 0) STORED.logOnce(definition, paths);
 }
 
