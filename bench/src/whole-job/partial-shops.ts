@@ -2,7 +2,14 @@
 import { Controller, Injectable, Module, Post } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { EmitsEvent, enableInboxRoutes, Inbox, InboxEvent, InboxModule, OutboxModule } from 'nestjs-transactional-outbox';
+import {
+  EmitsEvent,
+  enableInboxRoutes,
+  Inbox,
+  InboxEvent,
+  InboxModule,
+  OutboxModule,
+} from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { SECRET } from '../end-to-end/settings.js';
 import { startProcess } from '../measure/child-process.js';
@@ -59,7 +66,10 @@ export const startInboxRoute: StartShop = async (url, _, apply) => {
     }
   }
   @Module({
-    imports: [TypeOrmModule.forRoot({ type: 'postgres', url }), InboxModule.forRoot({ secret: SECRET, migrate: 'auto' })],
+    imports: [
+      TypeOrmModule.forRoot({ type: 'postgres', url }),
+      InboxModule.forRoot({ secret: SECRET, migrate: 'auto' }),
+    ],
     controllers: [ShippingController],
   })
   class ReceiverModule {}
