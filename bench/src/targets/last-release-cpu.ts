@@ -23,7 +23,7 @@ export const lastReleaseCpu: Target = {
     return {
       comparisons: rows.map(({ comparison }) => comparison),
       notes: [
-        `The baseline is version ${lastRelease()}. Each of ${rounds} rounds starts and warms up a new process for each side, in alternating order. Both then handle ${orders} events at the same time, and insert a row for each.`,
+        `The baseline is version ${lastRelease()}, whose package is bundled into one file. Each of ${rounds} rounds starts and warms up a new process for each side, in alternating order. Both then handle ${orders} events at the same time, and insert a row for each.`,
         `The emit is an \`@EmitsEvent\` method with ${WRITERS} callers and no dispatcher. The listener drains a backlog. The route runs on Express, and gets ${WRITERS} signed requests at a time from another process.`,
         ...rows.map(({ note }) => note),
       ],

@@ -367,3 +367,16 @@ it.skipIf(redis.mayLack)(
       .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.paid"/)]);
   },
 );
+
+it.skipIf(redis.mayLack)(
+  'handlers that share a list of types are reported if none subscribes to one of them',
+  async () => {
+    const queue = await openRedis();
+    const events = ['order.placed', 'order.paid'];
+    const { logged } = await startConsumer(queue.consumer(), [
+      ...['shipping', 'billing'].map((name) => inboxController(name, on('order.placed'), { events })),
+      inboxController('audit', on(queue.place, 'order.placed'), {}),
+    ]);
+    await expect.poll(() => logged(/^error: .* takes "order.paid"/)).toHaveLength(2);
+  },
+);

@@ -89,16 +89,20 @@ describe('an emit', () => {
     expect(warningsIn(logs)).toEqual([expect.stringContaining('property="passwordHash"')]);
   });
 
-  it("does not warn about an entity's excluded field that the event declares", async () => {
-    @OutboxEvent('session.opened', { aggregate: 'session' })
-    class SessionOpened {
-      @AggregateId() id = '1';
-      @Expose() token!: string;
-    }
-    const outbox = (await start({ outbox: { routes: [{ events: [SessionOpened], to: [] }] } })).get(OutboxService);
-    await outbox.transaction(() => outbox.emit(createEvent(SessionOpened, new Session() as never)));
-    expect(warningsIn(logs)).toEqual([]);
-  });
+  it.each(['with', 'without'])(
+    'does not warn about an excluded field that the event declares %s type metadata',
+    async (form) => {
+      @OutboxEvent('session.opened', { aggregate: 'session' })
+      class SessionOpened {
+        @AggregateId() id = '1';
+        @Expose() token!: string;
+      }
+      if (form === 'without') Reflect.deleteMetadata('design:type', SessionOpened.prototype, 'token');
+      const outbox = (await start({ outbox: { routes: [{ events: [SessionOpened], to: [] }] } })).get(OutboxService);
+      await outbox.transaction(() => outbox.emit(createEvent(SessionOpened, new Session() as never)));
+      expect(warningsIn(logs)).toEqual([]);
+    },
+  );
 
   it('does not warn about a field that the event has not taken from its entity', async () => {
     const app = await start({ outbox: { routes: [{ events: [ItemSold], to: [] }] } });

@@ -543,6 +543,19 @@ describe('a handler that cannot get its events', () => {
     ]);
   });
 
+  it('is reported if it is an overridden listener that only a route calls', async () => {
+    class Mail extends handler('Override', [], { base: handler('Base', [onPlaced]) }) {
+      @Post('events')
+      @Inbox('mail')
+      receive() {
+        this.take();
+      }
+    }
+    expect((await start({ controllers: [Mail] })).errors).toEqual([
+      expect.stringContaining('will not get "order.placed"'),
+    ]);
+  });
+
   it('is reported by an API process that only lists it', async () => {
     const { errors } = await start({ outbox: { listeners: { classes: mail(stacked(false)).providers } } });
     expect(errors).toEqual([expect.stringMatching(STACKED)]);

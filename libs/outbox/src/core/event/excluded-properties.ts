@@ -20,8 +20,7 @@ const NONE: readonly string[] = [];
 
 /** Warns once about each stored property that class-transformer would have left out of a response. */
 export function warnAboutExcludedFields(definition: EventDefinition, event: object, json: unknown): void {
-  // A field that the event's class declares is meant for its receivers.
-  const copied = excludedPaths(fieldSourceOf(event), json).filter((path) => !isDecorated(definition.eventClass, path));
+  const copied = excludedPaths(fieldSourceOf(event), json).filter((path) => !isDeclared(definition.eventClass, path));
   const paths = [...excludedPaths(event, json), ...copied];
   if (paths.length > 0) STORED.logOnce(definition, paths);
 }
@@ -34,6 +33,11 @@ export function warnAboutExcludedData(
 ): void {
   const paths = excludedPaths({ data }, JSON.parse(body));
   if (paths.length > 0) SENT.logOnce(requireEventDefinition(messageClass), paths, { webhook: type });
+}
+
+/** A field that the event's class declares is meant for its receivers. */
+function isDeclared(eventClass: EventClass, key: string): boolean {
+  return isDecorated(eventClass, key) || defaultMetadataStorage.findExposeMetadata(eventClass, key) !== undefined;
 }
 
 /** Follows the JSON, which has no cycles. It calls no getter, which may change the value or load a lazy relation. */

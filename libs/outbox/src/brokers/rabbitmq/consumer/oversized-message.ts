@@ -53,7 +53,8 @@ export async function handlersOfOversized(
   const typed = guarded.handlersFor().filter(({ types }) => types !== undefined);
   const mayBeForInbox = (one: string): boolean =>
     guarded.handlersFor(one).length > 0 || typed.some(({ types }) => types?.has(one));
-  const inBody = hinted.length === 0 ? typesIn(body) : [];
+  // Only in a CloudEvent is one of these the type of the message.
+  const inBody = hinted.length === 0 && body.includes('"specversion"') ? typesIn(body) : [];
   if (inBody.some((one) => server.getHandlerByPattern(one)) && !inBody.some(mayBeForInbox)) return [];
   const candidates = [...hinted, ...typed];
   return candidates.length > 0 ? candidates : [guarded.firstHandler()];

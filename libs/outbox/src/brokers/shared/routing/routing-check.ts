@@ -82,7 +82,7 @@ export class RoutingCheck {
       const patterns = patternsOf(method, this.server).map(String);
       const useless = patterns.filter((pattern) => !types?.has(pattern));
       // Handlers can share a list of types, and subscribe to a part of it each.
-      if (useless.length === 0 && this.sharesTypes(method)) continue;
+      if (useless.length === 0 && (await this.sharesTypesWithPlace(method))) continue;
       const covered = useless.length > 0 ? patterns : subscriptions.map(({ pattern }) => pattern);
       const missed = [...(types ?? [])].filter((type) => !covered.includes(type));
       if (missed.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
@@ -96,11 +96,11 @@ export class RoutingCheck {
     return mistyped;
   }
 
-  private sharesTypes(method: HandlerMethod): boolean {
+  /** Whether a handler with the same list of types gets the rest of them from a whole place. */
+  private async sharesTypesWithPlace(method: HandlerMethod): Promise<boolean> {
     const { types } = this.handlers.require(method);
-    return this.methods.some(
-      (other) => other !== method && isDeepStrictEqual(this.handlers.require(other).types, types),
-    );
+    const sharing = this.methods.filter((other) => isDeepStrictEqual(this.handlers.require(other).types, types));
+    return (await Promise.all(sharing.map((other) => this.maySubscribeToPlace(other)))).includes(true);
   }
 
   private async examineSkip(type: string, source: string): Promise<void> {

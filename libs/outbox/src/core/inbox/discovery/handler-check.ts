@@ -76,7 +76,7 @@ export class HandlerCheck {
     return this.methods.some(
       (other) =>
         other.controller === controller &&
-        isCalled(other) &&
+        (declaration.decorator === '@Inbox' ? isCalled(other) : other.isInProcess) &&
         consumerOf(other)?.consumer === declaration.consumer &&
         (typesOf(other).length === 0 || (types.length > 0 && types.every((type) => typesOf(other).includes(type)))) &&
         String(other.method).includes(`this.${name}(`),
@@ -150,9 +150,9 @@ function isEmpty(method: object): boolean {
 /** Whether the source of the class or of a base class sets this property or a computed one, or passes `this` to a helper. */
 function mayReplace(type: unknown, name: string): boolean {
   if (typeof type !== 'function') return false;
-  const source = Function.prototype.toString.call(type);
+  const source = Function.prototype.toString.call(type).replace(/\.bind\(this\)|\b(const|let) [\w$]+/g, ';');
   const assigned: string[] = source.match(/[\w$]+(?=\s*=[^=])/g) ?? [];
-  if (assigned.includes(name) || /\bthis\[\w+\]\s*=[^=]|[(,]\s*this\s*[,)]/.test(source)) return true;
+  if (assigned.includes(name) || /\bthis\[[^\]]+\]\s*=[^=]|[(,]\s*this\s*[,)]/.test(source)) return true;
   return mayReplace(Object.getPrototypeOf(type), name);
 }
 
