@@ -170,7 +170,6 @@ export const MISSED = `- **whole-job.** The Node process is the limit on two sha
   which the job queues do not. The slowest events wait for a new connection or in the business transaction, on both sides.
 - **last-release.** An \`@EmitsEvent\` method stores its event before it commits, which takes a round trip of its own. The rows of the
   emitting method show that cost, and the latencies and sustained rates include it. A backlog does not.
-- **last-release-cpu.** Each transaction takes its outcome from the server's responses. In a profile, that is the largest addition.
 - **unrelated-find.** On Node 24, almost none of the cost is \`AsyncLocalStorage\`. In a profile, the patches' own code is about a third of it, led by
   the accessor that each query runner's manager gets. The rest is not attributed.
 - **webhook-rate.** With batches, sending is the limit: the bare transport itself is only a few times as fast as the module without them.
