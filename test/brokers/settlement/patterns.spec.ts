@@ -241,6 +241,27 @@ describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
     },
   );
 
+  it("leave an ordinary handler to Nest's NATS server if no broker handler uses the inbox", async () => {
+    const queue = await openJetStream();
+    const feed = controller('Feed', on(`${queue.prefix}.>`));
+    await startConsumer([queue.consumer(), { transport: Transport.NATS, options: { servers: [nats.url] } }], [feed]);
+    await publish(queue);
+    await expect.poll(queue.remaining).toBe(0);
+    await expect.poll(() => feed.work.mock.calls.map(([context]) => context.constructor.name)).toEqual(['NatsContext']);
+  });
+
+  it.each([
+    ['>', 'warn'],
+    ['payments.>', 'log'],
+  ])('such as %s report a type that they may miss at the level %s', async (rest, level) => {
+    const queue = await openJetStream();
+    const { logged } = await startConsumer(queue.consumer(), [
+      inboxController('audit', on(`${queue.prefix}.${rest}`), {}),
+      inboxController('shipping', on('order.placed')),
+    ]);
+    await expect.poll(() => logged(/subscribes to/)).toEqual([expect.stringContaining(`${level}: audit.handle`)]);
+  });
+
   it.each(['pattern', 'place'] as const)('yield to an exact %s, with a warning', async (exact) => {
     const queue = await openJetStream();
     const controllers = [

@@ -70,11 +70,13 @@ export async function superviseServers(
   const supervised: SupervisedServer[] = [];
   servers.subscribe((server) => {
     handlers.inbox.shutdown.signal.addEventListener('abort', () => server.stopReceiving?.());
-    if (!hasBrokerHandlers || SUPERVISED.has(server)) return;
-    SUPERVISED.add(server);
-    if (supervised.length === 0) reportProviders(handlers, server);
+    if (SUPERVISED.has(server)) return;
     const one = new SupervisedServer(server, handlers, adapters, supervised);
     supervised.push(one);
+    one.attach();
+    if (!hasBrokerHandlers) return;
+    SUPERVISED.add(server);
+    if (supervised.length === 1) reportProviders(handlers, server);
     one.wrapHandlers();
   });
 }
@@ -124,13 +126,17 @@ class SupervisedServer implements RoutedServer {
     this.check = new RoutingCheck(this, allServers, handlers);
   }
 
-  wrapHandlers(): void {
+  /** Has no effect on Nest's servers. */
+  attach(): void {
     this.routing = this.server.attachSupervisor?.({
       isLeftToNest: (pattern) => this.isServedByNest(pattern) && !this.patterns.has(pattern),
       receive: (patterns, data, context) => this.receiveJoined(patterns, data, context),
       noteSkip: (type, source) => this.check.noteSkip(type, source),
       describeProviders: () => describeProviders(this.handlers),
     });
+  }
+
+  wrapHandlers(): void {
     wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, ...rest) => {
       const [isEventHandler, extras] = rest;
       const isEvent = isEventHandler === true;
