@@ -1,7 +1,8 @@
 import { Dependencies } from '@nestjs/common';
 import { type CustomStrategy, MessagePattern, type Server, Transport } from '@nestjs/microservices';
+import { Test } from '@nestjs/testing';
 import { AggregateId, type InboxSource, OutboxEvent } from 'nestjs-transactional-outbox';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
 import { OrderPlaced } from '../../core/inbox/inbox-app.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
@@ -250,6 +251,21 @@ describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
     await expect.poll(() => feed.work.mock.calls.map(([context]) => context.constructor.name)).toEqual(['NatsContext']);
   });
 
+  it("leave a handler to Nest's NATS server in an application without InboxModule", async () => {
+    const queue = await openJetStream();
+    const feed = controller('Feed', on(`${queue.prefix}.>`));
+    const module = await Test.createTestingModule({ controllers: [feed] }).compile();
+    const app = module.createNestApplication();
+    onTestFinished(() => app.close());
+    app.connectMicroservice(queue.consumer());
+    app.connectMicroservice({ transport: Transport.NATS, options: { servers: [nats.url] } });
+    await app.init();
+    await app.startAllMicroservices();
+    await publish(queue);
+    await expect.poll(queue.remaining).toBe(0);
+    await expect.poll(() => feed.work.mock.calls.map(([context]) => context.constructor.name)).toEqual(['NatsContext']);
+  });
+
   it.each([
     ['>', 'warn'],
     ['payments.>', 'log'],
@@ -401,3 +417,16 @@ it.skipIf(redis.mayLack)(
     await expect.poll(() => logged(/^error: .* takes "order.paid"/)).toHaveLength(2);
   },
 );
+
+it.skipIf(redis.mayLack)('handlers that divide a list of types may leave one of them unused', async () => {
+  const queue = await openRedis();
+  const events = ['order.placed', 'order.paid', 'order.canceled'];
+  const { logged, committed } = await startConsumer(queue.consumer(), [
+    inboxController('shipping', on('order.placed'), { events }),
+    inboxController('billing', on('order.paid'), { events }),
+    inboxController('accounts', on(queue.place), { events: ['user.created'] }),
+  ]);
+  await publish(queue);
+  await expect.poll(committed).toEqual(['shipping']);
+  expect(logged(PROBLEM)).toEqual([]);
+});

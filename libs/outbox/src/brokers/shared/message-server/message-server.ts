@@ -92,6 +92,8 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     extras?: Record<string, unknown>,
   ): void {
     super.addHandler(pattern, callback, isEventHandler, extras);
+    // Only the supervisor can tell whether Nest's NATS server already calls a handler with wildcards.
+    if (this.inboxSupervisor === undefined) return;
     if (typeof pattern !== 'string' || !(pattern === UNREADABLE || this.wildcardSyntax?.isUsedIn(pattern))) return;
     // NestHandler is Nest's MessageHandler without the types of its arguments.
     this.wildcardHandlers.add(pattern, { call: callback as NestHandler, extras }, isEventHandler === true);

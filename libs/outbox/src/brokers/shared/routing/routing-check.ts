@@ -81,8 +81,7 @@ export class RoutingCheck {
       const { types, source } = this.handlers.require(method);
       const patterns = patternsOf(method, this.server).map(String);
       const useless = patterns.filter((pattern) => !types?.has(pattern));
-      // Handlers can share a list of types, and subscribe to a part of it each.
-      if (useless.length === 0 && (await this.sharesTypesWithPlace(method))) continue;
+      if (useless.length === 0 && this.dividesTypes(method)) continue;
       const covered = useless.length > 0 ? patterns : subscriptions.map(({ pattern }) => pattern);
       const missed = [...(types ?? [])].filter((type) => !covered.includes(type));
       if (missed.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
@@ -96,11 +95,13 @@ export class RoutingCheck {
     return mistyped;
   }
 
-  /** Whether a handler with the same list of types gets the rest of them from a whole place. */
-  private async sharesTypesWithPlace(method: HandlerMethod): Promise<boolean> {
+  /** Handlers can share a list of types, and subscribe to a different part of it each. */
+  private dividesTypes(method: HandlerMethod): boolean {
     const { types } = this.handlers.require(method);
-    const sharing = this.methods.filter((other) => isDeepStrictEqual(this.handlers.require(other).types, types));
-    return (await Promise.all(sharing.map((other) => this.maySubscribeToPlace(other)))).includes(true);
+    const subscribed = (one: HandlerMethod): Set<unknown> => new Set(patternsOf(one, this.server));
+    return this.methods
+      .filter((other) => isDeepStrictEqual(this.handlers.require(other).types, types))
+      .some((other) => !isDeepStrictEqual(subscribed(other), subscribed(method)));
   }
 
   private async examineSkip(type: string, source: string): Promise<void> {
