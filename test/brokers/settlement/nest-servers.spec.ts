@@ -190,6 +190,22 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
     },
   );
 
+  it('in a custom format is left to Nest or parked once, according to the type that the deserializer reads', async () => {
+    const queue = await openRabbitmq();
+    const deserializer = { deserialize: (data: { type?: string }) => ({ pattern: data.type ?? 'unknown', data }) };
+    const controllers = [controller('Mail', on('email')), inboxController('shipping', on('order.placed'))];
+    const { parked, logged, close } = await startConsumer(
+      queue.consumer({ maxMessageSize: 1, deserializer }),
+      controllers,
+    );
+    const bodies = ['{"type":"email"}', '{"type":"order.placed"}'];
+    for (const body of bodies) queue.channel.sendToQueue(queue.place, Buffer.from(body));
+    await expect.poll(() => logged(/Message skipped/)).toHaveLength(1);
+    await expect.poll(async () => (await parked.list()).map(({ body }) => String(body))).toEqual(bodies.slice(1));
+    await close();
+    expect(logged(/refused/)).toHaveLength(1);
+  });
+
   it("in a custom format is parked although its data has an ordinary handler's type", async () => {
     const queue = await openRabbitmq();
     const deserializer = { deserialize: (data: { kind?: string }) => ({ pattern: data.kind ?? 'unknown', data }) };

@@ -37,7 +37,9 @@ export async function handlersOfOversized(
 
   const sentPattern = peekJson(PACKET_START.exec(body.toString('utf8', 0, PACKET_START_BYTES))?.[1] ?? '');
   const standIn = sentPattern === undefined ? {} : { pattern: sentPattern, data: {} };
-  const pattern = patternText((await server.deserializer.deserialize(standIn, message.properties)).pattern);
+  const patternOf = async (value: object): Promise<string> =>
+    patternText((await server.deserializer.deserialize(value, message.properties)).pattern);
+  const pattern = await patternOf(standIn);
   // A custom deserializer may need the data, so Nest discards the message only for a pattern that its sender gave.
   const isCertain = pattern === (type ?? patternText(sentPattern));
   const selected = guarded.handlersFor(pattern);
@@ -53,10 +55,14 @@ export async function handlersOfOversized(
   const typed = guarded.handlersFor().filter(({ types }) => types !== undefined);
   const mayBeForInbox = (one: string): boolean =>
     guarded.handlersFor(one).length > 0 || typed.some(({ types }) => types?.has(one));
-  // Only in a CloudEvent is one of these the type of the message.
-  const inBody = hinted.length === 0 && body.includes('"specversion"') ? typesIn(body) : [];
-  if (inBody.some((one) => server.getHandlerByPattern(one)) && !inBody.some(mayBeForInbox)) return [];
-  const candidates = [...hinted, ...typed];
+  const inBody = hinted.length === 0 ? typesIn(body) : [];
+  const ordinary = inBody.find((one) => server.getHandlerByPattern(one));
+  if (ordinary !== undefined && !inBody.some(mayBeForInbox)) {
+    // A member named `type` selects the handler only in a CloudEvent, or if the deserializer reads it.
+    if (body.includes('"specversion"')) return [];
+    if ((await patternOf({ type: ordinary }).catch(() => undefined)) === ordinary) return [];
+  }
+  const candidates = [...new Set([...hinted, ...typed])];
   return candidates.length > 0 ? candidates : [guarded.firstHandler()];
 }
 
