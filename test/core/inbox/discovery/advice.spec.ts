@@ -531,6 +531,20 @@ describe('a handler that cannot get its events', () => {
     ]);
   });
 
+  it('is reported if its constructor wraps it under a computed name', async () => {
+    const names = ['take'] as const;
+    const timed = (method: () => void) => () => method();
+    class Wrapping extends handler('Base', [post, inbox]) {
+      constructor() {
+        super();
+        this[names[0]] = timed(this[names[0]].bind(this));
+      }
+    }
+    expect((await start({ controllers: [Wrapping] })).errors).toEqual([
+      expect.stringContaining('Do not bind the method'),
+    ]);
+  });
+
   it('is reported if it is an override that only the listener of another type calls', async () => {
     class Mail extends handler('Override', [], { base: handler('Base', [onPlaced]) }) {
       @OnOutboxEvent('mail', OrderPaid)

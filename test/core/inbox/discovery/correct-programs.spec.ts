@@ -28,6 +28,15 @@ class Disabled extends Base {
   }
 }
 
+const cov_1x2y = () => ({ f: [0] as [number] });
+
+/** `Disabled`, as Istanbul rewrites it. */
+class Counted extends Base {
+  take() {
+    cov_1x2y().f[0]++;
+  }
+}
+
 function delegatingTo(base: typeof Base) {
   @Controller()
   class Delegating extends base {
@@ -42,6 +51,7 @@ function delegatingTo(base: typeof Base) {
 
 it.each<[string, Program, string[]]>([
   ['an empty override', { providers: [Disabled] }, []],
+  ['an empty override with a coverage counter', { providers: [Counted] }, []],
   [
     'an @InboxConsumer that renames an @Inbox',
     {
@@ -139,7 +149,13 @@ it('a listener that instrumentation wraps before init() runs, and is not reporte
 });
 
 it('a route that instrumentation wraps in onModuleInit() keeps its guard, and is not reported', async () => {
-  const Billing = handler('Billing', route);
+  class Billing extends handler('Billing', route) {
+    currency = 'EUR';
+
+    configure(setting: { key: 'currency'; value: string }) {
+      this[setting.key] = setting.value;
+    }
+  }
   const metrics = {
     provide: 'metrics',
     inject: [ModuleRef],

@@ -144,7 +144,9 @@ export class HandlerCheck {
 }
 
 function isEmpty(method: object): boolean {
-  return /^[^{]*\{\s*\}$/.test(String(method).replace(/\/\/.*|\/\*[\s\S]*?\*\//g, ''));
+  const comments = /\/\/.*|\/\*[\s\S]*?\*\//g;
+  const coverageCounters = /\bcov_\w+(\(\))?\.[fs]\[\d+\]\+\+;?/g;
+  return /^[^{]*\{\s*\}$/.test(String(method).replace(comments, '').replace(coverageCounters, ''));
 }
 
 /** Whether the source of the class or of a base class sets this property or a computed one, or passes `this` to a helper. */
@@ -152,7 +154,10 @@ function mayReplace(type: unknown, name: string): boolean {
   if (typeof type !== 'function') return false;
   const source = Function.prototype.toString.call(type).replace(/\.bind\(this\)|\b(const|let) [\w$]+/g, ';');
   const assigned: string[] = source.match(/[\w$]+(?=\s*=[^=])/g) ?? [];
-  if (assigned.includes(name) || /\bthis\[[^\]]+\]\s*=[^=]|[(,]\s*this\s*[,)]/.test(source)) return true;
+  const setsByVariable = /\bthis\[\w+\]\s*=[^=]/.test(source);
+  const wrapsComputed = /\b(this\[[^=;]+\])\s*=[^=][^;]*\1/.test(source);
+  const passesThis = /[(,]\s*this\s*[,)]/.test(source);
+  if (assigned.includes(name) || setsByVariable || wrapsComputed || passesThis) return true;
   return mayReplace(Object.getPrototypeOf(type), name);
 }
 
