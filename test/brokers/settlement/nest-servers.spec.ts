@@ -208,7 +208,9 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
 
   it("in a custom format is parked although its data has an ordinary handler's type", async () => {
     const queue = await openRabbitmq();
-    const deserializer = { deserialize: (data: { kind?: string }) => ({ pattern: data.kind ?? 'unknown', data }) };
+    const deserializer = {
+      deserialize: (data: Record<string, string>) => ({ pattern: data.type ?? data.kind ?? 'unknown', data }),
+    };
     const controllers = [controller('Mail', on('email')), inboxController('shipping', on('order.placed'))];
     const { parked } = await startConsumer(queue.consumer({ maxMessageSize: 1, deserializer }), controllers);
     queue.channel.sendToQueue(queue.place, Buffer.from('{"kind":"order.placed","contact":{"type":"email"}}'));

@@ -9,6 +9,8 @@ import { UNREADABLE } from '../../shared/routing/routing.js';
 const PACKET_START = /^\{"pattern":(.+?),"data":/;
 const PACKET_START_BYTES = 1024;
 const TYPE_MEMBER = /^"type"\s*:\s*"([^"]*)"/;
+/** A member that precedes all nested objects is at the top level. */
+const LEADING_TYPE = /^\s*\{[^{]*"type"\s*:\s*"([^"]*)"/;
 const MAX_TYPE_MEMBERS = 1000;
 
 export interface Packet {
@@ -35,7 +37,8 @@ export async function handlersOfOversized(
   const type = declaredType(headers, undefined);
   if (type === undefined && message.properties.replyTo) return [];
 
-  const sentPattern = peekJson(PACKET_START.exec(body.toString('utf8', 0, PACKET_START_BYTES))?.[1] ?? '');
+  const start = body.toString('utf8', 0, PACKET_START_BYTES);
+  const sentPattern = peekJson(PACKET_START.exec(start)?.[1] ?? '');
   const standIn = sentPattern === undefined ? {} : { pattern: sentPattern, data: {} };
   const patternOf = async (value: object): Promise<string> =>
     patternText((await server.deserializer.deserialize(value, message.properties)).pattern);
@@ -60,7 +63,8 @@ export async function handlersOfOversized(
   if (ordinary !== undefined && !inBody.some(mayBeForInbox)) {
     // A member named `type` selects the handler only in a CloudEvent, or if the deserializer reads it.
     if (body.includes('"specversion"')) return [];
-    if ((await patternOf({ type: ordinary }).catch(() => undefined)) === ordinary) return [];
+    const isLeading = LEADING_TYPE.exec(start)?.[1] === ordinary;
+    if (isLeading && (await patternOf({ type: ordinary }).catch(() => undefined)) === ordinary) return [];
   }
   const candidates = [...new Set([...hinted, ...typed])];
   return candidates.length > 0 ? candidates : [guarded.firstHandler()];
