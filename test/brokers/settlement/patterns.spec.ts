@@ -430,3 +430,18 @@ it.skipIf(redis.mayLack)('handlers that divide a list of types may leave one of 
   await expect.poll(committed).toEqual(['shipping']);
   expect(logged(PROBLEM)).toEqual([]);
 });
+
+it.skipIf(redis.mayLack)('a listed type that no handler gets is reported only when it arrives', async () => {
+  const queue = await openRedis();
+  const { logged, committed } = await startConsumer(queue.consumer(), [
+    inboxController('shipping', on('order.placed'), { events: ['order.placed', 'order.paid'] }),
+    inboxController('accounts', on(queue.place), { events: ['user.created'] }),
+  ]);
+  await publish(queue);
+  await expect.poll(committed).toEqual(['shipping']);
+  expect(logged(PROBLEM)).toEqual([]);
+  await publish(queue, PAID);
+  await expect
+    .poll(() => logged(PROBLEM))
+    .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.paid"/)]);
+});

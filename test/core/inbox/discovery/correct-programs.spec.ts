@@ -28,6 +28,12 @@ class Disabled extends Base {
   }
 }
 
+class Returning extends Base {
+  take() {
+    return;
+  }
+}
+
 const cov_1x2y = () => ({ f: [0] as [number] });
 
 /** `Disabled`, as Istanbul rewrites it. */
@@ -51,6 +57,7 @@ function delegatingTo(base: typeof Base) {
 
 it.each<[string, Program, string[]]>([
   ['an empty override', { providers: [Disabled] }, []],
+  ['an override that only returns', { providers: [Returning] }, []],
   ['an empty override with a coverage counter', { providers: [Counted] }, []],
   [
     'an @InboxConsumer that renames an @Inbox',
@@ -153,7 +160,7 @@ it('a route that instrumentation wraps in onModuleInit() keeps its guard, and is
     currency = 'EUR';
 
     configure(setting: { key: 'currency'; value: string }) {
-      this[setting.key] = setting.value;
+      this[setting.key] = setting.value ?? this[setting.key];
     }
   }
   const metrics = {

@@ -83,16 +83,23 @@ export class RoutingCheck {
       const useless = patterns.filter((pattern) => !types?.has(pattern));
       if (useless.length === 0 && this.dividesTypes(method)) continue;
       const covered = useless.length > 0 ? patterns : subscriptions.map(({ pattern }) => pattern);
-      const missed = [...(types ?? [])].filter((type) => !covered.includes(type));
-      if (missed.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
-      const places = await Promise.all(subscriptions.map(({ pattern }) => routing?.isPlace(pattern)));
-      if (!places.includes(true) || patterns.length === 0) continue;
+      const uncovered = [...(types ?? [])].filter((type) => !covered.includes(type));
+      if (uncovered.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
+      const isPlace = await Promise.all(subscriptions.map(({ pattern }) => routing?.isPlace(pattern)));
+      const places = subscriptions.filter((_, index) => isPlace[index]);
+      // A type that no handler takes is reported when it is skipped.
+      const missed = uncovered.filter((type) => places.some((place) => useless.length > 0 || this.takes(place, type)));
+      if (missed.length === 0 || patterns.length === 0) continue;
       mistyped.push(...useless);
       this.logger.error(
         `${method.where} takes ${quoteTypes(missed)}, but subscribes only to ${quoteTypes(patterns)}, so those events go only to other handlers. Add ${quoteTypes(missed)} to its @EventPattern if it should get them.`,
       );
     }
     return mistyped;
+  }
+
+  private takes({ methods }: Subscription, type: string): boolean {
+    return methods.length === 0 || methods.some((method) => this.handlers.require(method).types?.has(type) ?? true);
   }
 
   /** Handlers can share a list of types, and subscribe to a different part of it each. */

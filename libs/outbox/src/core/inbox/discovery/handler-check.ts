@@ -146,18 +146,17 @@ export class HandlerCheck {
 function isEmpty(method: object): boolean {
   const comments = /\/\/.*|\/\*[\s\S]*?\*\//g;
   const coverageCounters = /\bcov_\w+(\(\))?\.[fs]\[\d+\]\+\+;?/g;
-  return /^[^{]*\{\s*\}$/.test(String(method).replace(comments, '').replace(coverageCounters, ''));
+  return /^[^{]*\{\s*(return;?\s*)?\}$/.test(String(method).replace(comments, '').replace(coverageCounters, ''));
 }
 
-/** Whether the source of the class or of a base class sets this property or a computed one, or passes `this` to a helper. */
+/** Whether the source of the class or of a base class sets this property, wraps a computed one, or passes `this` to a helper. */
 function mayReplace(type: unknown, name: string): boolean {
   if (typeof type !== 'function') return false;
   const source = Function.prototype.toString.call(type).replace(/\.bind\(this\)|\b(const|let) [\w$]+/g, ';');
   const assigned: string[] = source.match(/[\w$]+(?=\s*=[^=])/g) ?? [];
-  const setsByVariable = /\bthis\[\w+\]\s*=[^=]/.test(source);
-  const wrapsComputed = /\b(this\[[^=;]+\])\s*=[^=][^;]*\1/.test(source);
+  const wrapsComputed = /\bthis\[[^=;]+\]\s*=[^=][^;}]*\(/.test(source);
   const passesThis = /[(,]\s*this\s*[,)]/.test(source);
-  if (assigned.includes(name) || setsByVariable || wrapsComputed || passesThis) return true;
+  if (assigned.includes(name) || wrapsComputed || passesThis) return true;
   return mayReplace(Object.getPrototypeOf(type), name);
 }
 
