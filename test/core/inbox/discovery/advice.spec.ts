@@ -537,7 +537,8 @@ describe('a handler that cannot get its events', () => {
     class Wrapping extends handler('Base', [post, inbox]) {
       constructor() {
         super();
-        this[names[0]] = timed(this[names[0]].bind(this));
+        const wrapped = timed(this[names[0]].bind(this));
+        this[names[0]] = wrapped;
       }
     }
     expect((await start({ controllers: [Wrapping] })).errors).toEqual([

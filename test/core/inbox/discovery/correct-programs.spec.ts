@@ -160,7 +160,7 @@ it('a route that instrumentation wraps in onModuleInit() keeps its guard, and is
     currency = 'EUR';
 
     configure(setting: { key: 'currency'; value: string }) {
-      this[setting.key] = setting.value ?? this[setting.key];
+      this[setting.key] = String(setting.value ?? this[setting.key]);
     }
   }
   const metrics = {

@@ -152,9 +152,10 @@ function isEmpty(method: object): boolean {
 /** Whether the source of the class or of a base class sets this property, wraps a computed one, or passes `this` to a helper. */
 function mayReplace(type: unknown, name: string): boolean {
   if (typeof type !== 'function') return false;
-  const source = Function.prototype.toString.call(type).replace(/\.bind\(this\)|\b(const|let) [\w$]+/g, ';');
+  const text = Function.prototype.toString.call(type);
+  const source = text.replace(/\.bind\(this\)|\b(const|let) [\w$]+/g, ';');
   const assigned: string[] = source.match(/[\w$]+(?=\s*=[^=])/g) ?? [];
-  const wrapsComputed = /\bthis\[[^=;]+\]\s*=[^=][^;}]*\(/.test(source);
+  const wrapsComputed = /\bthis\[[^=;]+\]\s*=[^=]/.test(text) && /\]\.bind\(|[\w)]\(this\[/.test(text);
   const passesThis = /[(,]\s*this\s*[,)]/.test(source);
   if (assigned.includes(name) || wrapsComputed || passesThis) return true;
   return mayReplace(Object.getPrototypeOf(type), name);
