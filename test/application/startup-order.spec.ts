@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { type DynamicModule, Global, Injectable, Module, type Provider, type Type } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   DeadLetterService,
@@ -154,8 +155,13 @@ describe('a provider that runs the migrations in onModuleInit', () => {
   });
 });
 
+/** The service is not injected, because Nest 12.8 would then run its module's hooks before those of a global module. */
 function inInit<T>(service: Type<T>, work: (service: T) => Promise<unknown>): Provider {
-  return { provide: 'hook', useFactory: (one: T) => ({ onModuleInit: () => work(one) }), inject: [service] };
+  return {
+    provide: 'hook',
+    useFactory: (modules: ModuleRef) => ({ onModuleInit: () => work(modules.get(service, { strict: false })) }),
+    inject: [ModuleRef],
+  };
 }
 
 describe('a provider that uses the tables in onModuleInit', () => {

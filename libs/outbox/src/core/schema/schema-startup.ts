@@ -114,8 +114,11 @@ export class SchemaStartup {
   }
 }
 
-/** Provides SchemaStartup. Nest initializes modules from the farthest to the nearest, so this one follows the application's. */
 @Module({ providers: [SchemaStartup], exports: [SchemaStartup] })
+class OutboxSchemaModule {}
+
+/** Exports SchemaStartup. Nest initializes modules from the farthest to the nearest, so this one follows the application's. */
+@Module({ imports: [OutboxSchemaModule], exports: [OutboxSchemaModule] })
 export class OutboxStartupModule implements OnModuleInit {
   constructor(
     @Inject(SchemaStartup) private readonly startup: SchemaStartup,

@@ -46,6 +46,9 @@ function createShutdownOrder(): ShutdownOrder {
 }
 
 @Module({ providers: [{ provide: ShutdownOrder, useFactory: createShutdownOrder }], exports: [ShutdownOrder] })
+class OutboxShutdownOrderModule {}
+
+@Module({ imports: [OutboxShutdownOrderModule], exports: [OutboxShutdownOrderModule] })
 class OutboxShutdownModule implements OnModuleDestroy, OnApplicationShutdown {
   constructor(
     @Inject(ShutdownOrder) private readonly order: ShutdownOrder,
@@ -84,7 +87,10 @@ class OutboxShutdownNest10Module implements OnModuleDestroy, OnApplicationShutdo
 /** Import these to inject the application's ShutdownOrder. */
 export const SHUTDOWN_MODULES: readonly Type[] = [OutboxShutdownModule, OutboxShutdownNest10Module];
 
-/** Nest computes the distances before it creates providers, and sorts the modules afterwards. */
+/**
+ * Nest computes the distances before it creates providers, and sorts the modules afterwards. The module must have no provider
+ * of its own, because Nest 12.8 ignores the distance of a module from which a global module injects.
+ */
 export function setDistance(modules: ModulesContainer, type: Type, distance: number): void {
   for (const module of modules.values()) {
     if (module.metatype === type) module.distance = distance;
