@@ -537,7 +537,8 @@ describe('a handler that cannot get its events', () => {
     class Wrapping extends handler('Base', [post, inbox]) {
       constructor() {
         super();
-        const wrapped = timed(this[names[0]].bind(this));
+        const original = this[names[0]];
+        const wrapped = timed(original.bind(this));
         this[names[0]] = wrapped;
       }
     }

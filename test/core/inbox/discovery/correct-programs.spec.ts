@@ -161,6 +161,7 @@ it('a route that instrumentation wraps in onModuleInit() keeps its guard, and is
 
     configure(setting: { key: 'currency'; value: string }) {
       this[setting.key] = String(setting.value ?? this[setting.key]);
+      return String(this[setting.key]);
     }
   }
   const metrics = {

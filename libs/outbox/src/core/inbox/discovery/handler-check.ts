@@ -155,7 +155,8 @@ function mayReplace(type: unknown, name: string): boolean {
   const text = Function.prototype.toString.call(type);
   const source = text.replace(/\.bind\(this\)|\b(const|let) [\w$]+/g, ';');
   const assigned: string[] = source.match(/[\w$]+(?=\s*=[^=])/g) ?? [];
-  const wrapsComputed = /\bthis\[[^=;]+\]\s*=[^=]/.test(text) && /\]\.bind\(|[\w)]\(this\[/.test(text);
+  const wrapsComputed =
+    /\bthis\[[^=;]+\]\s*=[^=]/.test(text) && /\.bind\(|\bthis\[[^=;]+\]\s*=[^=;][^;]*[\w)]\(this\[/.test(text);
   const passesThis = /[(,]\s*this\s*[,)]/.test(source);
   if (assigned.includes(name) || wrapsComputed || passesThis) return true;
   return mayReplace(Object.getPrototypeOf(type), name);
