@@ -54,7 +54,7 @@ so the table separates their shares.`,
   {
     title: 'What does an event cost the database?',
     text: `[Sizing](operations/scaling.md#sizing) applies these figures. The connections are those of ordinary load; under contention, a process
-[can open more](operations/scaling.md#connections).`,
+[can open more](operations/scaling.md#connections). The server that the benchmark starts has \`wal_level\` set to \`logical\`, which writes more WAL than the default.`,
     ids: ['sizing'],
   },
 ];
@@ -168,8 +168,6 @@ export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: 
 export const MISSED = `- **whole-job.** The Node process is the limit on two shared cores, even with the delay, and its profile is flat. A default listener needs
   one round trip less than a task with an inbox, but about twice its CPU time in Node. Every listener builds and validates each event,
   which the job queues do not. The slowest events wait for a new connection or in the business transaction, on both sides.
-- **last-release.** An \`@EmitsEvent\` method stores its event before it commits, which takes a round trip of its own. The rows of the
-  emitting method show that cost, and the latencies and sustained rates include it. A backlog does not.
 - **unrelated-find.** On Node 24, almost none of the cost is \`AsyncLocalStorage\`. In a profile, the patches' own code is about a third of it, led by
   the accessor that each query runner's manager gets. The rest is not attributed.
 - **webhook-rate.** With batches, sending is the limit: the bare transport itself is only a few times as fast as the module without them.
