@@ -206,6 +206,20 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message', () => {
     expect(logged(/refused/)).toHaveLength(1);
   });
 
+  it.each(['ignores', 'rejects'])('is parked if the deserializer %s a leading type alone', async (reaction) => {
+    const queue = await openRabbitmq();
+    const deserializer = {
+      deserialize(data: Record<string, string>) {
+        if (reaction === 'rejects' && data.type && !data.kind) throw new Error('kind is required');
+        return { pattern: data.kind ?? 'unknown', data };
+      },
+    };
+    const controllers = [controller('Mail', on('email')), inboxController('shipping', on('order.placed'))];
+    const { parked } = await startConsumer(queue.consumer({ maxMessageSize: 1, deserializer }), controllers);
+    queue.channel.sendToQueue(queue.place, Buffer.from('{"type":"email","kind":"order.placed"}'));
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
+  });
+
   it("in a custom format is parked although its data has an ordinary handler's type", async () => {
     const queue = await openRabbitmq();
     const deserializer = {

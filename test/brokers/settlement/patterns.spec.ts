@@ -424,7 +424,7 @@ it.skipIf(redis.mayLack)('handlers that divide a list of types may leave one of 
   const { logged, committed } = await startConsumer(queue.consumer(), [
     inboxController('shipping', on('order.placed'), { events }),
     inboxController('billing', on('order.paid'), { events }),
-    inboxController('accounts', on(queue.place), { events: ['user.created'] }),
+    inboxController('refunds', on(queue.place), { events: ['order.canceled'] }),
   ]);
   await publish(queue);
   await expect.poll(committed).toEqual(['shipping']);

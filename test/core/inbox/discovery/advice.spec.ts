@@ -547,6 +547,19 @@ describe('a handler that cannot get its events', () => {
     ]);
   });
 
+  it('is reported if its constructor wraps it without binding it', async () => {
+    const timed = (method: () => void) => () => method();
+    class Wrapping extends handler('Base', [post, inbox]) {
+      constructor() {
+        super();
+        for (const name of ['take'] as const) this[name] = timed(this[name]);
+      }
+    }
+    expect((await start({ controllers: [Wrapping] })).errors).toEqual([
+      expect.stringContaining('Do not bind the method'),
+    ]);
+  });
+
   it('is reported if it is an override that only the listener of another type calls', async () => {
     class Mail extends handler('Override', [], { base: handler('Base', [onPlaced]) }) {
       @OnOutboxEvent('mail', OrderPaid)

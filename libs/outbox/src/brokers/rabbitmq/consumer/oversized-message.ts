@@ -64,6 +64,7 @@ export async function handlersOfOversized(
     // A member named `type` selects the handler only in a CloudEvent, or if the deserializer reads it.
     if (body.includes('"specversion"')) return [];
     const isLeading = LEADING_TYPE.exec(start)?.[1] === ordinary;
+    // A deserializer may reject this incomplete value. The message is then parked.
     if (isLeading && (await patternOf({ type: ordinary }).catch(() => undefined)) === ordinary) return [];
   }
   const candidates = [...new Set([...hinted, ...typed])];
