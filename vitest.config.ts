@@ -5,7 +5,8 @@ import { parseCLI } from 'vitest/node';
 import library from './libs/outbox/package.json' with { type: 'json' };
 import { CONDITION_TIMEOUT_MS } from './test/support/eventually.js';
 import { LongestFirst } from './test/support/runner/longest-first.js';
-import { testsOfOtherSuite } from './test/support/runner/suites.js';
+import { RELEASE_TESTS } from './test/support/runner/release-tests.js';
+import { testsOfOtherSuites } from './test/support/runner/suites.js';
 import { countWorkers, readConnectionLimit } from './test/support/runner/workers.js';
 
 const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -28,7 +29,7 @@ const EXCLUDED = [
   'test/**/.*/**',
   'test/package/compat/template/**',
   'test/package/grown/application/**',
-  ...testsOfOtherSuite(process.argv.slice(2)),
+  ...testsOfOtherSuites(process.argv.slice(2)),
   // Vitest does not pass `--exclude` on to projects.
   ...(parseCLI(['vitest', ...process.argv.slice(2)]).options.exclude ?? []),
 ];
@@ -67,7 +68,7 @@ const shared = {
     isolate: false,
     setupFiles: [...PATIENCE.setupFiles, 'test/support/stall-watches.ts'],
     include: TESTS,
-    exclude: [...EXCLUDED, PATCHES_TYPEORM, SIMULATIONS],
+    exclude: [...EXCLUDED, ...RELEASE_TESTS, PATCHES_TYPEORM, SIMULATIONS],
   },
 };
 
@@ -113,6 +114,17 @@ export default defineConfig({
           ],
           env: { IOREDIS_PACKAGE: 'ioredis-5' },
           exclude: EXCLUDED,
+        },
+      },
+      {
+        ...ours,
+        test: {
+          ...PATIENCE,
+          name: 'release',
+          include: [...RELEASE_TESTS],
+          exclude: EXCLUDED,
+          // After all others, because a repetition uses the same folders and database names as the test that it repeats.
+          sequence: { groupOrder: 1 },
         },
       },
     ],

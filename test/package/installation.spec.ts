@@ -2,7 +2,6 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import library from '../../libs/outbox/package.json' with { type: 'json' };
-import { describeUnsupported } from '../../libs/outbox/src/core/support/optional-packages.js';
 import { QUIET, run, Workshop } from './compat/workshop.mjs';
 
 const NEST = { '@nestjs/common': '11.2.14', '@nestjs/core': '11.2.14', typeorm: '0.3.31' };
@@ -16,18 +15,6 @@ const PEERS = {
 const USE_KAFKA = `import { KafkaTransport } from '${library.name}/kafka';
 const transport = new KafkaTransport({ kafka: { brokers: () => { console.log('kafkajs is running'); process.exit(); } } });
 await transport.connect();`;
-
-it.each([
-  ['10.1.9', false],
-  ['10.2.0', true],
-  ['10.10.0', true],
-  ['9.2.2', false],
-  ['11.1.0-beta.1', false],
-  ['12.9.0', true],
-  ['13.0.0', false],
-])('Terminus %s is supported: %s', (version, isSupported) => {
-  expect(describeUnsupported('@nestjs/terminus', version) === undefined).toBe(isSupported);
-});
 
 describe('installing the library', { timeout: 600_000 }, () => {
   let workshop: Workshop;

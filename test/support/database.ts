@@ -93,3 +93,14 @@ function poolOf(connectionString: string, max: number): pg.Pool {
 export function createPool(options: pg.PoolConfig): pg.Pool {
   return new pg.Pool(options).on('error', () => undefined);
 }
+
+/** The names of the databases with this prefix on the server of this test run. */
+export async function listDatabases(prefix: string): Promise<string[]> {
+  const database = await createTestDatabase();
+  const rows = await database.query<{ datname: string }>(
+    'select datname from pg_database where starts_with(datname, $1)',
+    [prefix],
+  );
+  await database.drop();
+  return rows.map(({ datname }) => datname);
+}

@@ -9,6 +9,7 @@ import { readDurations, recordDurations } from './durations.js';
 import { ESSENTIAL_TESTS } from './essential-tests.js';
 import { LongestFirst } from './longest-first.js';
 import { ROOT } from './needs.js';
+import { RELEASE_TESTS } from './release-tests.js';
 import { divideTests } from './suites.js';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -30,15 +31,32 @@ function runBy(script: string, ...args: string[]): Promise<string[]> {
 describe('the test commands', { timeout: 120_000 }, () => {
   let all: string[];
   let library: string[];
+  let release: string[];
   beforeAll(async () => {
     all = await listedBy([]);
     library = await runBy('test');
+    release = await runBy('test:release');
     expect(all).toContain('[shared] test/support/runner/suites.spec.ts');
   });
 
-  it('each test file belongs to exactly one of npm test and npm run test:system', async () => {
+  it('each test file belongs to exactly one of npm test, test:system and test:release', async () => {
     const system = await runBy('test:system');
-    expect([...library, ...system].toSorted()).toEqual(all);
+    expect([...library, ...system, ...release].toSorted()).toEqual(all);
+  });
+
+  it('test:release has every file of its list', () => {
+    expect(release).toEqual(RELEASE_TESTS.map((file) => `[release] ${file}`).sort());
+  });
+
+  it.each([
+    ['the chaos tests', /system\/chaos\//],
+    ['one fault run for each broker', /over-brokers\/(jetstream|kafka|rabbitmq|redis-streams|sqs)\.spec/],
+    ['the data and the public names of every release', /release\/(compatibility|cli|stored-formats)\.spec/],
+    ['the README in a new application', /compat\/compat\.spec/],
+    ['the demo', /e2e\/demo\.spec/],
+  ])('every change runs %s', (_, path) => {
+    expect(all).toContainEqual(expect.stringMatching(path));
+    expect(release).not.toContainEqual(expect.stringMatching(path));
   });
 
   it('npm test has a direct test of each guarantee', () => {
@@ -47,11 +65,12 @@ describe('the test commands', { timeout: 120_000 }, () => {
     const rows = [...read('docs/contributing/crash-windows.md').matchAll(/^\| (\d+) .*\(\.\.\/\.\.\/(test\/.+)\)/gm)];
     expect(numbers).toContain('7');
     expect(rows.map(([, number]) => number)).toEqual(numbers);
-    for (const [, , file] of rows) expect(library).toContain(`[shared] ${file}`);
+    for (const [, , file] of rows) expect(library).toContainEqual(expect.stringContaining(`] ${file}`));
   });
 
-  it('npm test runs the files that a path names, from both suites', async () => {
-    expect(await runBy('test', EMIT_TEST, 'test/cli/commands.spec.ts')).toEqual([
+  it('npm test runs the files that a path names, from every suite', async () => {
+    expect(await runBy('test', EMIT_TEST, 'test/cli/commands.spec.ts', 'test/docs/site')).toEqual([
+      '[release] test/docs/site.spec.ts',
       '[shared] test/cli/commands.spec.ts',
       `[shared] ${EMIT_TEST}`,
     ]);
@@ -61,8 +80,8 @@ describe('the test commands', { timeout: 120_000 }, () => {
     expect(await runBy('test', '-t', 'rolled back', '--maxWorkers', '1')).toEqual(library);
   });
 
-  it('.ci/run runs each test file exactly once', async () => {
-    const files = [...library];
+  it('.ci/run runs each test file exactly once, except those of test:release', async () => {
+    const files = [...library, ...release];
     for (const [, args = ''] of read('.ci/run').matchAll(/run_tests run test:system -- (.+)/g))
       files.push(...(await runBy('test:system', ...args.replaceAll("'", '').split(' '))));
     expect(files.toSorted()).toEqual(all);

@@ -4,12 +4,13 @@ import { parseCLI } from 'vitest/node';
 import { type Durations, readDurations } from './durations.js';
 import { ESSENTIAL_TESTS } from './essential-tests.js';
 import { needsOf, ROOT } from './needs.js';
+import { RELEASE_TESTS } from './release-tests.js';
 
 /** The test files of each command, as paths and patterns. */
 export interface Suites {
   /** `npm test`: the library's tests that need only its sources and PostgreSQL, and are quick or essential. */
   readonly library: readonly string[];
-  /** `npm run test:system`: all others. */
+  /** `npm run test:system`: all others, except for `RELEASE_TESTS`. */
   readonly system: readonly string[];
 }
 
@@ -32,7 +33,8 @@ export function divideTests(durations: Durations = readDurations()): Suites {
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => `test/${name}`)
     .filter((folder) => !SYSTEM_FOLDERS.includes(folder))
-    .flatMap(specsBelow);
+    .flatMap(specsBelow)
+    .filter((file) => !RELEASE_TESTS.includes(file));
   const library = files
     .filter((file) => (durations[file] ?? 0) <= QUICK_SECONDS || ESSENTIAL_TESTS.includes(file))
     .filter(needsOnlyPostgres);
@@ -41,15 +43,15 @@ export function divideTests(durations: Durations = readDurations()): Suites {
 }
 
 /**
- * The files that a run leaves to the other command. Each command names its suite with `--mode`.
+ * The files that a run leaves to the other commands. `--mode` names the suite, except that the release suite is a project.
  *
  * @param args the arguments of Vitest.
  */
-export function testsOfOtherSuite(args: readonly string[]): readonly string[] {
+export function testsOfOtherSuites(args: readonly string[]): readonly string[] {
   const { filter: paths, options } = parseCLI(['vitest', ...args]);
-  if (options.mode === 'system') return divideTests().library;
+  if (options.mode === 'system') return [...divideTests().library, ...RELEASE_TESTS];
   // `npm test -- <path>` runs any file.
-  return options.mode === 'library' && paths.length === 0 ? divideTests().system : [];
+  return options.mode === 'library' && paths.length === 0 ? [...divideTests().system, ...RELEASE_TESTS] : [];
 }
 
 function specsBelow(folder: string): string[] {

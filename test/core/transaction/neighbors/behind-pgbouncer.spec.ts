@@ -1,51 +1,12 @@
-import { EventLogService, outsideTransaction } from 'nestjs-transactional-outbox';
+import { outsideTransaction } from 'nestjs-transactional-outbox';
 import pg from 'pg';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { mayLackPgBouncer, startPgBouncer } from '../../../support/pgbouncer.js';
+import { expect, it, onTestFinished } from 'vitest';
+import { mayLackPgBouncer } from '../../../support/pgbouncer.js';
 import { OUTLAST_THE_WAIT } from '../reserve/pool-app.js';
-import {
-  auditOneByOne,
-  countQueuedAfterLoan,
-  createTenantDatabase,
-  POOL_NEIGHBORS,
-  POOL_SIZE,
-  poolClass,
-  startBeside,
-  withFullPool,
-} from './pools.js';
+import { describeBehindPgBouncer, MAIN_POOL_NEIGHBORS, startBehind } from './pool-scenarios.js';
+import { countQueuedAfterLoan, POOL_SIZE, poolClass } from './pools.js';
 
-async function startBehind(mode: string, sessions: number, neighbor: Parameters<typeof startBeside>[0]) {
-  const database = await createTenantDatabase();
-  onTestFinished(() => database.drop());
-  const bouncer = await startPgBouncer(database.url, `pool_mode = ${mode}\ndefault_pool_size = ${sessions}`);
-  onTestFinished(() => bouncer.close());
-  const url = bouncer.through(database.url);
-  return { ...(await startBeside(neighbor, { database, url })), url };
-}
-
-describe.skipIf(mayLackPgBouncer).each(['session', 'transaction'])('behind PgBouncer in %s mode', (mode) => {
-  describe.each(POOL_NEIGHBORS)('no statement of %s fails', (_, neighbor) => {
-    it('if there are free sessions for the reserve', async () => {
-      const app = await startBehind(mode, POOL_SIZE + 4, neighbor);
-      await withFullPool(app, () => auditOneByOne(app, 10));
-      await app.settle();
-      expect([await app.countAudits(), app.seen.failures]).toEqual([30, []]);
-    });
-
-    it('if there are none, and the requests wait for the pool', async () => {
-      const app = await startBehind(mode, POOL_SIZE, neighbor);
-      // Webhook methods reach the reserve through withReserve().
-      const write = () => Promise.all([app.audit(), app.module.get(EventLogService).withReserve(app.audit)]);
-      await Promise.all(
-        app.fill(app.call, (manager, index) =>
-          index > 0 ? manager.query(OUTLAST_THE_WAIT) : outsideTransaction(write),
-        ),
-      );
-      await app.settle();
-      expect([await app.countAudits(), app.seen.failures]).toEqual([2, []]);
-    });
-  });
-});
+describeBehindPgBouncer(MAIN_POOL_NEIGHBORS);
 
 it.skipIf(mayLackPgBouncer)("a listener's statement on a reused connection may wait for PgBouncer", async () => {
   const app = await startBehind('transaction', POOL_SIZE + 1, {

@@ -1,70 +1,22 @@
 import { setImmediate } from 'node:timers/promises';
 import { OutboxHealthService, outsideTransaction } from 'nestjs-transactional-outbox';
 import pg from 'pg';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Reserve } from '../../../../libs/outbox/src/core/transaction/connection/reserve-pool.js';
 import { withRestrictedRole } from '../../../support/restricted-role.js';
 import { startPoolApp } from '../reserve/pool-app.js';
+import { describeFullPool, MAIN_POOL_NEIGHBORS } from './pool-scenarios.js';
 import {
   auditOneByOne,
   countQueuedAfterLoan,
   createTenantDatabase,
-  POOL_NEIGHBORS,
   poolClass,
   startBeside,
   tenant,
   withFullPool,
 } from './pools.js';
 
-/** The pool, the reserve, and replacements for the first requests, which were waiting in both. */
-const FEW_LOGINS = 20;
-
-describe.each(POOL_NEIGHBORS)('with a full pool and %s', (_, neighbor) => {
-  it('300 loans, one after another, need few logins and fail none of its statements', async () => {
-    const app = await startBeside(neighbor);
-    let calls = 0;
-    await withFullPool(app, () => auditOneByOne(app, ++calls === 1 ? 300 : 0));
-    await app.settle();
-    expect([await app.countAudits(), app.seen.failures]).toEqual([300, []]);
-    expect(app.seen.logins).toBeLessThan(FEW_LOGINS);
-  });
-
-  it('90 loans that are requested at once, between other requests, fail none of its statements', async () => {
-    const app = await startBeside(neighbor);
-    const reads: Promise<unknown>[] = [];
-    await withFullPool(app, async () => {
-      const writes: Promise<unknown>[] = [];
-      while (writes.length < 30) {
-        writes.push(app.audit());
-        if (writes.length % 5 === 0) reads.push(app.pool.query('select pg_sleep(0.03)'));
-        await setImmediate();
-      }
-      await Promise.all(writes);
-    });
-    await Promise.all(reads);
-    await app.settle();
-    expect([await app.countAudits(), app.seen.failures]).toEqual([90, []]);
-    expect(app.connections.most).toBeLessThanOrEqual(7);
-  });
-
-  it('row-level security applies to a borrowed connection as to any other', async () => {
-    const database = await createTenantDatabase();
-    onTestFinished(() => database.drop());
-    await withRestrictedRole(
-      database,
-      () => '',
-      async (url) => {
-        const app = await startBeside(neighbor, { database, url });
-        const read = async () => (await app.dataSource.query('select from notes')).length;
-        const counts = [...(await withFullPool(app, read)), await read()];
-        await app.settle();
-        const failures = [...app.seen.failures];
-        await app.close();
-        expect([counts, failures]).toEqual([Array(4).fill(neighbor.setsTenant ? 1 : 2), []]);
-      },
-    );
-  });
-});
+describeFullPool(MAIN_POOL_NEIGHBORS);
 
 it('a role that may not call pg_backend_pid() can borrow', async () => {
   const database = await createTenantDatabase();

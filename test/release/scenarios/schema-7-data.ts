@@ -13,13 +13,13 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { WebhookEndpoints, WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { Webhook } from 'standardwebhooks';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { z } from 'zod';
-import { eventually } from '../support/eventually.js';
-import { OrderNoted } from '../support/outbox-app.js';
-import type { OutboxQueue } from '../support/outbox-queue.js';
-import { startRecordingServer } from '../support/recording-server.js';
-import { releasesSince, sent, upgradeFrom } from './released-files.js';
+import { eventually } from '../../support/eventually.js';
+import { OrderNoted } from '../../support/outbox-app.js';
+import type { OutboxQueue } from '../../support/outbox-queue.js';
+import { startRecordingServer } from '../../support/recording-server.js';
+import { sent, upgradeFrom } from '../released-files.js';
 
 const KEY = Buffer.alloc(32, 1).toString('base64');
 const SECRET = `whsec_${Buffer.alloc(32, 2).toString('base64')}`;
@@ -54,8 +54,8 @@ class Handlers {
   }
 }
 
-// The data of 4a6c54e3/write-database.mjs.
-describe.each(releasesSince('4a6c54e3'))('outbox schema 7 and the webhook endpoints of %s', (release) => {
+/** Tests the data of 4a6c54e3/write-database.mjs. */
+export function testSchema7Data(release: string): void {
   let app: OutboxQueue;
   let audited: MemoryTransport;
   let receiver: Awaited<ReturnType<typeof startRecordingServer>>;
@@ -141,4 +141,4 @@ describe.each(releasesSince('4a6c54e3'))('outbox schema 7 and the webhook endpoi
     const rotated = receiver.requests.find(({ url }) => url === '/rotated');
     expect(String(rotated?.headers['webhook-signature']).split(' ')).toHaveLength(2);
   });
-});
+}

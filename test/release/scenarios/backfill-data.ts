@@ -7,19 +7,18 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { OrderNoted } from '../support/outbox-app.js';
-import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, DATABASES, releasesSince, upgradeFrom } from './released-files.js';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { OrderNoted } from '../../support/outbox-app.js';
+import type { OutboxQueue } from '../../support/outbox-queue.js';
+import { CHANGE, type ReleasedDatabase, upgradeFrom } from '../released-files.js';
 
-const WRITTEN = DATABASES.filter(({ release }) => releasesSince('0.5.0').includes(release));
 const DESTINATIONS = ['site', 'index', 'counter', 'history', 'loyalty', 'unserved'] as const;
 const CENTURY_MS = 100 * 365 * 86_400_000;
 
 type Destination = (typeof DESTINATIONS)[number];
 
-// The data of 0.5.0/write-database.mjs.
-describe.each(WRITTEN)('the backfills and the retirement in $dump of $release', (released) => {
+/** Tests the data of 0.5.0/write-database.mjs. */
+export function testBackfillData(released: ReleasedDatabase): void {
   let app: OutboxQueue;
   let transports: Map<Destination, MemoryTransport>;
   beforeEach(async () => {
@@ -112,4 +111,4 @@ describe.each(WRITTEN)('the backfills and the retirement in $dump of $release', 
     await app.module.get(DestinationService).resume('unserved', CHANGE);
     expect(await received('unserved')).toEqual(['unserved 1']);
   });
-});
+}

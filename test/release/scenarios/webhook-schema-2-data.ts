@@ -24,18 +24,17 @@ import {
 } from 'nestjs-transactional-outbox/webhooks';
 import { Webhook } from 'standardwebhooks';
 import { EntityManager } from 'typeorm';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { z } from 'zod';
-import { eventually } from '../support/eventually.js';
-import { OrderNoted } from '../support/outbox-app.js';
-import type { OutboxQueue } from '../support/outbox-queue.js';
-import { type RecordingServer, startRecordingServer } from '../support/recording-server.js';
-import { CHANGE, DATABASES, releasesSince, sent, upgradeFrom } from './released-files.js';
+import { eventually } from '../../support/eventually.js';
+import { OrderNoted } from '../../support/outbox-app.js';
+import type { OutboxQueue } from '../../support/outbox-queue.js';
+import { type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
+import { CHANGE, type ReleasedDatabase, sent, upgradeFrom } from '../released-files.js';
 
 /** The writer's dispatcher lacked the second key. */
 const KEYS = [1, 3].map((byte) => Buffer.alloc(32, byte).toString('base64'));
 const SECRET = `whsec_${Buffer.alloc(32, 2).toString('base64')}`;
-const WRITTEN = DATABASES.filter(({ release }) => releasesSince('690a90cd').includes(release));
 
 @OutboxEvent('invoice.paid', { aggregate: 'invoice', aggregateId: 'id' })
 class InvoicePaid {
@@ -79,8 +78,8 @@ class Partner {
   }
 }
 
-// The data of 690a90cd/write-database.mjs.
-describe.each(WRITTEN)('webhook schema 2 and the events in $dump of $release', (released) => {
+/** Tests the data of 690a90cd/write-database.mjs. */
+export function testWebhookSchema2Data(released: ReleasedDatabase): void {
   let app: OutboxQueue;
   let mails: MemoryTransport;
   let reports: MemoryTransport;
@@ -237,4 +236,4 @@ describe.each(WRITTEN)('webhook schema 2 and the events in $dump of $release', (
     const timeline = await app.module.get(EventLogService).timeline(String(reports.accepted[0]?.envelope.id));
     expect(timeline?.steps).toContainEqual(expect.objectContaining({ error: 'responded 502' }));
   });
-});
+}

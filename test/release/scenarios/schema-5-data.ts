@@ -10,10 +10,10 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { OrderNoted } from '../support/outbox-app.js';
-import type { OutboxQueue } from '../support/outbox-queue.js';
-import { CHANGE, releasesSince, sent, upgradeFrom } from './released-files.js';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { OrderNoted } from '../../support/outbox-app.js';
+import type { OutboxQueue } from '../../support/outbox-queue.js';
+import { CHANGE, sent, upgradeFrom } from '../released-files.js';
 
 const CENTURY_MS = 36_500 * 86_400_000;
 const DESTINATIONS = ['chained', 'later', 'limited', 'down', 'crashing'] as const;
@@ -33,8 +33,8 @@ class Chained extends OrderEvent {}
 @OutboxEvent('order.later', { aggregate: 'order', ordered: true })
 class Later extends OrderEvent {}
 
-// The data of 1187aa8/write-database.mjs.
-describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %s, after migration', (release) => {
+/** Tests the data of 1187aa8/write-database.mjs. */
+export function testSchema5Data(release: string): void {
   let transports: Record<(typeof DESTINATIONS)[number], MemoryTransport>;
   let app: OutboxQueue;
   beforeEach(async () => {
@@ -175,4 +175,4 @@ describe.each(releasesSince('1187aa8'))('outbox schema 5 and inbox schema 2 of %
     );
     expect(deferred).toEqual([{ attempts: 0 }]);
   });
-});
+}

@@ -1,0 +1,258 @@
+import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
+import { type WebhookDelivery, webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
+import { DataSource } from 'typeorm';
+import { expect, onTestFinished } from 'vitest';
+import { createTestDatabase, type TestDatabase } from '../../support/database.js';
+import { eventually } from '../../support/eventually.js';
+import { startRecordingServer } from '../../support/recording-server.js';
+import { releasesSince } from '../released-files.js';
+import { versionOf } from '../versions.js';
+import { BillingProcess, installPrograms, PATIENT, type Version } from './billing-process.js';
+import { Customers, type Endpoint } from './customers.js';
+
+/** Every process keeps paying invoices of these tenants. */
+const BUSY_TENANTS = ['acme', 'globex', 'initech'];
+/** A new migration needs a case that runs it beside these releases, like that of 0.3.0. */
+export const WITH_CURRENT_SCHEMA = releasesSince('690a90cd').map((release) => ({
+  release,
+  version: versionOf(release),
+}));
+export const LOSES_NOTHING = 'loses no event or webhook in a rolling upgrade, a rollback and another upgrade';
+export const TIME_LIMIT = { timeout: 600_000 };
+
+let database: TestDatabase;
+let customers: Customers;
+let programs: Record<Version, string>;
+
+export async function upgradeWithWebhookMigration(): Promise<void> {
+  await setUp('4a6c54e3');
+
+  // Old only.
+  const original = await start('old', { migrationsRun: true });
+  const acme = await customers.register(original, 'acme');
+  const globex = await customers.register(original, 'globex');
+  await expectTraffic('old only', original);
+  const failedBeforeUpgrade = await failUnder(original, acme);
+
+  // Old and new, before the migration.
+  const upgraded = await start('new', { migrationsRun: false });
+  await upgraded.child.waitForLine(/a migration is pending/);
+  const initech = await customers.register(upgraded, 'initech');
+  await customers.rotateSecret(upgraded, acme);
+  await customers.rotateSecret(original, initech);
+  await expectTraffic('before the migration', original, upgraded);
+
+  // The migration, while both are running.
+  expect(await runMigrations()).toContainEqual(expect.stringMatching(/^WebhookLogAndHeaders/));
+  await expectTraffic('after the migration', original, upgraded);
+
+  // New only. It starts to log attempts without a restart.
+  await original.stop();
+  await failedBeforeUpgrade.expectRetriedBy(upgraded);
+  await eventually(async () => expect(await loggedAttempts()).not.toEqual([]), PATIENT);
+  const secondOfAcme = await customers.register(upgraded, 'acme');
+  const withApiKey = await customers.register(upgraded, 'umbrella', 'an API key');
+  await customers.rotateSecret(upgraded, globex);
+  await expectTraffic('new only', upgraded);
+  const failedBeforeRollback = await failUnder(upgraded, globex);
+
+  // The rollback. TypeORM's history now has a migration that the old version does not know.
+  const rolledBack = await start('old', { migrationsRun: true });
+  await expectTraffic('during the rollback', upgraded, rolledBack);
+
+  // Old only, on the migrated database. The upgrade page says to empty the table of attempts.
+  await upgraded.stop();
+  await database.query('truncate outbox_webhook_attempt');
+  await failedBeforeRollback.expectRetriedBy(rolledBack);
+  await customers.register(rolledBack, 'globex');
+  await customers.rotateSecret(rolledBack, secondOfAcme);
+  await customers.rotateSecret(rolledBack, withApiKey);
+  await disableAfterRejection(rolledBack, withApiKey);
+  await expectTraffic('after the rollback', rolledBack);
+  const failedAfterRollback = await failUnder(rolledBack, initech);
+  expect(await loggedAttempts()).toEqual([]);
+
+  // The second upgrade. The endpoint has kept its header, and `enable()` sends the rejected message.
+  const upgradedAgain = await start('new', { migrationsRun: true });
+  await expectTraffic('during the second upgrade', rolledBack, upgradedAgain);
+  await rolledBack.stop();
+  await failedAfterRollback.expectRetriedBy(upgradedAgain);
+  await upgradedAgain.call(withApiKey.tenant, 'enable', withApiKey.id);
+  await eventually(() => expect(customers.acceptedAt(withApiKey)).not.toEqual([]), PATIENT);
+  await expectTraffic('after the second upgrade', upgradedAgain);
+
+  await expectNothingLost(upgradedAgain);
+}
+
+export async function upgradeWithoutMigration({ release }: { readonly release: string }): Promise<void> {
+  await setUp(release);
+
+  // Old only. Both versions send an endpoint's headers, so busy endpoints have them.
+  const original = await start('old', { migrationsRun: true });
+  const acme = await customers.register(original, 'acme', 'a key that the old version sealed');
+  const globex = await customers.register(original, 'globex');
+  await expectTraffic('old only', original);
+  const failedBeforeUpgrade = await failUnder(original, acme);
+
+  // Old and new. There is nothing to migrate.
+  const upgraded = await start('new', { migrationsRun: false });
+  expect(await runMigrations()).toEqual([]);
+  const initech = await customers.register(upgraded, 'initech', 'a key that the new version sealed');
+  await customers.rotateSecret(upgraded, acme);
+  await customers.rotateSecret(original, initech);
+  await expectTraffic('during the upgrade', original, upgraded);
+
+  // New only.
+  await original.stop();
+  await failedBeforeUpgrade.expectRetriedBy(upgraded);
+  await failedBeforeUpgrade.expectAttemptsLoggedIn(upgraded);
+  await customers.rotateSecret(upgraded, globex);
+  await expectTraffic('new only', upgraded);
+  const failedBeforeRollback = await failUnder(upgraded, initech);
+
+  // The rollback.
+  const rolledBack = await start('old', { migrationsRun: true });
+  await expectTraffic('during the rollback', upgraded, rolledBack);
+  await upgraded.stop();
+  await failedBeforeRollback.expectRetriedBy(rolledBack);
+  await failedBeforeRollback.expectAttemptsLoggedIn(rolledBack);
+  await expectTraffic('after the rollback', rolledBack);
+  const failedAfterRollback = await failUnder(rolledBack, globex);
+
+  // The second upgrade.
+  const upgradedAgain = await start('new', { migrationsRun: true });
+  await expectTraffic('during the second upgrade', rolledBack, upgradedAgain);
+  await rolledBack.stop();
+  await failedAfterRollback.expectRetriedBy(upgradedAgain);
+  await expectTraffic('after the second upgrade', upgradedAgain);
+
+  await expectNothingLost(upgradedAgain);
+  const arrivals = customers.endpoints.flatMap((endpoint) => customers.arrivalsAt(endpoint));
+  expect(
+    arrivals.filter(({ status }) => status === 401),
+    'requests without their header',
+  ).toEqual([]);
+}
+
+async function setUp(release: string): Promise<void> {
+  database = await createTestDatabase();
+  onTestFinished(() => database.drop());
+  await database.query(`create table invoice (id serial primary key, tenant text not null);
+    create table ledger (invoice_id integer not null, version text not null)`);
+  const receiver = await startRecordingServer();
+  onTestFinished(() => receiver.close());
+  customers = new Customers(database, receiver);
+  programs = await installPrograms(release);
+}
+
+function start(version: Version, { migrationsRun }: { readonly migrationsRun: boolean }): Promise<BillingProcess> {
+  const env = { DATABASE: database.url, TENANTS: BUSY_TENANTS.join(), MIGRATE: String(migrationsRun) };
+  return BillingProcess.start(version, programs[version], env);
+}
+
+/** Does what `typeorm migration:run` does, and returns the names of the migrations that ran. */
+async function runMigrations(): Promise<string[]> {
+  const migrations = [...outboxMigrations(), ...inboxMigrations(), ...webhookMigrations()];
+  const dataSource = await new DataSource({ type: 'postgres', url: database.url, migrations }).initialize();
+  const executed = await dataSource.runMigrations().finally(() => dataSource.destroy());
+  return executed.map(({ name }) => name);
+}
+
+/**
+ * Waits until each process has booked a new invoice and delivered one to every busy endpoint, so it has used every current
+ * secret. Each must then show all accepted messages in the log, whichever version sent them.
+ */
+async function expectTraffic(phase: string, ...apps: BillingProcess[]): Promise<void> {
+  const lastInvoiceId = await customers.lastInvoiceId();
+  const busyEndpoints = customers.endpoints.filter(({ tenant }) => BUSY_TENANTS.includes(tenant));
+  const running = versionsOf(apps);
+  await eventually(async () => {
+    for (const endpoint of busyEndpoints) {
+      const accepted = customers.acceptedAt(endpoint).filter(({ invoiceId }) => invoiceId > lastInvoiceId);
+      expect(versionsOf(accepted), `${phase}: the senders to ${endpoint.path}`).toEqual(running);
+    }
+    const booked = await database.query('select version from ledger where invoice_id > $1', [lastInvoiceId]);
+    expect(versionsOf(booked), `${phase}: the listeners`).toEqual(running);
+  }, PATIENT);
+
+  const logs = apps.flatMap((app) => customers.endpoints.map((endpoint) => expectCompleteLog(phase, app, endpoint)));
+  await Promise.all(logs);
+}
+
+/** Lets the last process empty the queue, and stops it. */
+async function expectNothingLost(app: BillingProcess): Promise<void> {
+  // A dead letter would stay in the queue.
+  await app.stopPaying();
+  await eventually(async () => expect(await database.query('table outbox_delivery')).toEqual([]), PATIENT);
+  await app.stop();
+
+  const invoices = await database.query('select id from invoice order by id');
+  expect(await database.query('select invoice_id as id from ledger order by id')).toEqual(invoices);
+  await customers.expectExactlyTheirInvoices();
+  customers.expectStableMessages();
+  customers.expectValidSignatures();
+}
+
+async function expectCompleteLog(phase: string, app: BillingProcess, endpoint: Endpoint): Promise<void> {
+  const accepted = customers.acceptedAt(endpoint).map(({ messageId }) => messageId);
+  await eventually(async () => {
+    const states = new Map((await readLog(app, endpoint)).map(({ id, state }) => [id, state]));
+    const missing = accepted.filter((id) => states.get(id) !== 'delivered');
+    expect(missing, `${phase}: missing from the ${app.version} version's log of ${endpoint.path}`).toEqual([]);
+  }, PATIENT);
+}
+
+/** Leaves an event of the listener and a webhook that have failed, and that only the other version can deliver. */
+async function failUnder(app: BillingProcess, endpoint: Endpoint) {
+  const refusal = customers.refuseNext(endpoint, app.version);
+  const invoiceId = await app.pay({ tenant: endpoint.tenant, failsOn: app.version });
+  await app.child.waitForLine(new RegExp(`^not booked ${invoiceId}$`), PATIENT.timeoutMs);
+  await eventually(() => expect(refusal.messageId).toBeDefined(), PATIENT);
+
+  const expectRetriedBy = (other: BillingProcess): Promise<void> =>
+    eventually(async () => {
+      const booked = await database.query('select version from ledger where invoice_id = $1', [invoiceId]);
+      expect(booked).toEqual([{ version: other.version }]);
+      const accepted = customers.acceptedAt(endpoint).find(({ messageId }) => messageId === refusal.messageId);
+      expect(accepted?.version).toBe(other.version);
+      const logged = (await readLog(other, endpoint)).find(({ id }) => id === refusal.messageId);
+      expect(logged?.state).toBe('delivered');
+      expect(logged?.failures.map(({ error }) => error)).toContainEqual(expect.stringContaining('responded 500'));
+    }, PATIENT);
+
+  /** The log has the attempts of both versions. */
+  const expectAttemptsLoggedIn = (other: BillingProcess): Promise<void> =>
+    eventually(async () => {
+      const { attempts } = await other.call(endpoint.tenant, 'delivery', endpoint.id, String(refusal.messageId));
+      const timed = attempts.filter(({ durationMs }) => durationMs !== undefined);
+      expect(new Set(timed.map(({ status }) => status))).toEqual(new Set([500, 204]));
+    }, PATIENT);
+  return { expectRetriedBy, expectAttemptsLoggedIn };
+}
+
+/** The old version sends without the endpoint's header. `disable()` takes the place of two days of failures. */
+async function disableAfterRejection(app: BillingProcess, endpoint: Endpoint): Promise<void> {
+  await app.pay({ tenant: endpoint.tenant });
+  await eventually(() => expect(customers.arrivalsAt(endpoint)[0]?.status).toBe(401), PATIENT);
+  await app.call(endpoint.tenant, 'disable', endpoint.id);
+  await eventually(async () => expect(await readLog(app, endpoint)).toMatchObject([{ state: 'failed' }]), PATIENT);
+}
+
+async function readLog(app: BillingProcess, { tenant, id }: Endpoint): Promise<WebhookDelivery[]> {
+  const log: WebhookDelivery[] = [];
+  let after: string | undefined;
+  do {
+    const { deliveries, next } = await app.call(tenant, 'deliveries', id, { limit: 1000, after });
+    log.push(...deliveries);
+    after = next;
+  } while (after !== undefined);
+  return log;
+}
+
+function loggedAttempts(): Promise<unknown[]> {
+  return database.query('select message_id from outbox_webhook_attempt');
+}
+
+function versionsOf(items: readonly { readonly version?: unknown }[]): Set<unknown> {
+  return new Set(items.map(({ version }) => version));
+}

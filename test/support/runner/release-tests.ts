@@ -1,0 +1,33 @@
+/**
+ * The files of `npm run test:release`. They repeat, in further settings, what other files test for every change.
+ * If you change the subject of one, run it with `npm test -- <path>`.
+ */
+export const RELEASE_TESTS: readonly string[] = [
+  // Further installed applications, and other package managers.
+  'core/telemetry/tracers',
+  'package/compat/git-url',
+  'package/grown/grown',
+  'package/installation',
+  'package/sign-up/sign-up',
+  'package/types/older-nest',
+  'system/e2e/golevelup',
+
+  // Further servers and pools, and further fault runs of the brokers.
+  'core/transaction/neighbors/further-pools',
+  'system/e2e/over-brokers/further-servers',
+  'system/faults/crashing-message',
+  'system/faults/debezium',
+  'system/faults/kafka-consumer',
+  'system/faults/kafka-producers',
+  'system/faults/kafka-under-load',
+
+  // The scenarios of older releases.
+  'release/further-rolling-deploys',
+  'release/further-stored-formats',
+  'release/rolling-upgrade/further-rolling-upgrades',
+
+  // Further benchmarks and demos, and the manual as a website.
+  'docs/site',
+  'system/e2e/further-benchmarks',
+  'system/e2e/further-demos',
+].map((name) => `test/${name}.spec.ts`);

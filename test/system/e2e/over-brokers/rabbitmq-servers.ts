@@ -1,0 +1,14 @@
+import { mayLackRabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../../support/rabbitmq-server.js';
+import { describeOver } from './scene.js';
+
+export function describeOverRabbitmq(version: '4' | 'system'): void {
+  describeOver(`RabbitMQ (${version})`, {
+    fault: 'SIGKILL of the broker',
+    isSkipped: version === '4' ? rabbitmq4.mayLack : mayLackRabbitmqServer,
+    keepsOrder: false,
+    async open() {
+      const server = await startRabbitmqServer(version);
+      return { env: { PAGE: 'rabbitmq', RABBITMQ_URL: server.url }, interrupt: server.restart, close: server.stop };
+    },
+  });
+}
