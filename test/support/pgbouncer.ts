@@ -36,10 +36,12 @@ export async function startPgBouncer(serverUrl: string, settings: string): Promi
   const account = await findServerAccount();
   const port = await findFreePort();
   const { hostname, port: serverPort, username, password } = new URL(serverUrl);
+  // PgBouncer rejects an empty value.
+  const login = `user=${username}${password && ` password=${decodeURIComponent(password)}`}`;
   await writeFile(
     join(directory, 'pgbouncer.ini'),
     `[databases]
-* = host=${hostname} port=${serverPort || 5432} user=${username} password=${decodeURIComponent(password)}
+* = host=${hostname} port=${serverPort || 5432} ${login}
 [pgbouncer]
 listen_addr = 127.0.0.1
 listen_port = ${port}

@@ -108,8 +108,7 @@ describe('the database of a sample application', () => {
       'PostgreSQL is not reachable at 127.0.0.1:1: start it, or correct DATABASE_URL (`pg_isready -h 127.0.0.1 -p 1` checks the connection).',
     );
     await expect(open(`${url}_unknown`)).rejects.toThrow(/does not exist at .*: create it with `createdb /);
-    const { username, password } = new URL(url);
-    const refused = open(url.replace(`${username}:${password}@`, 'nobody:hush@'));
+    const refused = open(Object.assign(new URL(url), { username: 'nobody', password: 'hush' }).href);
     await expect(refused).rejects.toThrow(/does not let the user "nobody" in: correct the password/);
     await expect(refused).rejects.not.toThrow('hush');
   });
