@@ -8,6 +8,7 @@ import { applyFilters, parseArguments } from './arguments.js';
 import { resolveCommit } from './checkout.js';
 import { type Difference, readDifferences } from './differences.js';
 import { INTERNAL_USE } from './injected/internal-use.js';
+import { withPackedLibrary } from './injected/packed-config.js';
 import { type Result, UNHANDLED, WHOLE_FILE } from './injected/results-reporter.js';
 import { selectTests } from './selection.js';
 import { judge } from './verdict.js';
@@ -57,6 +58,12 @@ describe("the selection of a release's tests", () => {
   it('finds the entry point of a public name', () => {
     expect(select('').publicNames.get('HttpTransport')).toBe('nestjs-transactional-outbox/http');
   });
+});
+
+it("a release's tests run without the setup file that imports the library's sources", () => {
+  const setupFiles = ['test/support/setup.ts', 'test/support/stall-watches.ts'];
+  const config = withPackedLibrary({ test: { projects: [{ resolve: { alias: [] }, test: { setupFiles } }] } });
+  expect(config.test?.projects).toMatchObject([{ test: { setupFiles: ['test/support/setup.ts'] } }]);
 });
 
 describe('the verdict', () => {
