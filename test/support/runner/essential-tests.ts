@@ -1,11 +1,12 @@
 /** The files that belong to `npm test` however long they take. */
 export const ESSENTIAL_TESTS: readonly string[] = [
-  // The direct tests of the guarantees, as docs/contributing/crash-windows.md lists them.
+  // The direct tests of the guarantees, as docs/contributing/crash-windows.md lists them, and of the exception to the last.
   'core/dispatch/dispatch-lease',
   'core/dispatch/dispatch-races',
   'core/dispatch/emit-and-dispatch',
   'core/dispatch/queue/dispatch-claim',
   'core/dispatch/retry/breaker-across-dispatchers',
+  'core/dispatch/retry/destinations-are-islands',
   'core/inbox/inbox-once',
   'core/inbox/inbox-service',
   'core/listeners/healthy-beside-hanging',
