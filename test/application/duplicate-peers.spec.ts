@@ -1,10 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { Logger } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { InboxModule, OutboxModule } from 'nestjs-transactional-outbox';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { captureLog } from '../support/capture-log.js';
 
 const MODULES = {
   inbox: () => InboxModule.forRoot({}),
@@ -31,7 +31,7 @@ it.each([
   });
   if (module === 'outbox') process.argv = ['node', join(directory, 'dist/main.js')];
   else vi.spyOn(process, 'cwd').mockReturnValue(directory);
-  const logged = vi.spyOn(Logger.prototype, 'error').mockReturnValue();
+  const logged = captureLog('error');
   await expect(Test.createTestingModule({ imports: [MODULES[module]()] }).compile()).rejects.toThrow();
-  expect(logged.mock.calls).toEqual([[expect.stringContaining(`Two copies of ${peer}`)]]);
+  expect(logged).toEqual([expect.stringContaining(`Two copies of ${peer}`)]);
 });

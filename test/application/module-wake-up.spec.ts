@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { ConfigurationError } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DispatcherEngine } from '../../libs/outbox/src/core/dispatch/dispatcher-engine.js';
+import { captureLog } from '../support/capture-log.js';
 import { type ClaimWatch, watchClaims } from '../support/claim-watch.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
@@ -105,7 +105,7 @@ describe('a wake-up that throws', () => {
   });
 
   it('runs after the transaction has resolved, and is logged without failing the transaction or the process', async () => {
-    const complaints = vi.spyOn(Logger.prototype, 'error').mockReturnValue(undefined);
+    const complaints = captureLog('error');
     const order: string[] = [];
     vi.spyOn(DispatcherEngine.prototype, 'wake').mockImplementation(() => {
       order.push('woken');
@@ -114,8 +114,8 @@ describe('a wake-up that throws', () => {
     const [id] = await app.dataSource.transaction((manager) => app.outbox.emit(manager, noted(randomUUID())));
     order.push('committed');
     await eventually(() => expect(order).toEqual(['committed', 'woken', 'woken']));
-    for (const [line] of complaints.mock.calls) expect(line).toMatch(/^wake-up failed, continuing error=.*the loop is/);
-    expect(complaints).toHaveBeenCalledTimes(2);
+    for (const line of complaints) expect(line).toMatch(/^wake-up failed, continuing error=.*the loop is/);
+    expect(complaints).toHaveLength(2);
     // It is there, and found without being told of: by polling, or by the first look of a loop that starts slowly.
     expect(await app.database.query('select id from outbox_event')).toEqual([{ id }]);
   });

@@ -1,4 +1,4 @@
-import { type DynamicModule, Logger } from '@nestjs/common';
+import { type DynamicModule } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import {
   afterCommit,
@@ -31,7 +31,6 @@ afterAll(async () => {
 });
 
 function start(dataSource: DataSource, module: DynamicModule): Promise<TestingModule> {
-  vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
   const providers = [{ provide: DataSource, useValue: dataSource }];
   const shared = { module: class Shared {}, global: true, providers, exports: [DataSource] };
   return harness.start({ imports: [shared, module], providers: [Mail] });

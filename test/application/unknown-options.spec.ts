@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { type DynamicModule, Logger } from '@nestjs/common';
+import { type DynamicModule } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -32,26 +32,24 @@ import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { stripeSource } from 'nestjs-transactional-outbox/stripe';
 import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { DashboardFigures } from '../../libs/outbox/src/dashboard/dashboard-figures.js';
+import { captureLog } from '../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { noted, OrderNoted, startOutboxApp } from '../support/outbox-app.js';
 
 let database: TestDatabase;
-let warnings: string[];
+let log: string[];
 
 beforeAll(async () => {
   database = await createMigratedDatabase();
 });
 afterAll(() => database.drop());
 beforeEach(() => {
-  warnings = [];
-  const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation((message: string) => {
-    if (message.includes('is not an option')) warnings.push(message);
-  });
-  return () => warn.mockRestore();
+  log = captureLog('warn');
 });
 
+const warnings = () => log.filter((line) => line.includes('is not an option'));
 const warning = (owner: string, path: string, advice: string): string =>
   `${owner}: "${path}" is not an option, and is ignored. ${advice}`;
 
@@ -88,17 +86,17 @@ describe('unknown module options', () => {
     ],
   ])('%s from a factory gets one warning', async (path, mistake, advice) => {
     await compile(OutboxModule.forRootAsync({ useFactory: () => ({ ...valid, ...mistake }) }));
-    expect(warnings).toEqual([warning('OutboxModule', path, advice)]);
+    expect(warnings()).toEqual([warning('OutboxModule', path, advice)]);
   });
 
   it('forRoot() accepts the extra module options and reports unknown ones', async () => {
     await compile(InboxModule.forRoot(untyped({ allowUnsigned: true, isGlobal: true, retention: { evryMs: 1 } })));
-    expect(warnings).toEqual([warning('InboxModule', 'retention.evryMs', 'Did you mean "retention.everyMs"?')]);
+    expect(warnings()).toEqual([warning('InboxModule', 'retention.evryMs', 'Did you mean "retention.everyMs"?')]);
   });
 
   it('forRootAsync() warns about an option that is passed beside useFactory instead of being returned by it', () => {
     InboxModule.forRootAsync(untyped({ useFactory: () => ({}), inject: [], isGlobal: true, parkAfter: 3 }));
-    expect(warnings).toEqual([warning('InboxModule.forRootAsync()', 'parkAfter', 'Return it from the factory.')]);
+    expect(warnings()).toEqual([warning('InboxModule.forRootAsync()', 'parkAfter', 'Return it from the factory.')]);
   });
 
   it('if the options are a class instance, only unknown keys of its nested plain objects cause a warning', async () => {
@@ -109,13 +107,13 @@ describe('unknown module options', () => {
       readonly dispatcher = untyped({ wakeup: false });
     }
     await compile(OutboxModule.forRootAsync({ useFactory: () => new Settings() }));
-    expect(warnings).toEqual([warning('OutboxModule', 'dispatcher.wakeup', 'Did you mean "dispatcher.wakeUp"?')]);
+    expect(warnings()).toEqual([warning('OutboxModule', 'dispatcher.wakeup', 'Did you mean "dispatcher.wakeUp"?')]);
   });
 
   it('inherited and undefined keys are not reported', async () => {
     const options = Object.assign(Object.create({ ...valid, other: 1 }), { unset: undefined });
     await compile(OutboxModule.forRootAsync({ useFactory: () => options }));
-    expect(warnings).toEqual([]);
+    expect(warnings()).toEqual([]);
   });
 });
 
@@ -196,7 +194,7 @@ describe('other unknown options', () => {
     ],
   ])('%s reports %s', (owner, wrong, right, create, others) => {
     create(untyped({ ...others, [wrong]: 1 }));
-    expect(warnings).toEqual([warning(owner, wrong, `Did you mean "${right}"?`)]);
+    expect(warnings()).toEqual([warning(owner, wrong, `Did you mean "${right}"?`)]);
   });
 });
 
@@ -209,7 +207,7 @@ describe('unknown options of a method call', () => {
       expect(await app.outbox.transaction(emit, untyped({ isolaton: 'SERIALIZABLE' }))).toHaveLength(1);
       await app.module.get(OutboxHealthService).check(untyped({ stalledAfter: 1 }));
     }
-    expect(warnings).toEqual([
+    expect(warnings()).toEqual([
       warning('transaction()', 'isolaton', 'Did you mean "isolation"?'),
       warning('emit()', 'delay', 'Did you mean "delayMs"?'),
       warning('The outbox health check', 'stalledAfter', 'Did you mean "stalledAfterMs"?'),
@@ -227,7 +225,7 @@ describe('unknown options of a method call', () => {
     onTestFinished(() => module.close());
     await module.init();
     await module.get(TestListeners).deliver(noted(randomUUID()), { id: 'first' });
-    expect(warnings).toEqual([]);
+    expect(warnings()).toEqual([]);
   });
 
   it("the dashboard's own health checks cause no warning", async () => {
@@ -235,6 +233,6 @@ describe('unknown options of a method call', () => {
     const app = await startOutboxApp({ database, imports: [dashboard] });
     onTestFinished(() => app.close());
     expect(await app.module.get(DashboardFigures).read()).toHaveLength(1);
-    expect(warnings).toEqual([]);
+    expect(warnings()).toEqual([]);
   });
 });

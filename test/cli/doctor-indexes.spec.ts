@@ -2,7 +2,7 @@ import { outboxMigrations, outboxSchemaSql, PartitionService } from 'nestjs-tran
 import { webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { recordLog } from '../operations/recovery/tools.js';
+import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { startOutboxApp } from '../support/outbox-app.js';
 import { logEvents } from '../support/partitioned-log.js';
@@ -106,7 +106,7 @@ it('doctor does not advise creating the indexes of a pending migration', async (
 
 it("a role that cannot read the schema version gets no warning with migrate: 'off'", async () => {
   const { database } = await startWithPast();
-  const log = recordLog();
+  const log = captureLog('warn', 'error');
   const restrict = (role: string): string => `revoke all on outbox_schema_version from ${role}`;
   await withRestrictedRole(database, restrict, async (url) => {
     await (await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'off' } })).close();
@@ -117,7 +117,7 @@ it("a role that cannot read the schema version gets no warning with migrate: 'of
 it('a role that cannot read the schema version is told about a missing index', async () => {
   const { database } = await startWithPast();
   await database.query('drop index outbox_delivery_dead');
-  const log = recordLog();
+  const log = captureLog('warn', 'error');
   const restrict = (role: string): string => `revoke all on outbox_schema_version from ${role}`;
   await withRestrictedRole(database, restrict, async (url) => {
     await (await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'off' } })).close();

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { inboxMigrations, type OutboxModuleOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
@@ -10,6 +9,7 @@ import { inboxDatabaseOf } from '../../libs/outbox/src/operations/choose-inbox-d
 import { diagnose } from '../../libs/outbox/src/operations/doctor/examine.js';
 import { type ExaminedInbox, examinedAt } from '../../libs/outbox/src/operations/doctor/examined.js';
 import type { Finding } from '../../libs/outbox/src/operations/doctor/finding.js';
+import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { OrderNoted, startOutboxApp } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
@@ -298,8 +298,7 @@ describe('outbox doctor', () => {
 
   describe('the startup check', () => {
     const start = async (startUpChecks: 'warn' | 'refuse' | 'off'): Promise<string[]> => {
-      const said: string[] = [];
-      vi.spyOn(Logger.prototype, 'warn').mockImplementation((message: unknown) => void said.push(String(message)));
+      const said = captureLog('warn');
       const dataSource = await new DataSource({ type: 'postgres', url: database.url }).initialize();
       const app = await startOutboxApp({ database, dataSource, outbox: { startUpChecks } });
       await app.close();

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Logger } from '@nestjs/common';
 import { InboxModule } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { captureLog } from '../support/capture-log.js';
 import { createMigratedDatabase, createTestDatabase, type TestDatabase } from '../support/database.js';
 import { Order, startOutboxApp } from '../support/outbox-app.js';
 import { outboxHere } from './outbox-cli.js';
@@ -17,7 +17,6 @@ beforeAll(async () => {
   await database.query('create schema billing');
   folder = await mkdtemp(join(tmpdir(), 'outbox-target-'));
 });
-afterEach(() => vi.restoreAllMocks());
 afterAll(async () => {
   await database.drop();
   await rm(folder, { recursive: true });
@@ -109,7 +108,7 @@ describe.each([
   ['search_path', { extra: { options: '-c search_path=billing' } }],
 ])('an application that selects its schema with %s', (_, separation) => {
   async function startupWarnings(chosen: { schema?: string }): Promise<string[]> {
-    const warn = vi.spyOn(Logger.prototype, 'warn');
+    const warnings = captureLog('warn');
     const dataSource = await new DataSource({
       type: 'postgres',
       url: database.url,
@@ -119,7 +118,7 @@ describe.each([
     const imports = [InboxModule.forRoot({ allowUnsigned: true, ...chosen })];
     const app = await startOutboxApp({ database, dataSource, outbox: chosen, imports });
     await app.close();
-    return warn.mock.calls.map(([line]) => String(line)).filter((line) => line.includes("schema: 'billing'"));
+    return warnings.filter((line) => line.includes("schema: 'billing'"));
   }
 
   it('gets a startup warning that the outbox and the inbox use the public schema', async () => {

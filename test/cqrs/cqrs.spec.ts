@@ -1,4 +1,4 @@
-import { Logger, type Type } from '@nestjs/common';
+import { type Type } from '@nestjs/common';
 import { AggregateRoot, CommandBus, EventBus, EventsHandler, Saga } from '@nestjs/cqrs';
 import type { TestingModule } from '@nestjs/testing';
 import {
@@ -12,8 +12,9 @@ import { DurableHandler, OutboxEventPublisher } from 'nestjs-transactional-outbo
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { NEVER } from 'rxjs';
 import { DataSource } from 'typeorm';
-import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { loadExample } from '../docs/load-example.js';
+import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { ModuleHarness } from '../support/module-harness.js';
@@ -135,9 +136,8 @@ it('a durable handler still receives events from the EventBus', () => {
 });
 
 it('warns about sagas, and rejects a misplaced decorator', () => {
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
+  const warnings = captureLog('warn');
   app.get(OutboxEventPublisher).onModuleInit();
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('sagas of Workflow'));
+  expect(warnings).toContainEqual(expect.stringContaining('sagas of Workflow'));
   expect(() => DurableHandler('early')(Projection)).toThrow('above an @EventsHandler');
 });

@@ -4,7 +4,8 @@ import { diagnose } from '../../libs/outbox/src/operations/doctor/examine.js';
 import { examinedAt } from '../../libs/outbox/src/operations/doctor/examined.js';
 import { quotedIn } from '../cli/database-with-past.js';
 import { shellWords } from '../cli/shell.js';
-import { recordLog, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
+import { stepsOf, untilDelivered } from '../operations/recovery/tools.js';
+import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
@@ -59,7 +60,7 @@ describe("the WAL relay's advice, followed on a database with a past", () => {
 
   it('leaves wal-only, and switches to the configured relay', async () => {
     const app = await startReader(database, 'wal-only');
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     await emitSteps(await start(database), 'a', 1);
     await follow(log.find((line) => line.includes('deprecated')));
     expect(await slotsOf(database)).toEqual([]);

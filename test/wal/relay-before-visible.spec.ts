@@ -1,9 +1,9 @@
-import { Logger } from '@nestjs/common';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
 import { RelayService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
+import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
@@ -101,8 +101,7 @@ describe('the WAL reader', () => {
   });
 
   it('reports an event that was deleted from the event log, and reads the later events', async () => {
-    const lines: string[] = [];
-    vi.spyOn(Logger.prototype, 'error').mockImplementation((message: unknown) => void lines.push(String(message)));
+    const lines = captureLog('error');
     await reader.module.close();
     await emit(1, 2);
     const [gone] = await database.query("delete from outbox_event where payload->>'step' = '1' returning id");

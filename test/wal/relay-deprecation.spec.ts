@@ -1,7 +1,7 @@
-import { Logger } from '@nestjs/common';
 import { type OutboxModuleOptions, type Relay, RelayService } from 'nestjs-transactional-outbox';
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type CliResult, outboxHere } from '../cli/outbox-cli.js';
+import { captureLog } from '../support/capture-log.js';
 import { type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { closeWalApp, relayRow, startWalApp } from '../support/wal-app.js';
 
@@ -12,17 +12,16 @@ describe('the deprecation of wal-only', () => {
   beforeAll(async () => {
     app = await startWalApp();
   });
-  afterEach(() => vi.restoreAllMocks());
   afterAll(() => closeWalApp(app));
 
   const switchTo = (relay: Relay): Promise<unknown> =>
     app.module.get(RelayService).switchTo(relay, { by: 'test', reason: 'to prepare the case' });
 
   async function warningsAtStartup(outbox: Partial<OutboxModuleOptions>): Promise<string[]> {
-    const warn = vi.spyOn(Logger.prototype, 'warn');
+    const warnings = captureLog('warn');
     const started = await startOutboxApp({ database: app.database, outbox });
     await started.close();
-    return warn.mock.calls.map(([message]) => String(message)).filter((message) => message.includes('deprecated'));
+    return warnings.filter((message) => message.includes('deprecated'));
   }
 
   const switchByCli = (...args: string[]): Promise<CliResult> =>

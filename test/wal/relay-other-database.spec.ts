@@ -5,8 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { takeReadingSql } from '../../libs/outbox/src/wal/reader/take-reading.sql.js';
 import { quotedIn } from '../cli/database-with-past.js';
 import { shellWords } from '../cli/shell.js';
-import { clientProgramsOf, dumpInto, recordLog, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
+import { clientProgramsOf, dumpInto, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
 import { importRelease } from '../release/import-release.js';
+import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
@@ -117,7 +118,7 @@ describe('a restore beside the renamed original', () => {
     const reader = state === 'up' ? await startReader(original) : undefined;
     await emitSteps(await start(original), 'a', 7);
     const slots = await slotsOf(original);
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
 
     await emitSteps(await start(restored), 'a', 1);
     expect(await restored.query("select from outbox_event where aggregateid = 'a'")).toHaveLength(1);
@@ -226,7 +227,7 @@ describe('a restore beside the renamed original', () => {
 
   it('names the schema in the commands that switch to polling', async () => {
     const restored = await createWithPast();
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     const outbox = { schema: 'shop', migrate: 'auto', relay: 'wal-only' } as const;
     const runUntil = async (condition: () => Promise<unknown>): Promise<void> => {
       const app = await startOutboxApp({ database: restored, outbox });

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
 import { type OutboxModuleOptions, RelayService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { codeBlocks } from '../docs/pages.js';
+import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { Order, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../support/outbox-app.js';
@@ -20,14 +20,6 @@ const POLLED = 'cannot switch to the WAL relay, polling continues';
 const emit = (app: OutboxApp, number = 1): Promise<unknown> =>
   app.dataSource.transaction((manager) => app.outbox.emit(manager, step('a', number)));
 
-function said(): string[] {
-  const lines: string[] = [];
-  for (const level of ['error', 'warn'] as const) {
-    vi.spyOn(Logger.prototype, level).mockImplementation((message: unknown) => void lines.push(String(message)));
-  }
-  return lines;
-}
-
 const saying = (lines: readonly string[], text: string): Promise<void> =>
   eventually(async () => expect(lines.join('\n')).toContain(text));
 
@@ -38,14 +30,13 @@ describe('a server that does not allow logical replication', () => {
     server = await startEmbeddedPostgres({ settings: { wal_level: 'replica', fsync: 'off' } });
     database = await createTestDatabase(server.url);
   }, 60_000);
-  afterEach(() => vi.restoreAllMocks());
   afterAll(async () => {
     await database.drop();
     await server.stop();
   });
 
   it('the relay falls back to polling, and the log, the doctor and "outbox relay switch" name the setting to change', async () => {
-    const lines = said();
+    const lines = captureLog('warn', 'error');
     const app = await startOutboxApp({ database, outbox: { relay: 'wal' } });
     await saying(lines, POLLED);
     expect(lines.join('\n')).toContain('wal_level is \\"replica\\": set it to \\"logical\\" in postgresql.conf');
@@ -75,7 +66,6 @@ describe('the database role of an application with the WAL relay', () => {
     await database.query(`create role ${role} login password 'secret'`);
   });
   afterEach(async () => {
-    vi.restoreAllMocks();
     await app?.module.close();
     app = undefined;
   });
@@ -110,7 +100,7 @@ describe('the database role of an application with the WAL relay', () => {
 
   it('falls back to polling without REPLICATION, and the reason is logged', async () => {
     await database.query(`grant select, update on outbox_delivery_relay to ${role}`);
-    const lines = said();
+    const lines = captureLog('warn', 'error');
     app = await start({ relay: 'wal' });
     await saying(lines, POLLED);
     expect(lines.join('\n')).toContain('the role lacks the replication privilege: run `alter role … replication`');
@@ -121,7 +111,7 @@ describe('the database role of an application with the WAL relay', () => {
 
   it('gets the SQL for the table owner in the log if it cannot create the publication', async () => {
     await database.query(`alter role ${role} replication`);
-    const lines = said();
+    const lines = captureLog('warn', 'error');
     app = await start({ relay: 'wal' });
     await saying(lines, 'could not be created');
     expect(lines.join('\n')).toContain('run as the owner: drop publication if exists');
@@ -167,7 +157,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     const database = await createTestDatabase();
     const bouncer = await startPgBouncer(database.url, DOCUMENTED ?? '');
     const through: OutboxAppOptions = { database: { ...database, url: bouncer.through(database.url) } };
-    const lines = said();
+    const lines = captureLog('warn', 'error');
     const app = await startOutboxApp({ ...through, outbox: { relay: 'wal' } });
     await saying(lines, 'Set \\"wal.connection\\" to a direct PostgreSQL URL');
     await app.module.close();
@@ -175,7 +165,6 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     await isReading(reading);
     await emit(reading);
     await hasQueued(reading, 1);
-    vi.restoreAllMocks();
     await reading.module.close();
     await bouncer.close();
     await closeWalApp({ ...reading, database });

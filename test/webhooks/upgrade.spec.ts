@@ -15,6 +15,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { releasedFile } from '../release/released-files.js';
+import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
@@ -28,8 +29,7 @@ beforeEach(async () => {
 });
 
 async function start(url: string, migrate: 'auto' | 'verify', poolSize = 10) {
-  const warnings: string[] = [];
-  const warn = (text: string): void => void warnings.push(text);
+  const warnings = captureLog('warn', 'error');
   const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
   const app = await Test.createTestingModule({
     imports: [
@@ -44,9 +44,7 @@ async function start(url: string, migrate: 'auto' | 'verify', poolSize = 10) {
         ...local,
       }),
     ],
-  })
-    .setLogger({ log: () => undefined, warn, error: warn })
-    .compile();
+  }).compile();
   await app.init();
   const outbox = app.get(OutboxService);
   const pay = async () => {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { Injectable, Logger } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import {
@@ -19,7 +19,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
@@ -153,13 +154,12 @@ describe('before other modules close', () => {
   });
 
   it('shutdown gives up on a hook that never ends, and logs it', async () => {
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     const hooks = { onDelivered: () => gate().opened };
     const app = await start(new MailClient(), { hooks, dispatcher: { shutdownGraceMs: 0 } });
     await app.dispatcher.drain();
     await app.close();
-    expect(warn.mock.calls.filter(([line]) => line.includes('unfinished'))).toHaveLength(1);
+    expect(warnings.filter((line) => line.includes('unfinished'))).toHaveLength(1);
   });
 
   it('shutdown aborts the retention runs of the outbox and the inbox', async () => {

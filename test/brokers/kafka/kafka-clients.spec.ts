@@ -1,10 +1,10 @@
-import { Logger } from '@nestjs/common';
 import { ClientKafka } from '@nestjs/microservices';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { type KafkaProducer, KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { platformaticProducer } from 'nestjs-transactional-outbox/kafka/platformatic';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { captureLog } from '../../support/capture-log.js';
 
 const idle: KafkaProducer = {
   connect: async () => undefined,
@@ -14,7 +14,6 @@ const idle: KafkaProducer = {
 
 afterEach(() => {
   vi.useRealTimers();
-  vi.restoreAllMocks();
 });
 
 describe("a producer that behaves as Confluent's", () => {
@@ -49,9 +48,9 @@ describe("a producer that behaves as Confluent's", () => {
   });
 
   it('causes a warning if it does not wait for all replicas', async () => {
-    const warn = vi.spyOn(Logger.prototype, 'warn').mockReturnValue();
+    const warnings = captureLog('warn');
     await publishOne(confluent([], 1));
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining('acks=1 can lose events'));
+    expect(warnings).toContainEqual(expect.stringContaining('acks=1 can lose events'));
   });
 });
 
@@ -100,9 +99,9 @@ it('a producer that hangs in connect() is replaced, and one that hangs in discon
 
 it('a subclass of ClientKafka with unsafe settings causes a warning', () => {
   class CustomClient extends ClientKafka {}
-  const warn = vi.spyOn(Logger.prototype, 'warn').mockReturnValue();
+  const warnings = captureLog('warn');
   new ClientProxyTransport({ client: new CustomClient({ send: { acks: 0 } }) });
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('can lose events'));
+  expect(warnings).toContainEqual(expect.stringContaining('can lose events'));
 });
 
 it('platformaticProducer() names the options that it needs', () => {

@@ -6,9 +6,10 @@ import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { JetStreamServer, type JetStreamServerOptions } from 'nestjs-transactional-outbox/nats/server';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { BrokerServer } from '../../support/broker-server.js';
+import { captureLog } from '../../support/capture-log.js';
 import { mayLackNatsServer, startNatsServer } from '../../support/nats-server.js';
 import { describeConsumingContract, REDELIVERY_TIMEOUT_MS } from '../shared/consuming-contract.js';
-import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-harness.js';
+import { closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-harness.js';
 
 const durable = 'shipping';
 
@@ -53,14 +54,14 @@ describe.skipIf(mayLackNatsServer)('JetStreamServer', () => {
   }));
 
   it('keeps the configuration of an existing durable consumer, and pulls within its limits', async () => {
-    const log = captureLog();
+    const log = captureLog('log', 'warn', 'error');
     const limits = { max_ack_pending: 1, max_batch: 2, max_expires: nanos(2000) };
     const { config } = await addDurable({ ...limits, filter_subject: `${stream}.order` });
     const calls = await consume(create({ concurrency: 10, ackWaitMs: 5000 }));
     await publishAll(transport, [1, 2, 3]);
     await expect.poll(() => calls, PATIENT).toEqual([1, 2, 3]);
     expect((await info()).config).toEqual(config);
-    expect(log()).toMatch(/option not applied.*ackWaitMs/);
+    expect(log.join('\n')).toMatch(/option not applied.*ackWaitMs/);
   });
 
   it("a handler that outlasts the consumer's ack_wait causes no redelivery that counts toward max_deliver", async () => {
@@ -72,18 +73,17 @@ describe.skipIf(mayLackNatsServer)('JetStreamServer', () => {
   });
 
   it.each(['all', 'new'] as const)('recreates a deleted durable consumer with deliver policy %s', async (policy) => {
-    const log = captureLog();
+    const log = captureLog('log', 'warn', 'error');
     await addDurable({ max_ack_pending: 1, deliver_policy: policy });
     const calls = await consume(create());
     await manager.consumers.delete(stream, durable);
     await publishAll(transport, [1]);
     await expect.poll(() => calls, PATIENT).toEqual([1]);
     expect((await info()).config.max_ack_pending).toBe(1);
-    expect(log()).toContain('has been recreated');
+    expect(log.join('\n')).toContain('has been recreated');
   });
 
   it('receives payloads through a durable consumer that was set to headers only', async () => {
-    captureLog();
     await addDurable({ headers_only: true });
     const calls = await consume(create());
     await publishAll(transport, [1]);

@@ -7,9 +7,10 @@ import { NatsTransport, type NatsTransportOptions } from 'nestjs-transactional-o
 import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { BrokerServer } from '../../support/broker-server.js';
+import { captureLogWithArguments } from '../../support/capture-log.js';
 import { type Certificate, createCertificate } from '../../support/certificate.js';
 import { mayLackNatsServer, startNatsServer } from '../../support/nats-server.js';
-import { captureLog, closedAfterTest, consume, publishAll } from '../shared/server-harness.js';
+import { closedAfterTest, consume, publishAll } from '../shared/server-harness.js';
 
 type Nats = NatsTransportOptions['nats'];
 
@@ -89,13 +90,13 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
   });
 
   it('a refused login gets a warning, without the password, if the server admits guests', async () => {
-    const log = captureLog();
+    const log = captureLogWithArguments('log', 'warn', 'error');
     await expectToWork(address('nats://orders:hunter@GUESTS'));
-    expect(log()).not.toContain('refused the login');
+    expect(log.join('\n')).not.toContain('refused the login');
     await expectToWork(address('nats://orders:outdated@GUESTS'));
     // One is from the transport, and one from the server.
-    expect(log().match(/NATS refused the login in the URL/g)).toHaveLength(2);
-    expect(log()).not.toContain('outdated');
+    expect(log.join('\n').match(/NATS refused the login in the URL/g)).toHaveLength(2);
+    expect(log.join('\n')).not.toContain('outdated');
   });
 
   it.each<[string, string, () => object]>([

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { Controller, Logger, type Type } from '@nestjs/common';
+import { Controller, type Type } from '@nestjs/common';
 import { EventPattern, type RmqOptions, Transport } from '@nestjs/microservices';
 import { CloudEventDeserializer, Inbox, InboxEvent, type InboxModuleOptions } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { OrderPlaced } from '../../core/inbox/inbox-app.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { captureLog } from '../../support/capture-log.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { loadTransportWithOldAmqplib } from '../../support/old-amqplib.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
@@ -59,9 +60,8 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
     const service = await startInboxMicroservice({ transport: Transport.RMQ, options }, given.inbox, [
       given.controller ?? ShippingHandlers,
     ]);
-    const warn = vi.spyOn(Logger.prototype, 'warn');
+    const warnings = captureLog('warn');
     onTestFinished(async () => {
-      warn.mockRestore();
       await service.close();
       await proxy.close();
     });
@@ -69,7 +69,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
       queue.channel.sendToQueue(queue.name, Buffer.from(JSON.stringify(body)), { headers });
     const sendOrder = (id: string = randomUUID(), data = PAYLOAD) =>
       send({ specversion: '1.0', source: '/orders', type: 'order.placed', id, data });
-    const postponed = () => warn.mock.calls.filter(([line]) => String(line).includes('message deferred')).length;
+    const postponed = () => warnings.filter((line) => line.includes('message deferred')).length;
     return { queue, proxy, service, send, sendOrder, postponed };
   }
 

@@ -3,17 +3,17 @@ import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { Logger } from '@nestjs/common';
 import { Cluster, Redis } from 'ioredis';
 import { BullmqTransport } from 'nestjs-transactional-outbox/bullmq';
 import { RedisStreamsTransport, type RedisStreamsTransportOptions } from 'nestjs-transactional-outbox/redis-streams';
 import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { resolveBullmqOptions } from '../../../libs/outbox/src/brokers/bullmq/bullmq-transport.js';
 import { publishOne } from '../../core/transport/transport-events.js';
 import type { BrokerServer } from '../../support/broker-server.js';
+import { captureLog } from '../../support/capture-log.js';
 import { mayLackRedisServer, startRedisServer } from '../../support/redis-server.js';
-import { captureLog, closedAfterTest, consume, publishAll } from '../shared/server-harness.js';
+import { closedAfterTest, consume, publishAll } from '../shared/server-harness.js';
 
 type Connection = RedisStreamsTransportOptions['redis'];
 
@@ -27,7 +27,8 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
   let broker: BrokerServer;
   let admin: Redis;
   let name: string;
-  let log: () => string;
+  let log: string[];
+  let errorLog: string[];
 
   beforeAll(async () => {
     broker = await startRedisServer('redis', ['--requirepass', password, '--unixsocket', path, '--appendonly', 'no']);
@@ -43,15 +44,12 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
   });
   beforeEach(() => {
     name = randomUUID();
-    log = captureLog();
+    log = captureLog('log', 'warn', 'error');
+    errorLog = captureLog('error');
   });
 
   const address = (text: string): string => text.replace('HOST', `${host}:${port}`);
-  const errors = (): string[] =>
-    vi
-      .mocked(Logger.prototype.error)
-      .mock.calls.map(([line]) => line)
-      .filter((line) => /redis|database 0/i.test(line));
+  const errors = (): string[] => errorLog.filter((line) => /redis|database 0/i.test(line));
   const transports = (redis: Connection) =>
     [new RedisStreamsTransport({ redis, stream: () => name }), new BullmqTransport({ redis, queue: name })].map(
       closedAfterTest,
@@ -130,18 +128,18 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
     const options = { redis: { url: address('redis://HOST/2'), password }, queue: name };
     expect(resolveBullmqOptions(options).createClient().options).toMatchObject({ port, db: 2 });
     await publishAll(closedAfterTest(new BullmqTransport(options)), [1]);
-    expect(log()).not.toContain('"redis.url" is ignored');
+    expect(log.join('\n')).not.toContain('"redis.url" is ignored');
   });
 
   it('a "url" that repeats the other options causes no warning', async () => {
     const redis = { url: address('redis://HOST/2'), host, port, password, db: 2 };
     await expectToUse(redis, 2);
-    expect(log()).not.toContain('"redis.url" is ignored');
+    expect(log.join('\n')).not.toContain('"redis.url" is ignored');
   });
 
   it('a host takes precedence over "url", with a warning', async () => {
     const redis = { url: address('redis://HOST/2'), host, port, password };
     await expectToUse(redis, 0);
-    expect(log().match(/"redis.url" is ignored/g)).toHaveLength(3);
+    expect(log.join('\n').match(/"redis.url" is ignored/g)).toHaveLength(3);
   });
 });

@@ -4,6 +4,7 @@ import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/se
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import type { BrokerServer } from '../../support/broker-server.js';
+import { captureLog } from '../../support/capture-log.js';
 import { startRedisCluster } from '../../support/redis-cluster.js';
 import {
   mayLackRedis,
@@ -13,7 +14,7 @@ import {
   startRedisServer,
 } from '../../support/redis-server.js';
 import { startTcpProxy } from '../../support/tcp-proxy.js';
-import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-harness.js';
+import { closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-harness.js';
 
 const STREAM = 'outbox.event.order';
 const GROUP = { streams: [STREAM], group: 'shipping', takeOverAfterMs: 1000 };
@@ -44,7 +45,6 @@ for (const flavour of REDIS_FLAVOURS) {
   it.skipIf(mayLackRedis(flavour))(
     `publisher and consumer reconnect to the new ${flavour} primary after a failover`,
     async () => {
-      captureLog();
       const { primary, replica } = await startPair(flavour);
       let address = primary.url; // stands for a DNS name
       const redis = (): Redis => new Redis(address);
@@ -80,12 +80,12 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
   });
 
   it('warns about the settings that can lose an acknowledged entry, and only about those', async () => {
-    const log = captureLog();
+    const log = captureLog('log', 'warn', 'error');
     const { primary } = await startPair('redis');
     await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, minReplicas: 1 })), [1]);
-    expect(log()).not.toMatch(/"maxLength"|"minReplicas"/);
+    expect(log.join('\n')).not.toMatch(/"maxLength"|"minReplicas"/);
     await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, maxLength: 10 })), [2]);
-    await expect.poll(log, PATIENT).toMatch(/"maxLength".*"minReplicas"/s);
+    await expect.poll(() => log.join('\n'), PATIENT).toMatch(/"maxLength".*"minReplicas"/s);
   });
 
   it('with minReplicas in a cluster, counts the replicas of the node that has the stream', async () => {

@@ -5,10 +5,11 @@ import { RedisStreamsServer, type RedisStreamsServerOptions } from 'nestjs-trans
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { publishOne } from '../../core/transport/transport-events.js';
 import type { BrokerServer } from '../../support/broker-server.js';
+import { captureLog } from '../../support/capture-log.js';
 import { startRedisCluster } from '../../support/redis-cluster.js';
 import { mayLackRedis, REDIS_FLAVOURS, startRedisServer } from '../../support/redis-server.js';
 import { describeConsumingContract, REDELIVERY_TIMEOUT_MS } from '../shared/consuming-contract.js';
-import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-harness.js';
+import { closedAfterTest, consume, PATIENT, publishAll } from '../shared/server-harness.js';
 
 const group = 'shipping';
 
@@ -83,13 +84,13 @@ for (const flavour of REDIS_FLAVOURS) {
     });
 
     it('reports a pending entry that was trimmed, and takes over the others', async () => {
-      const log = captureLog();
+      const log = captureLog('log', 'warn', 'error');
       const [trimmed] = await abandon([1, 2, 3]);
       await client.xtrim(stream, 'MAXLEN', 2);
       const calls = await consume(create({ takeOverAfterMs: REDELIVERY_TIMEOUT_MS }));
       await expect.poll(unacknowledged, PATIENT).toBe(0);
       expect(calls).toEqual([2, 3]);
-      expect(log()).toMatch(new RegExp(`trimmed or deleted.*"${trimmed}"`));
+      expect(log.join('\n')).toMatch(new RegExp(`trimmed or deleted.*"${trimmed}"`));
     });
 
     it('consumes with the same keyPrefix as the transport', async () => {
@@ -104,11 +105,11 @@ for (const flavour of REDIS_FLAVOURS) {
     });
 
     it('recreates a lost group without skipping entries', async () => {
-      const log = captureLog();
+      const log = captureLog('log', 'warn', 'error');
       const calls = await consume(create({ startAt: '$' }));
       await client.multi().del(stream).xadd(stream, '*', 'ce_type', 'order.placed', 'data', '1').exec();
       await expect.poll(() => calls, PATIENT).toEqual([1]);
-      expect(log()).toContain('has been recreated');
+      expect(log.join('\n')).toContain('has been recreated');
     });
   });
 }
@@ -117,7 +118,6 @@ it.skipIf(mayLackRedis('redis'))(
   'RedisStreamsServer consumes streams of different Redis Cluster slots, before and after every node is killed',
   { timeout: 90_000 },
   async () => {
-    captureLog();
     const cluster = await startRedisCluster();
     onTestFinished(() => cluster.stop());
     const redis = (): Cluster => new Cluster([cluster.url]);

@@ -1,12 +1,13 @@
-import { Controller, Logger } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { EventPattern, Transport } from '@nestjs/microservices';
 import { TerminusModule } from '@nestjs/terminus';
 import { Test } from '@nestjs/testing';
 import { CloudEventDeserializer, Inbox, InboxHealthService } from 'nestjs-transactional-outbox';
 import { InboxHealthIndicator } from 'nestjs-transactional-outbox/health';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { inboxImports } from '../../core/inbox/inbox-app.js';
 import { rabbitmq } from '../../support/brokers.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { shutOut } from '../../support/database-access.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
@@ -53,8 +54,7 @@ describe.skipIf(rabbitmq.mayLack)('a consumer in a hybrid application', () => {
   });
 
   it('reports a stalled handler in health and in the log until it returns', async () => {
-    const error = vi.spyOn(Logger.prototype, 'error');
-    onTestFinished(() => error.mockRestore());
+    const errors = captureLog('error');
     let release = (): void => undefined;
     const released = new Promise<void>((resolve) => {
       release = resolve;
@@ -66,7 +66,7 @@ describe.skipIf(rabbitmq.mayLack)('a consumer in a hybrid application', () => {
     await expect
       .poll(health, PATIENT)
       .toMatchObject({ status: 'down', reasons: [expect.stringContaining('Shipping.onPlaced')] });
-    expect(error).toHaveBeenCalledWith(expect.stringContaining('handler stalled'));
+    expect(errors).toContainEqual(expect.stringContaining('handler stalled'));
     release();
     await expect.poll(health, PATIENT).toEqual({ status: 'up', ignored: 0 });
   });

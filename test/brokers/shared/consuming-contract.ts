@@ -4,9 +4,10 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
 import type { MessageServerOptions } from '../../../libs/outbox/src/brokers/shared/message-server/message-server-options.js';
 import type { Transport } from '../../../libs/outbox/src/core/transport/transport.js';
+import { captureLog } from '../../support/capture-log.js';
 import { gate } from '../../support/gate.js';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.js';
-import { captureLog, closedAfterTest, consume, PATIENT, publishAll } from './server-harness.js';
+import { closedAfterTest, consume, PATIENT, publishAll } from './server-harness.js';
 
 /** The redelivery timeout that every server under test is given. */
 export const REDELIVERY_TIMEOUT_MS = 2000;
@@ -31,9 +32,9 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
   describe('the consuming contract', { timeout: 60_000 }, () => {
     let queue: QueueUnderTest;
     let proxy: TcpProxy;
-    let log: () => string;
+    let log: string[];
     beforeEach(async () => {
-      log = captureLog();
+      log = captureLog('log', 'warn', 'error');
       queue = await open();
       proxy = closedAfterTest(await startTcpProxy(queue.url));
     });
@@ -49,7 +50,7 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       await untilEmpty();
       await expect.poll(() => server.health(), PATIENT).toEqual({ state: 'up', ignored: 1 });
       expect(calls).toEqual([2]);
-      expect(log().match(/^skipping an event type .*/gm)).toEqual([expect.stringContaining('"order.paid"')]);
+      expect(log.join('\n').match(/^skipping an event type .*/gm)).toEqual([expect.stringContaining('"order.paid"')]);
     });
 
     it('finds the handler of a type with non-ASCII characters', async () => {
@@ -76,7 +77,7 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       await expect.poll(() => calls, PATIENT).toEqual([1]);
       await server.close();
       expect(await queue.unacknowledged()).toBe(3);
-      expect(log().match(/has no event type/g)).toHaveLength(3);
+      expect(log.join('\n').match(/has no event type/g)).toHaveLength(3);
       expect(server.health().ignored).toBe(0);
     });
 
@@ -84,7 +85,7 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       await queue.publishRaw('not JSON');
       const server = create();
       const calls = await consume(server, () => Promise.reject(new Error('cannot park')), 'unreadable');
-      await expect.poll(log, PATIENT).toContain('cannot park');
+      await expect.poll(() => log.join('\n'), PATIENT).toContain('cannot park');
       await server.close();
       expect([calls, await queue.unacknowledged()]).toEqual([['not JSON'], 1]);
     });
@@ -139,7 +140,7 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       await consume(server, () => stall.opened);
       await publish(1);
       await expect
-        .poll(log, PATIENT)
+        .poll(() => log.join('\n'), PATIENT)
         .toContain('no handler has finished')
         .finally(() => setImmediate(stall.open));
       expect(server.health()).toMatchObject({ state: 'down', reason: expect.stringContaining('no handler') });
@@ -164,7 +165,7 @@ export function describeConsumingContract(open: () => Promise<QueueUnderTest>): 
       proxy.swallow(ANY, 'dead');
       await publish(2);
       await expect.poll(() => calls, PATIENT).toContain(2);
-      await expect.poll(log, PATIENT).toContain('consumer is down');
+      await expect.poll(() => log.join('\n'), PATIENT).toContain('consumer is down');
       proxy.swallow(ANY, 'dead');
       await server.close();
     });

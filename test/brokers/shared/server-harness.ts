@@ -1,5 +1,4 @@
-import { Logger } from '@nestjs/common';
-import { expect, onTestFinished, vi } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import type { MessageContext } from '../../../libs/outbox/src/brokers/shared/message-server/message-context.js';
 import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
 import type { Transport } from '../../../libs/outbox/src/core/transport/transport.js';
@@ -39,18 +38,4 @@ export async function publishAll(
 export function closedAfterTest<T extends { close?(): Promise<void> }>(resource: T): T {
   onTestFinished(() => resource.close?.());
   return resource;
-}
-
-/**
- * Captures what is logged until the test ends. Files share a process, so that can include lines from the application of
- * an earlier file, such as one whose startup failed while TypeORM was connecting. Never compare the whole log.
- */
-export function captureLog(): () => string {
-  const spies = (['log', 'warn', 'error'] as const).map((level) =>
-    vi.spyOn(Logger.prototype, level).mockImplementation(() => undefined),
-  );
-  onTestFinished(() => {
-    for (const spy of spies) spy.mockRestore();
-  });
-  return () => spies.flatMap((spy) => spy.mock.calls).join('\n');
 }

@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { PartitionService, RetentionService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DataSourceClient } from '../../../libs/outbox/src/core/database/application-clients.js';
 import { WakeUpListener } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-listener.js';
 import { detectPooler } from '../../../libs/outbox/src/core/support/detect-pooler.js';
 import { codeBlocks } from '../../docs/pages.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, createPool, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
@@ -24,21 +24,16 @@ const LISTENERS = `select pid from pg_stat_activity
 describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
   let database: TestDatabase;
   let bouncer: PgBouncer;
-  let said: string[];
+  let log: string[];
+  // Nest says this of two applications in one process.
+  const said = () => log.filter((line) => !line.includes('data source with the default name'));
   const apps: OutboxApp[] = [];
   beforeEach(async () => {
     database = await createMigratedDatabase();
-    said = [];
-    for (const level of ['warn', 'error'] as const) {
-      vi.spyOn(Logger.prototype, level).mockImplementation((message: unknown) => {
-        // Nest says this of two applications in one process.
-        if (!String(message).includes('data source with the default name')) said.push(String(message));
-      });
-    }
+    log = captureLog('warn', 'error');
   });
   afterEach(async () => {
     for (const app of apps.splice(0).reverse()) await app.close();
-    vi.restoreAllMocks();
     await bouncer.close();
     await database.drop();
   });
@@ -79,14 +74,14 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     await pool(DOCUMENTED);
     const emitter = await start({ dispatcher: { enabled: false } });
     const dispatching = await start({ dispatcher: { schedule: 'loop' } });
-    await eventually(() => expect(said).toHaveLength(1));
-    expect(said[0]).toContain('are blocked by the connection pooler');
-    expect(said[0]).toContain('"dispatcher.wakeUp"');
+    await eventually(() => expect(said()).toHaveLength(1));
+    expect(said()[0]).toContain('are blocked by the connection pooler');
+    expect(said()[0]).toContain('"dispatcher.wakeUp"');
     for (let count = 1; count <= 4; count += 1) {
       await emitIn(emitter);
       await dispatching.memory.waitForCount(count, 2500);
     }
-    expect(said).toHaveLength(1);
+    expect(said()).toHaveLength(1);
   });
 
   it('in transaction mode with the documented setup, all events are delivered without warnings, ordered ones in order', async () => {
@@ -105,7 +100,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
       ]);
     }
     await eventually(async () => expect(await database.query('select 1 from outbox_delivery')).toEqual([]));
-    expect(said).toEqual([]);
+    expect(said()).toEqual([]);
   });
 
   it('in transaction mode, the event log can be partitioned, and one process at a time runs maintenance', async () => {
@@ -132,7 +127,7 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     await eventually(async () => expect(await database.query(LISTENERS)).toHaveLength(1));
     await emitIn(emitter);
     await dispatching.memory.waitForCount(1, 10_000);
-    expect(said).toEqual([]);
+    expect(said()).toEqual([]);
   });
 
   it('in transaction mode, a WakeUpListener that receives nothing runs UNLISTEN and retries silently', async () => {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Controller, Injectable, Logger, Post, Res } from '@nestjs/common';
+import { Controller, Injectable, Post, Res } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import {
   AggregateId,
@@ -19,8 +19,9 @@ import {
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain, RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, type MockInstance, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { attachOutbox } from '../../../libs/outbox/src/core/emit/emits-event.decorator.js';
+import { captureLog } from '../../support/capture-log.js';
 import type { TestDatabase } from '../../support/database.js';
 import { gate } from '../../support/gate.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
@@ -60,7 +61,7 @@ let app: TestingModule;
 let dataSource: DataSource;
 let other: DataSource;
 let outbox: OutboxService;
-let warn: MockInstance;
+let warnings: string[];
 
 beforeAll(async () => {
   database = await harness.database();
@@ -83,7 +84,7 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   vi.stubEnv('NODE_ENV', 'production');
-  warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
+  warnings = captureLog('warn');
 });
 afterEach(() => {
   vi.restoreAllMocks();
@@ -91,7 +92,6 @@ afterEach(() => {
 });
 afterAll(() => harness.end());
 
-const warnings = () => warn.mock.calls.map(([line]) => String(line));
 const order = (): Order => ({ id: randomUUID(), amountCents: 4711 });
 const save = (manager: EntityManager) => manager.save(Order, order());
 
@@ -128,7 +128,7 @@ describe('a write beside the transaction', () => {
     const place = decorated(() => inRunnerTransaction(save));
     await Promise.all([place(), place()]);
     await place();
-    expect(warnings()).toEqual([
+    expect(warnings).toEqual([
       'Orders.place() wrote to orders in the transaction of another query runner. This write and OrderNoted do not commit together. Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … }). If the write is meant to be independent, run it in outsideTransaction(() => …).',
     ]);
     expect(await dataSource.manager.count(Order)).toBe(3);
@@ -136,7 +136,7 @@ describe('a write beside the transaction', () => {
 
   it("is reported if the method uses its caller's query runner", async () => {
     await inRunnerTransaction((manager) => decorated(() => save(manager))());
-    expect(warnings()).toEqual([expect.stringContaining("Pass the manager of the caller's transaction")]);
+    expect(warnings).toEqual([expect.stringContaining("Pass the manager of the caller's transaction")]);
   });
 
   it.each([
@@ -147,10 +147,10 @@ describe('a write beside the transaction', () => {
     'select 1; insert into orders values (gen_random_uuid(), 4711)',
   ])('is reported for %s, without the values', async (sql) => {
     await decorated(() => onRunner((runner) => runner.query(sql)))();
-    expect(warnings()).toEqual([
+    expect(warnings).toEqual([
       expect.stringMatching(/wrote to (public\.)?orders on another query runner.*dataSource\.transaction\(/),
     ]);
-    expect(warnings()[0]).not.toContain('4711');
+    expect(warnings[0]).not.toContain('4711');
   });
 
   it.each<[string, (work: Work) => Promise<unknown>]>([
@@ -158,23 +158,23 @@ describe('a write beside the transaction', () => {
     ['outbox.transaction()', (work) => outbox.transaction(work)],
   ])('is reported from a nested %s', async (_, nest) => {
     await decorated(() => nest(() => inRunnerTransaction(save)))();
-    expect(warnings()).toEqual([expect.stringMatching(/^Orders\.place\(\) wrote/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^Orders\.place\(\) wrote/)]);
   });
 
   it('is reported for the inner of two methods only', async () => {
     await decorated(decorated(() => inRunnerTransaction(save)))();
-    expect(warnings()).toHaveLength(1);
+    expect(warnings).toHaveLength(1);
   });
 
   it('is reported once for each callback of outbox.transaction() that emits', async () => {
     await outbox.transaction(() => inRunnerTransaction(save));
-    expect(warnings()).toEqual([]);
+    expect(warnings).toEqual([]);
     for (const _ of [1, 2]) {
       await outbox.transaction(() => inRunnerTransaction(save).then(() => outbox.emit(noted(randomUUID()))));
     }
-    expect(warnings()).toEqual([expect.stringMatching(/^a callback of outbox\.transaction\(\) wrote.*OrderNoted/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^a callback of outbox\.transaction\(\) wrote.*OrderNoted/)]);
     await outbox.transaction(() => outbox.emit(noted(randomUUID())).then(() => inRunnerTransaction(save)));
-    expect(warnings()).toHaveLength(2);
+    expect(warnings).toHaveLength(2);
   });
 
   it('is reported once for a listener, unless it goes to another DataSource', async () => {
@@ -184,9 +184,9 @@ describe('a write beside the transaction', () => {
       expect((await drain(app)).left).toEqual([]);
     };
     await deliver(() => save(other.manager).then(() => outbox.emit(noted(randomUUID()))));
-    expect(warnings()).toEqual([]);
+    expect(warnings).toEqual([]);
     await deliver(() => inRunnerTransaction(save));
-    expect(warnings()).toEqual([
+    expect(warnings).toEqual([
       'Shipping.ship() wrote to orders in the transaction of another query runner. A retry can repeat this write. Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … }). If the write is meant to be independent, run it in outsideTransaction(() => …).',
     ]);
   });
@@ -195,18 +195,18 @@ describe('a write beside the transaction', () => {
     app.get(Indexing).work = () => inRunnerTransaction(save);
     await outbox.transaction(() => outbox.emit([skippable('a', 1), skippable('b', 1)]));
     expect((await drain(app)).left).toEqual([]);
-    expect(warnings()).toEqual([expect.stringMatching(/^the handler of consumer "indexing" wrote to orders/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^the handler of consumer "indexing" wrote to orders/)]);
   });
 
   it("is reported for a method that writes only to another DataSource, after its caller has written in the outbox's", async () => {
     await outbox.transaction((manager) => save(manager).then(decorated(() => save(other.manager))));
-    expect(warnings()).toEqual([expect.stringMatching(/^Orders\.place\(\) wrote to orders in another DataSource/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^Orders\.place\(\) wrote to orders in another DataSource/)]);
   });
 
   it('is reported for a handler of inbox.process()', async () => {
     const event = { id: randomUUID(), type: 't', payload: {} };
     await app.get(InboxService).process({ consumer: 'billing', event }, () => inRunnerTransaction(save));
-    expect(warnings()).toEqual([expect.stringMatching(/^the handler of consumer "billing" wrote/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^the handler of consumer "billing" wrote/)]);
   });
 
   it.each([
@@ -216,7 +216,7 @@ describe('a write beside the transaction', () => {
     await Promise.allSettled([
       decorated(() => dataSource.manager.count(Order).then(() => save(other.manager)), event)(),
     ]);
-    expect(warnings()).toEqual([
+    expect(warnings).toEqual([
       "Orders.place() wrote to orders in another DataSource, and nothing in the outbox's. This write and OrderNoted do not commit together. Give that DataSource an outbox with OutboxModule.forRoot({ dataSource: token, … }), and use it: @EmitsEvent(OrderNoted, map, { dataSource: token }). If the write is meant to be independent, run it in outsideTransaction(() => …).",
     ]);
   });
@@ -226,7 +226,7 @@ describe('a write beside the transaction', () => {
     const driver = Object.assign(Object.create(Object.getPrototypeOf(copy.driver)), copy.driver, { dataSource: copy });
     Object.assign(copy, { driver, manager: copy.createEntityManager() });
     await decorated(() => save(dataSource.manager).then(() => save(copy.manager)))();
-    expect(warnings()).toEqual([expect.stringMatching(/through a copy of the DataSource.*set_config/)]);
+    expect(warnings).toEqual([expect.stringMatching(/through a copy of the DataSource.*set_config/)]);
     const emitOnCopy = copy.transaction((manager) => outbox.emit(manager, noted(randomUUID())));
     await expect(emitOnCopy).rejects.toThrow('a manager of a copy of the default DataSource');
   });
@@ -304,7 +304,7 @@ describe('there is no warning for', () => {
     ],
   ])('%s', async (_, work) => {
     await decorated(work)();
-    expect(warnings()).toEqual([]);
+    expect(warnings).toEqual([]);
   });
 
   it('a method that throws or emits nothing after a write to another DataSource', async () => {
@@ -313,7 +313,7 @@ describe('there is no warning for', () => {
       () => save(other.manager),
       () => undefined,
     )();
-    expect(warnings()).toEqual([]);
+    expect(warnings).toEqual([]);
   });
 });
 
@@ -339,7 +339,7 @@ describe('a method without a mapping', () => {
     const place = returning(result);
     await place();
     await place();
-    expect(warnings()).toEqual([
+    expect(warnings).toEqual([
       'Orders.place() returns an entity, and its @EmitsEvent has no mapping. The event log therefore stores these fields: id, amountCents. Choose the fields of the event: @EmitsEvent(OrderSaved, (entity) => ({ id: entity.id })).',
     ]);
     expect(await database.query('select payload from outbox_event')).toMatchObject(
@@ -352,7 +352,7 @@ describe('a method without a mapping', () => {
     await returning(async () => ({ id: (await save(dataSource.manager)).id }))();
     await returning(async () => undefined)();
     await returning(async () => ({ id: 'a' }), new RecordingOutbox())();
-    expect(warnings()).toEqual([]);
+    expect(warnings).toEqual([]);
   });
 });
 
@@ -376,7 +376,7 @@ it('a route that responds through @Res() gets one warning at startup, unless it 
     imports: [await harness.typeOrm(await harness.database()), OutboxModule.forRoot(outboxOptions())],
     controllers: [OrdersController],
   });
-  expect(warnings().filter((line) => line.includes('@Res'))).toEqual([
+  expect(warnings.filter((line) => line.includes('@Res'))).toEqual([
     'OrdersController.early() has @EmitsEvent and responds through @Res(), so the response is sent before the commit. A client can get a success although nothing is stored. Return the body instead, with @Res({ passthrough: true }), or move the decorator to a service method and respond after it.',
   ]);
 });

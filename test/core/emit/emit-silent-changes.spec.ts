@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 
@@ -8,15 +8,11 @@ describe('an entity that is expected to change with an event', () => {
   let app: OutboxApp;
   let warnings: string[];
   beforeEach(async () => {
-    warnings = [];
-    vi.spyOn(Logger.prototype, 'warn').mockImplementation((message: unknown) => {
-      warnings.push(String(message));
-    });
+    warnings = captureLog('warn');
     app = await startOutboxApp({ outbox: { expectEventsFor: [Order] } });
   });
   afterEach(async () => {
     await app.close();
-    vi.restoreAllMocks();
   });
 
   const order = (): Order => Object.assign(new Order(), { id: randomUUID(), amountCents: 1 });

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { Injectable, Logger } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { ClsPluginTransactional, TransactionHost } from '@nestjs-cls/transactional';
 import { TransactionalAdapterTypeOrm } from '@nestjs-cls/transactional-adapter-typeorm';
@@ -17,6 +17,7 @@ import {
 import { WebhookEndpoints, WebhooksModule } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { outboxOptions } from '../../support/module-harness.js';
 import { noted, Order, OrderNoted } from '../../support/outbox-app.js';
@@ -298,10 +299,10 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
   it('still stores its event if the caller rolls back, and gets a warning outside tests', async () => {
     const app = await start();
     vi.stubEnv('NODE_ENV', 'production');
-    const warn = vi.spyOn(Logger.prototype, 'warn');
+    const warnings = captureLog('warn');
     await expect(app.dataSource.transaction(() => app.outbox.transaction(app.emit).then(fail))).rejects.toBe(failure);
     expect([await countEvents(app), app.printed()]).toEqual([1, []]);
-    expect(warn.mock.calls).toEqual([[expect.stringContaining('The event stays if the caller rolls back')]]);
+    expect(warnings).toEqual([expect.stringContaining('The event stays if the caller rolls back')]);
   });
 
   it('gets no message if nothing is separated by mistake', async () => {

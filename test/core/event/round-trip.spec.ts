@@ -1,5 +1,5 @@
 import { deepStrictEqual } from 'node:assert';
-import { Controller, Logger, Post } from '@nestjs/common';
+import { Controller, Post } from '@nestjs/common';
 import {
   DeadLetterService,
   enableInboxRoutes,
@@ -13,7 +13,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import type { OutboxApp } from '../../support/outbox-app.js';
 import { closeWalApp, startWalApp } from '../../support/wal-app.js';
 import { type InboxApp, SECRET, startInboxApp } from '../inbox/inbox-app.js';
@@ -114,11 +115,10 @@ describe('an emitted payload', { timeout: 120_000 }, () => {
   });
 
   it('causes one warning if the class does not declare how to restore a value', async () => {
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     const event = eventWith({ data: { when: new Date() } });
     await deliver(await emit([event, event]));
-    expect(warn.mock.calls.filter(([line]) => line.includes('data.when'))).toHaveLength(1);
+    expect(warnings.filter((line) => line.includes('data.when'))).toHaveLength(1);
   });
 
   it('becomes a dead letter if SQL wrote a number that JavaScript would round', async () => {

@@ -1,4 +1,4 @@
-import { Injectable, Logger } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { APP_PIPE } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { IsString } from 'class-validator';
@@ -25,8 +25,9 @@ import {
 import { createZodDto, ZodValidationPipe } from 'nestjs-zod';
 import { DataSource } from 'typeorm';
 import * as v from 'valibot';
-import { describe, expect, expectTypeOf, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
+import { captureLog, captureLogWithArguments } from '../../support/capture-log.js';
 import { useApplications } from '../listeners/listener-app.js';
 
 const withZod = z.object({
@@ -154,11 +155,6 @@ describe('a schema at the emit', () => {
     class Noted extends eventSchema(z.object({ id: z.string(), value: schema })) {}
     return new RecordingOutbox().emit(createEvent(Noted, { id: '7', value }));
   }
-  function warnings() {
-    const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
-    onTestFinished(() => warn.mockRestore());
-    return warn;
-  }
   const named = z.object({ name: z.string() });
   const renamed = named.transform(({ name }) => ({ title: name }));
   const user = { name: 'Ann', password: 'secret' };
@@ -180,31 +176,31 @@ describe('a schema at the emit', () => {
   });
 
   it('warns about a key that it reads and then drops', async () => {
-    const warn = warnings();
+    const warnings = captureLog('warn');
     await emit(
       z.preprocess((value) => ({ ...Object(value) }), named),
       user,
     );
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining('value.password'));
+    expect(warnings).toContainEqual(expect.stringContaining('value.password'));
   });
 
   it('names a key that a union strips, even after a renamed key', async () => {
-    const warn = warnings();
+    const warnings = captureLog('warn');
     const either = z.union([z.object({ login: z.string(), password: z.string() }), named]);
     await emit(z.object({ renamed, either }), { renamed: { name: 'Ann' }, either: user });
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining('value.either.password'));
+    expect(warnings).toContainEqual(expect.stringContaining('value.either.password'));
   });
 
   it('does not reveal the keys of a sensitive record', async () => {
-    const warn = warnings();
+    const warnings = captureLogWithArguments('warn');
     const roles = z.record(z.string(), named).transform((byEmail) => Object.values(byEmail));
     @OutboxEvent('team.changed', { ...AGGREGATE, sensitive: ['roles'] })
     class Changed extends eventSchema(z.object({ id: z.string(), roles })) {}
     const change = (role: { name: string }) =>
       new RecordingOutbox().emit(createEvent(Changed, { id: '7', roles: { 'ann@example.com': role } }));
     await change({ name: 'owner' });
-    expect(warn.mock.calls.join()).toContain('roles');
-    expect(warn.mock.calls.join()).not.toContain('ann@');
+    expect(warnings.join()).toContain('roles');
+    expect(warnings.join()).not.toContain('ann@');
     await expect(change(user)).rejects.toThrow('does not declare roles.*.');
   });
 
@@ -226,9 +222,9 @@ describe('a schema at the emit', () => {
       return Both;
     };
     expect(() => declare(eventSchema(named))).toThrow('both a schema and class-validator rules');
-    const warn = warnings();
+    const warnings = captureLog('warn');
     declare(createZodDto(named));
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining('Only the rules are checked'));
+    expect(warnings).toContainEqual(expect.stringContaining('Only the rules are checked'));
     expect(() => eventSchema({} as StandardSchema<unknown, object>)).toThrow('needs a Standard Schema');
   });
 });

@@ -36,9 +36,9 @@ import { NEVER, type Observable } from 'rxjs';
 import { Repository } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { resolveInboxOptions } from '../../../libs/outbox/src/core/inbox/inbox-options.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import {
-  captureLog,
   type InboxApp,
   type InboxAppOptions,
   inboxImports,
@@ -538,9 +538,9 @@ describe('An application with an inbox', () => {
 
     it('warns when Fastify has no parser for application/cloudevents+json', async () => {
       const warningsOf = async (options: Partial<InboxAppOptions>): Promise<string[]> => {
-        const logs: { warnings: string[] }[] = [];
-        await start({ platform: 'fastify', prepare: (app) => logs.push(captureLog(app)), ...options });
-        return logs.flatMap(({ warnings }) => warnings);
+        const logs: string[][] = [];
+        await start({ platform: 'fastify', prepare: () => logs.push(captureLog('warn')), ...options });
+        return logs.flat();
       };
 
       expect(await warningsOf({ bodyParser: false })).toEqual([

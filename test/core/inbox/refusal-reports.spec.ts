@@ -1,14 +1,13 @@
-import { Logger } from '@nestjs/common';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { logFailure } from '../../../libs/outbox/src/core/inbox/failure.js';
 import { describeError } from '../../../libs/outbox/src/core/support/log-text.js';
+import { captureLog } from '../../support/capture-log.js';
 
 function logged(error: Error) {
-  const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
-  onTestFinished(() => warn.mockRestore());
+  const warnings = captureLog('warn');
   logFailure({ error, handler: { consumer: 'billing', where: 'Billing.paid' }, event: undefined });
-  return warn.mock.lastCall?.[0];
+  return warnings.at(-1);
 }
 
 it('the log and the stored error name the invalid fields', () => {

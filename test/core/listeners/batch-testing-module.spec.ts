@@ -23,9 +23,7 @@ class Sales {
 }
 
 async function compile() {
-  const module = await Test.createTestingModule({ imports: [OutboxTestingModule], providers: [Sales] })
-    .setLogger({ log: () => undefined, warn: () => undefined, error: () => undefined })
-    .compile();
+  const module = await Test.createTestingModule({ imports: [OutboxTestingModule], providers: [Sales] }).compile();
   return { listeners: module.get(TestListeners), sales: module.get(Sales), outbox: module.get(RecordingOutbox) };
 }
 

@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import { ScheduleModule } from '@nestjs/schedule';
 import type { TestingModule } from '@nestjs/testing';
 import {
@@ -23,6 +22,7 @@ import { lowestIdAt } from '../../../libs/outbox/src/operations/partitions/log-l
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { shellWords } from '../../cli/shell.js';
 import { byHand } from '../../support/by-hand.js';
+import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { KEY } from '../../webhooks/webhook-app.js';
 import { ItemSold, type Setup, sell, useApplications } from './listener-app.js';
@@ -313,9 +313,9 @@ describe('there is no warning', () => {
     const denied = vi
       .spyOn(LogScanClient.prototype, 'query')
       .mockImplementation(() => query('set local role pg_monitor; select from outbox_event'));
-    const debug = vi.spyOn(Logger.prototype, 'debug');
+    const debug = captureLog('debug');
     logs.length = 0;
-    expect([await check(), logs, debug.mock.calls]).toEqual([[], [], []]);
+    expect([await check(), logs, debug]).toEqual([[], [], []]);
     expect(denied.mock.settledResults).toMatchObject([{ type: 'rejected', value: { code: '42501' } }]);
     denied.mockRestore();
     expect(await check()).toHaveLength(1);

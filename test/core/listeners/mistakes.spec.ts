@@ -1,6 +1,7 @@
-import { Injectable, Logger } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Inbox, type ListenerAttempt, OnOutboxEvent } from 'nestjs-transactional-outbox';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { ItemSold, routedTo, useApplications } from './listener-app.js';
 
 const { start } = useApplications();
@@ -30,8 +31,7 @@ it('a batch listener whose parameter is typed as a single event instead of an ar
 });
 
 it('a listener that declares an array without "batch" is reported at startup', async () => {
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
+  const warnings = captureLog('warn');
   @Injectable()
   class Mail {
     @OnOutboxEvent('mail', ItemSold)
@@ -40,7 +40,7 @@ it('a listener that declares an array without "batch" is reported at startup', a
     }
   }
   await start({ outbox: routedTo(['mail']), providers: [Mail] });
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('Mail.onSold declares an array'));
+  expect(warnings).toContainEqual(expect.stringContaining('Mail.onSold declares an array'));
 });
 
 it.each([{ transaction: false }, { maxAttempts: 3 }])(

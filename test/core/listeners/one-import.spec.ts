@@ -23,6 +23,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain, OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { ItemSold, Mail, routedTo, Stock, sell } from './listener-app.js';
@@ -73,7 +74,7 @@ describe('OutboxModule with listeners: true', () => {
   let warnings: string[];
 
   beforeEach(async () => {
-    warnings = [];
+    warnings = captureLog('warn', 'error');
     database = await createMigratedDatabase();
   });
   afterEach(async () => {
@@ -84,14 +85,11 @@ describe('OutboxModule with listeners: true', () => {
   });
 
   async function start(imports: Imports, metadata: ModuleMetadata = {}): Promise<TestingModule> {
-    const warn = (line: string): void => void warnings.push(line);
     started = await Test.createTestingModule({
       imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0 }), ...imports],
       providers: [Mail, CLOSED_GUARD],
       ...metadata,
-    })
-      .setLogger({ log: () => undefined, warn, error: warn })
-      .compile();
+    }).compile();
     return started.init();
   }
 

@@ -1,4 +1,4 @@
-import { Controller, Injectable, Logger, Post, type Type } from '@nestjs/common';
+import { Controller, Injectable, Post, type Type } from '@nestjs/common';
 import { EventPattern } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import {
@@ -11,7 +11,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { drain, OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { ItemSold, routedTo, type Setup, sell, useApplications } from './listener-app.js';
 import { automatic } from './recording-listener.js';
 
@@ -77,10 +78,9 @@ describe('listener options at class definition', () => {
   });
 
   it('an unknown option gets a warning', () => {
-    const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     OnOutboxEvent('mail', ItemSold, { transactional: false, concurrency: 2, other: undefined } as never);
-    expect(warn.mock.calls).toEqual([[expect.stringContaining('"transactional" is not an option')]]);
+    expect(warnings).toEqual([expect.stringContaining('"transactional" is not an option')]);
   });
 });
 

@@ -22,6 +22,7 @@ import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain, emittedEvents, OutboxTestingModule, TestListeners } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { ModuleHarness } from '../../support/module-harness.js';
 import { OrderNoted } from '../../support/outbox-app.js';
 import { ItemSold, Mail, sell } from './listener-app.js';
@@ -41,8 +42,7 @@ async function start(
   providers: Provider[] = [Mail],
   imports = [],
 ) {
-  const warnings: string[] = [];
-  const warn = (line: string) => void warnings.push(line);
+  const warnings = captureLog('warn', 'error');
   const outbox = OutboxModule.forRoot({
     listeners: true,
     migrate: 'auto',
@@ -51,9 +51,7 @@ async function start(
   });
   const typeOrm = await harness.typeOrm(await harness.database());
   const builder = Test.createTestingModule({ imports: [typeOrm, outbox, ...imports], providers });
-  const app = await override(builder)
-    .setLogger({ log: () => undefined, warn, error: warn })
-    .compile();
+  const app = await override(builder).compile();
   closers.push(() => app.close());
   await app.init();
   await sell(app);

@@ -14,6 +14,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { afterEach, describe, expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { ModuleHarness } from '../../support/module-harness.js';
 import { ItemSold, sell } from './listener-app.js';
 
@@ -25,8 +26,7 @@ afterEach(async () => {
 });
 
 async function start(providers: Provider[], options: OutboxRootOptions = {}, ...imports: DynamicModule[]) {
-  const warnings: string[] = [];
-  const warn = (line: string) => void warnings.push(line);
+  const warnings = captureLog('warn', 'error');
   const headers = () => ({ tenant: 'acme' });
   const outbox = OutboxModule.forRoot({
     listeners: true,
@@ -36,9 +36,7 @@ async function start(providers: Provider[], options: OutboxRootOptions = {}, ...
     ...options,
   });
   const typeOrm = await harness.typeOrm(await harness.database());
-  const app = await Test.createTestingModule({ imports: [typeOrm, ...imports, outbox], providers })
-    .setLogger({ log: () => undefined, warn, error: warn })
-    .compile();
+  const app = await Test.createTestingModule({ imports: [typeOrm, ...imports, outbox], providers }).compile();
   closers.push(() => app.close());
   await app.init();
   const deliver = async () => {

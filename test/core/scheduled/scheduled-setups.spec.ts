@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { DestinationService, type EmitOptions } from 'nestjs-transactional-outbox';
 import { advanceSchedule, clearOutbox, emittedEvents } from 'nestjs-transactional-outbox/testing';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { OrderStep, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../../support/outbox-app.js';
 import { closeWalApp, hasQueued, queuedSteps, relayRow, startWalApp } from '../../support/wal-app.js';
@@ -77,18 +77,17 @@ describe('a scheduled event', () => {
     onTestFinished(async () => void (await database.query(`drop owned by ${role}; drop role ${role}`)));
     const url = Object.assign(new URL(database.url), { username: role, password: 'secret' }).href;
     const app = await start({ database: { ...database, url } });
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
 
     await emit(app, 1);
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
     expect(await emittedEvents(app.dataSource)).toHaveLength(1);
     expect(await clearOutbox(app.module)).toBe(1);
-    expect(warn).not.toHaveBeenCalled();
+    expect(warnings).toEqual([]);
 
     await emit(owner, 2, { delayMs: 0 });
     await app.dispatcher.drain();
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('Grant it'));
+    expect(warnings).toEqual([expect.stringContaining('Grant it')]);
     await database.query(`grant select, insert, update, delete on ${tables} to ${role}`);
     await emit(app, 3, { delayMs: 0, dedupeKey: 'k' });
     expect(await app.dispatcher.drain()).toMatchObject({ delivered: 2 });

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
 import type { QueryRunner } from 'typeorm';
-import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { gate } from '../../support/gate.js';
 import {
@@ -103,11 +103,10 @@ it("a library migration fails instead of waiting for a session that is blocked b
 });
 
 it('a migration of existing tables warns that it holds its locks if the same transaction has created other outbox tables', async () => {
-  const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
-  onTestFinished(() => warn.mockRestore());
+  const warnings = captureLog('warn');
   const named = { tables: { event: 'e', delivery: 'd', lane: 'l', aggregate: 'a', destination: 't' } };
   await (await connect(database.url, [...outboxMigrations(named), ...outboxMigrations()])).runMigrations();
-  const warned = warn.mock.calls.map(([line]) => /holds its locks.*(outbox \d)/.exec(line)?.[1]);
+  const warned = warnings.map((line) => /holds its locks.*(outbox \d)/.exec(line)?.[1]);
   expect(warned).toEqual(['outbox 4', 'outbox 5', 'outbox 6', 'outbox 7']);
 });
 

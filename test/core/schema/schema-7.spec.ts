@@ -1,8 +1,8 @@
-import { Logger } from '@nestjs/common';
 import { outboxMigrations } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { createTestDatabase } from '../../support/database.js';
 import { startOutboxApp } from '../../support/outbox-app.js';
 import { withRestrictedRole } from '../../support/restricted-role.js';
@@ -63,8 +63,7 @@ it.each([
     onTestFinished(() => database.drop());
     await migrate(database.url, 7);
     await database.query(`${QUEUED_EVENT}; update outbox_delivery set history = '[{"error": "timeout"}]'`);
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     const restrict = (role: string): string => `revoke insert, delete on ${tables} from ${role}`;
 
     await withRestrictedRole(database, restrict, async (url) => {
@@ -77,7 +76,7 @@ it.each([
       expect(destinations.memory.transport.received).toHaveLength(sent);
       expect(await database.query('select from outbox_delivery')).toHaveLength(1 - sent);
       const grant = 'grant insert on "public"."outbox_delivery_archive"';
-      expect(warn.mock.calls.filter(([line]) => String(line).includes(grant))).toHaveLength(sent);
+      expect(warnings.filter((line) => line.includes(grant))).toHaveLength(sent);
     });
   },
 );

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
-import { Injectable, Logger } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import {
   afterCommit,
@@ -13,7 +13,8 @@ import {
 } from 'nestjs-transactional-outbox';
 import { drain, OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
 import { DataSource, type EntityManager } from 'typeorm';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { gate } from '../../support/gate.js';
 import { ModuleHarness } from '../../support/module-harness.js';
 import { noted, Order, OrderNoted, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
@@ -42,7 +43,6 @@ beforeEach(() => {
   steps = [];
 });
 afterEach(async () => {
-  vi.restoreAllMocks();
   await app.database.query('delete from orders');
 });
 afterAll(() => app.close());
@@ -105,7 +105,7 @@ describe.each(['PostgreSQL', 'OutboxTestingModule'])('afterCommit() with %s', (w
   });
 
   it('logs an error, runs the next callback and returns the result', async () => {
-    const error = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
+    const errors = captureLog('error');
     const result = await call(async () => {
       await afterCommit(fail);
       await note('next');
@@ -115,9 +115,7 @@ describe.each(['PostgreSQL', 'OutboxTestingModule'])('afterCommit() with %s', (w
       throw failure;
     });
     expect([result, steps]).toEqual(['result', ['next']]);
-    expect(error.mock.calls.map(([line]) => line)).toEqual(
-      Array(2).fill(expect.stringMatching(/afterCommit\(\) has failed.*the work failed/)),
-    );
+    expect(errors).toEqual(Array(2).fill(expect.stringMatching(/afterCommit\(\) has failed.*the work failed/)));
   });
 
   it("gives a callback its caller's async context, and lets it make a call", async () => {
@@ -221,7 +219,6 @@ describe('a callback of a listener', () => {
     ['fails', fail],
     ['never ends', () => gate().opened],
   ])('that %s does not repeat the listener', async (_, callback) => {
-    vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
     @Injectable()
     class Listener {
       @OnOutboxEvent('listener', OrderNoted, { timeoutMs: 1000 })

@@ -1,6 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import {
   ConfigurationError,
   DatabaseUnreachableError,
@@ -9,7 +8,8 @@ import {
   TransactionNotCommittedError,
 } from 'nestjs-transactional-outbox';
 import { DataSource, type EntityManager, type EntitySubscriberInterface } from 'typeorm';
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
@@ -518,18 +518,17 @@ describe('an isolation level in another spelling', () => {
     dataSource.transaction(level as 'SERIALIZABLE', (manager) => manager.query('show transaction_isolation'));
 
   it('gets one warning if the transaction has a weaker level, and none otherwise', async () => {
-    const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     await app.outbox.transaction(() => nest('serializable'), { isolation: 'SERIALIZABLE' });
     await call(() => nest('read committed'));
-    expect(warn).not.toHaveBeenCalled();
+    expect(warnings).toEqual([]);
 
     await call(() => nest('serializable'));
     expect(await call(() => nest('serializable'))).toEqual([{ transaction_isolation: 'read committed' }]);
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/serializable.*runs at READ COMMITTED/));
+    expect(warnings).toEqual([expect.stringMatching(/serializable.*runs at READ COMMITTED/)]);
 
     await call(() => nest(' Repeatable  Read'));
-    expect(warn).toHaveBeenCalledTimes(2);
+    expect(warnings).toHaveLength(2);
   });
 });
 

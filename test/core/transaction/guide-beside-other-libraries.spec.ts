@@ -1,4 +1,4 @@
-import { Logger, UnauthorizedException } from '@nestjs/common';
+import { UnauthorizedException } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import { ClsPluginTransactional } from '@nestjs-cls/transactional';
@@ -14,7 +14,8 @@ import {
   Propagation,
   runInTransaction,
 } from 'typeorm-transactional';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, type MockInstance, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import type { TestDatabase } from '../../support/database.js';
 import { ModuleHarness } from '../../support/module-harness.js';
 import { startReceiver } from '../dispatch/retry/receiver-app.js';
@@ -52,7 +53,7 @@ let database: TestDatabase;
 let app: TestingModule;
 let dataSource: DataSource;
 let outbox: OutboxService;
-let reported: MockInstance;
+let reported: string[];
 
 beforeAll(async () => {
   initializeTransactionalContext();
@@ -78,10 +79,10 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   await database.query('truncate users, reset_tokens, outbox_event, outbox_delivery');
-  reported = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
+  reported = captureLog('error');
 });
 afterEach(() => {
-  const warnings = reported.mock.calls.map(String).filter((line) => /wrote to|of its own/.test(line));
+  const warnings = reported.filter((line) => /wrote to|of its own/.test(line));
   vi.restoreAllMocks();
   expect(warnings).toEqual([]);
 });
@@ -211,7 +212,7 @@ it('a moved mail whose client returns its error is sent when the service is back
   mailService.status = 200;
   expect(await drain(app, { retries: 'now' })).toMatchObject({ delivered: 1 });
 
-  expect(reported.mock.calls[0]?.[0]).toContain('status 503');
+  expect(reported[0]).toContain('status 503');
 });
 
 it.each([Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED, Propagation.NESTED])(

@@ -1,11 +1,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { InboxModule, InboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import type { QueryResultCache } from 'typeorm/cache/QueryResultCache.js';
 import type { QueryResultCacheOptions } from 'typeorm/cache/QueryResultCacheOptions.js';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { gate } from '../../support/gate.js';
 import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
@@ -284,10 +284,10 @@ describe.each([
 
   it('does not fail a committed call if it cannot store an entry', async () => {
     const id = await create();
-    const error = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
+    const errors = captureLog('error');
     vi.spyOn(Object.getPrototypeOf(dataSource.queryResultCache), 'storeInCache').mockRejectedValue(failure);
     expect(await call(() => change(id, 5).then(() => read(id)))).toBe(5);
-    expect(error.mock.calls[0]?.[0]).toContain(failure.message);
+    expect(errors[0]).toContain(failure.message);
   });
 
   it("gets no entry from a call whose search path may name a tenant's table", async () => {

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { ValidateBy } from 'class-validator';
 import {
   AggregateId,
@@ -11,7 +10,8 @@ import {
   outsideTransaction,
   TransactionNotCommittedError,
 } from 'nestjs-transactional-outbox';
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { gate } from '../../support/gate.js';
 import { noted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 import { SkippingClock, sleep } from '../../support/skipping-clock.js';
@@ -78,12 +78,6 @@ function fillPool(open: Call, work: Work): Promise<unknown>[] {
       return full.opened.then(work);
     }),
   );
-}
-
-function recordWarnings(): () => unknown[] {
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
-  return () => warn.mock.calls.map(([message]) => message);
 }
 
 describe('a slow transaction with default settings', () => {
@@ -157,11 +151,11 @@ describe('a slow transaction with default settings', () => {
   });
 
   it('logs one warning with the limit and its option, and only if other work is waiting', async () => {
-    const warnings = recordWarnings();
+    const warnings = captureLog('warn');
     await call(() => call(slowStep));
-    expect(warnings()).toEqual([]);
+    expect(warnings).toEqual([]);
     await call(() => Promise.all([call(slowStep), call(slowStep), call(audit)]));
-    expect(warnings()).toEqual([expect.stringMatching(/nested.* 300000 ms.*databaseTimeoutMs/)]);
+    expect(warnings).toEqual([expect.stringMatching(/nested.* 300000 ms.*databaseTimeoutMs/)]);
   });
 });
 

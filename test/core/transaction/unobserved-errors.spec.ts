@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { InvalidEventError, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
 import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import type { EntityManager } from 'typeorm';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 
@@ -20,12 +20,10 @@ beforeAll(async () => {
 });
 afterAll(() => app.close());
 beforeEach(() => {
-  [logged, unhandled] = [[], []];
-  const log = vi.spyOn(Logger.prototype, 'error').mockImplementation((message) => void logged.push(message));
+  [logged, unhandled] = [captureLog('error'), []];
   const ofVitest = process.listeners('unhandledRejection');
   process.removeAllListeners('unhandledRejection').on('unhandledRejection', (reason) => unhandled.push(reason));
   onTestFinished(() => {
-    log.mockRestore();
     process.removeAllListeners('unhandledRejection');
     for (const listener of ofVitest) process.on('unhandledRejection', listener);
   });

@@ -1,11 +1,11 @@
 import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import fc from 'fast-check';
 import { ConfigurationError, standardWebhooksSource } from 'nestjs-transactional-outbox';
 import { Webhook as Svix } from 'svix';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { WebhookSigner } from '../../../libs/outbox/src/http/transport/webhook-signer.js';
 import { cloudEventHeaders, orderPlaced, SECRET, signature, structured } from '../../core/inbox/inbox-app.js';
+import { captureLogWithArguments } from '../../support/capture-log.js';
 import { useReceiver } from './receiver.js';
 
 const BODY = '{"type":"paid"}';
@@ -28,14 +28,7 @@ function isAcceptedBySvix(secret: string): boolean {
   }
 }
 
-function spyOnWarnings() {
-  const warn = vi.spyOn(Logger.prototype, 'warn').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  return warn;
-}
-
 it("every secret that Svix's library accepts gives the same signatures, for receiving and for sending", () => {
-  spyOnWarnings();
   const secrets = fc
     .tuple(
       fc.constantFrom('', 'whsec_'),
@@ -54,10 +47,10 @@ it("every secret that Svix's library accepts gives the same signatures, for rece
 });
 
 it('a secret that is short enough to guess is reported at startup, without being shown', () => {
-  const warn = spyOnWarnings();
+  const warnings = captureLogWithArguments('warn');
   standardWebhooksSource({ secret: [EIGHTEEN_BYTES, 'changeme'] });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('secret 2 has only 6 bytes')]]);
-  expect(String(warn.mock.calls)).not.toContain('changeme');
+  expect(warnings).toEqual([expect.stringContaining('secret 2 has only 6 bytes')]);
+  expect(String(warnings)).not.toContain('changeme');
 });
 
 it.each([

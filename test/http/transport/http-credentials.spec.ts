@@ -1,6 +1,5 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { inspect } from 'node:util';
-import { Logger } from '@nestjs/common';
 import { type EventEncoder, OutboxDispatcher, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { Webhook } from 'standardwebhooks';
@@ -8,6 +7,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { loadExample } from '../../docs/load-example.js';
 import { itSendsTheResultOfEncode } from '../../formats/encoded-events.js';
+import { captureLogWithArguments } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
 import { noted } from '../../support/outbox-app.js';
@@ -50,9 +50,9 @@ it('with the documented per-tenant secrets, each tenant can verify only its own 
 it('an event with maxAttempts 1 is delivered after repeated OAuth token failures, and no secret is stored or logged', async () => {
   const { withOAuth } = await loadExample<Example<'withOAuth'>>('transports/http.md', 'OAuth tokens');
   const getToken = vi.fn().mockRejectedValue(new TypeError('invalid client_secret hunter2'));
-  const logs = (['log', 'warn', 'error', 'debug'] as const).map((level) => vi.spyOn(Logger.prototype, level));
+  const log = captureLogWithArguments('log', 'warn', 'error', 'debug');
   const harness = new ModuleHarness();
-  onTestFinished(() => harness.end().finally(vi.restoreAllMocks));
+  onTestFinished(() => harness.end());
   const database = await harness.database();
   const memory = { transport: withOAuth(server.url, getToken), maxAttempts: 1, pauseBaseMs: 10, pauseCapMs: 10 };
   const app = await harness.start({
@@ -69,13 +69,7 @@ it('an event with maxAttempts 1 is delivered after repeated OAuth token failures
   const stored = JSON.stringify(await database.query(`select schema_to_xml('public', true, false, '')`));
   getToken.mockResolvedValue('hunter2');
   await dispatchUntil(() => expect(server.requests).toMatchObject([{ headers: { authorization: 'Bearer hunter2' } }]));
-  for (const text of [
-    stored,
-    inspect(
-      logs.map(({ mock }) => mock.calls),
-      { depth: 9 },
-    ),
-  ]) {
+  for (const text of [stored, log.join()]) {
     expect(text).toContain('function failed (TypeError)');
     expect(text).not.toContain('hunter2');
   }

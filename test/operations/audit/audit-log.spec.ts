@@ -1,13 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { Controller, Logger } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { EventPattern } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import Database from 'libsql';
 import { Inbox, InboxModule, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { DataSource, type DataSourceOptions } from 'typeorm';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { inboxDatabaseOf } from '../../../libs/outbox/src/operations/choose-inbox-database.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createTestDatabase } from '../../support/database.js';
 
 @Controller()
@@ -77,11 +78,10 @@ describe('the audit log of an inbox without an outbox', () => {
       grant all on processed_events, processed_events_failed, outbox_schema_version to ${role}`);
     onTestFinished(() => dataSource.query(`drop owned by ${role}; drop role ${role}`));
     const { parked } = await start({ ...dataSource.options, extra: { options: `-c role=${role}` } });
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     expect(await parked.redrive({ consumer: 'shipping' })).toEqual({ processed: ['1'], failed: [] });
     expect(await parked.discard({})).toBe(1);
-    expect(warn).toHaveBeenCalledWith(expect.stringMatching(/Not recorded.*processed_events_operation/));
+    expect(warnings).toContainEqual(expect.stringMatching(/Not recorded.*processed_events_operation/));
     expect(await parked.operations()).toEqual([]);
   });
 });

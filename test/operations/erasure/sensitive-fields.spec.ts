@@ -1,4 +1,4 @@
-import { type INestApplication, Injectable, Logger } from '@nestjs/common';
+import { type INestApplication, Injectable } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -15,11 +15,12 @@ import {
 import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { FailedMessages } from '../../../libs/outbox/src/brokers/shared/parking/failed-messages.js';
 import { InboxHandlers } from '../../../libs/outbox/src/core/inbox/discovery/inbox-handlers.js';
 import { peekMessage } from '../../../libs/outbox/src/formats/read-message.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { captureLogWithArguments } from '../../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { CustomerChanged, changed, columnsWith } from './people.js';
@@ -85,8 +86,7 @@ afterAll(async () => {
 });
 
 it('receivers get sensitive values, and the dashboard, the CLI, logs and stored errors do not', async () => {
-  const logs = [vi.spyOn(Logger.prototype, 'error'), vi.spyOn(Logger.prototype, 'warn')];
-  onTestFinished(() => void vi.restoreAllMocks());
+  const log = captureLogWithArguments('warn', 'error');
   const [id = ''] = await outbox.transaction(() => outbox.emit(changed('a', FIELDS), { headers: { tenant: 't' } }));
   await eventually(async () => {
     await app.get(OutboxDispatcher).drain();
@@ -109,7 +109,7 @@ it('receivers get sensitive values, and the dashboard, the CLI, logs and stored 
     expect(out).toContain('Leeds');
     expect(out).not.toMatch(ANY_VALUE);
   }
-  const logged = JSON.stringify(logs.map(({ mock }) => mock.calls));
+  const logged = log.join();
   expect(logged).toContain('listener failed');
   expect(logged).toContain('message refused');
   expect(logged).not.toMatch(ANY_VALUE);

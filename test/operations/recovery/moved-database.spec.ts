@@ -6,12 +6,13 @@ import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/conf
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { mustPartitionStaySql } from '../../../libs/outbox/src/operations/partitions/partitions.sql.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { captureLog } from '../../support/capture-log.js';
 import { connectTestDatabase, createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { emitSteps, Order, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../../support/outbox-app.js';
 import { skipLoudly } from '../../support/skip-loudly.js';
 import { hasQueued, isReading, relayRow, startWalApp } from '../../support/wal-app.js';
-import { clientProgramsOf, dumpInto, PATIENT, recordLog, stepsOf, tablesOf, untilDelivered } from './tools.js';
+import { clientProgramsOf, dumpInto, PATIENT, stepsOf, tablesOf, untilDelivered } from './tools.js';
 
 const ONE_TO_TEN = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
@@ -92,7 +93,7 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
           out: expect.stringContaining('sequences are behind'),
         });
 
-        const log = recordLog();
+        const log = captureLog('warn', 'error');
         const app = await start(green, { outbox: { completion } });
         await emitSteps(app, 'a', 6, 7, 8, 9, 10);
         await untilDelivered(app, 10);

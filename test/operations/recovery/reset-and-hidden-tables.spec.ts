@@ -20,6 +20,7 @@ import { inboxComponent, resolveInboxNames } from '../../../libs/outbox/src/core
 import { outboxComponent } from '../../../libs/outbox/src/core/schema/outbox-schema.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { OrderPlaced, orderPlaced, startInboxApp } from '../../core/inbox/inbox-app.js';
+import { captureLog } from '../../support/capture-log.js';
 import {
   connectTestDatabase,
   createMigratedDatabase,
@@ -36,7 +37,7 @@ import {
   startOutboxApp,
   step,
 } from '../../support/outbox-app.js';
-import { PATIENT, recordLog, stepsOf, tablesOf, untilDelivered } from './tools.js';
+import { PATIENT, stepsOf, tablesOf, untilDelivered } from './tools.js';
 
 /** Only a wake-up can start a claim. */
 const NEVER_POLLS = { schedule: 'loop', pollIntervalMs: 3_600_000 } as const;
@@ -162,7 +163,7 @@ describe('tables that a test tool resets', () => {
     const other = await start();
     await emitSteps(other, 'a', 1, 2);
     await database.query('alter table outbox_delivery alter id restart');
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     const take = vi.spyOn(Turns.prototype, 'take');
     onTestFinished(() => take.mockRestore());
     let starting: Promise<OutboxApp> | undefined;
@@ -216,7 +217,7 @@ describe('row-level security on all tables', () => {
       database: expect.stringContaining(found),
       destinations: [{ status: 'down', conditions: ['database'] }],
     });
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     await start({ database: asRole, outbox: { migrate: 'verify' } });
     expect(log).toContainEqual(expect.stringContaining(found));
     expect(log).toContainEqual(expect.stringMatching(REFUSED));
@@ -247,7 +248,7 @@ describe('row-level security on all tables', () => {
     await database.query(`alter table outbox_event enable row level security;
       create policy reads on outbox_event for select using (true);
       create policy appends on outbox_event for insert with check (true)`);
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     const app = await start({ database: asRole, outbox: { migrate: 'verify' } });
     expect(log).not.toContainEqual(expect.stringMatching(REFUSED));
     await emitSteps(app, 'a', 1);
@@ -257,7 +258,7 @@ describe('row-level security on all tables', () => {
 
   it('a process that only emits starts although the tables of the dispatcher are hidden from it', async () => {
     await database.query('alter table outbox_lane enable row level security');
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     const emitter = await start({ database: asRole, outbox: { migrate: 'verify', dispatcher: { enabled: false } } });
     expect(log).not.toContainEqual(expect.stringMatching(REFUSED));
     expect(await healthOf(emitter)).toMatchObject({ status: 'degraded' });
@@ -287,7 +288,7 @@ describe('row-level security on all tables', () => {
   it('if the role cannot advance an outdated sequence, the application starts, is down and suggests `outbox repair`', async () => {
     await emitSteps(await start(), 'a', 1, 2);
     await database.query('alter table outbox_delivery alter id restart');
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     const app = await start({ database: asRole });
     expect(log).toContainEqual(expect.stringMatching(/could not be advanced.*permission denied.*outbox repair/));
     expect(await healthOf(app)).toMatchObject({ status: 'down' });
@@ -371,7 +372,7 @@ describe('row-level security on all tables', () => {
       expect(await outboxHere(['status', '--url', asRole.url])).toMatchObject({ code: 1, out });
       expect(await outboxHere(['doctor', '--url', asRole.url])).toMatchObject({ out });
       expect(await outboxHere(['repair', '--yes', '--url', asRole.url])).toMatchObject({ code: 1 });
-      const log = recordLog();
+      const log = captureLog('warn', 'error');
       await start({ database: asRole, outbox: { migrate: 'verify' } });
       expect(log).not.toContainEqual(expect.stringMatching(REFUSED));
     });
@@ -473,7 +474,7 @@ describe('row-level security on all tables', () => {
       }
     }
     await enable();
-    const log = recordLog();
+    const log = captureLog('warn', 'error');
     const inbox = await startInboxApp({ database: asRole, controllers: [Events] });
     closing.push(() => inbox.close());
     expect(log).toContainEqual(expect.stringContaining('row-level security hides every row'));

@@ -1,7 +1,5 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { Logger } from '@nestjs/common';
-import { onTestFinished, vi } from 'vitest';
 import type { TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import type { OutboxApp } from '../../support/outbox-app.js';
@@ -17,16 +15,6 @@ export function untilDelivered(app: OutboxApp, count: number): Promise<void> {
     await app.dispatcher.drain();
     if (stepsOf(app).length < count) throw new Error(`delivered so far: ${stepsOf(app)}`);
   }, PATIENT);
-}
-
-/** The warnings and errors that are logged from now to the end of the test. */
-export function recordLog(): string[] {
-  const lines: string[] = [];
-  for (const level of ['warn', 'error'] as const) {
-    const spy = vi.spyOn(Logger.prototype, level).mockImplementation((line: unknown) => void lines.push(String(line)));
-    onTestFinished(() => spy.mockRestore());
-  }
-  return lines;
 }
 
 export async function tablesOf(database: TestDatabase): Promise<string[]> {

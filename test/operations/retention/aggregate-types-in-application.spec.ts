@@ -20,6 +20,7 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { loadExample } from '../../docs/load-example.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { OrderStep, step } from '../../support/outbox-app.js';
@@ -42,7 +43,7 @@ describe("the manual's retention for phone numbers", () => {
   let warnings: string[];
   beforeEach(async () => {
     database = await createMigratedDatabase();
-    warnings = [];
+    warnings = captureLog('warn');
     return () => database.drop();
   });
 
@@ -65,16 +66,13 @@ describe("the manual's retention for phone numbers", () => {
         await onOther?.(this.outbox);
       }
     }
-    const ignore = () => undefined;
     const app = await Test.createTestingModule({
       imports: [
         TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
         OutboxModule.forRoot({ listeners: true, migrate: 'auto', retention: { ...options, everyMs: 100 } }),
       ],
       providers: [Listeners],
-    })
-      .setLogger({ log: ignore, error: ignore, warn: (line) => warnings.push(line) })
-      .compile();
+    }).compile();
     await app.init();
     const outbox = app.get(OutboxService);
     const runs = vi.spyOn(app.get(RetentionService), 'enforce');

@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -24,6 +23,7 @@ import { outboxHere } from '../../cli/outbox-cli.js';
 import { importRelease } from '../../release/import-release.js';
 import releases from '../../release/releases.json' with { type: 'json' };
 import { byHand } from '../../support/by-hand.js';
+import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { type Gate, gate } from '../../support/gate.js';
 import { startLogicalServer } from '../../support/logical-server.js';
@@ -599,15 +599,14 @@ describe('a role with fewer privileges', () => {
     await app.database.query("insert into outbox_destination (destination) values ('late') on conflict do nothing");
     const appendOnly = (role: string) =>
       `revoke update on outbox_delivery_operation from ${role}; grant update (affected) on outbox_delivery_operation to ${role}`;
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     await withRestrictedRole(app.database, appendOnly, async (url) => {
       const run = async (...args: string[]) =>
         (await outboxHere([...args, '--url', url, '--reason', 'test', '--yes'])).out;
       expect(await run('backfill', 'late', '--type', 'phone.created')).toBe('1 queued.\n');
       expect(await run('replay', '--destination', 'memory', '--per-second', '1')).toBe('2 queued.\n');
     });
-    expect(warn.mock.calls.filter(([line]) => line.includes('retention.aggregateTypes'))).toHaveLength(2);
+    expect(warnings.filter((line) => line.includes('retention.aggregateTypes'))).toHaveLength(2);
     await withRestrictedRole(
       app.database,
       (role) => `revoke all on outbox_delivery_relay from ${role}`,
@@ -644,8 +643,7 @@ describe('a role with fewer privileges', () => {
   it('warns if row-level security keeps a replay from storing its hold', async () => {
     const app = await startWithPair();
     await app.dispatcher.drain();
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     const appendOnly = () => `alter table outbox_delivery_operation enable row level security;
       create policy reads on outbox_delivery_operation for select using (true);
       create policy inserts on outbox_delivery_operation for insert with check (true)`;
@@ -663,7 +661,7 @@ describe('a role with fewer privileges', () => {
         '--yes',
       ]);
     });
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining('retention.aggregateTypes'));
+    expect(warnings).toContainEqual(expect.stringContaining('retention.aggregateTypes'));
   });
 
   it('deletes although row-level security hides a table that it does not read', async () => {

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { InboxModule, InboxService, PartitionService, RetentionService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../../support/outbox-app.js';
@@ -14,16 +14,15 @@ const OFTEN = { everyMs: 100 };
 
 describe('automatic retention', () => {
   let database: TestDatabase;
-  let said: string[];
+  let log: Record<string, string[]>;
+  const said = () =>
+    Object.entries(log)
+      .flatMap(([level, lines]) => lines.map((line) => `${level}: ${line}`))
+      .filter((line) => /retention|partition/i.test(line));
   const apps: OutboxApp[] = [];
   beforeEach(async () => {
     database = await createMigratedDatabase();
-    said = [];
-    for (const level of ['log', 'warn', 'error'] as const) {
-      vi.spyOn(Logger.prototype, level).mockImplementation((message: unknown) => {
-        if (/retention|partition/i.test(String(message))) said.push(`${level}: ${message}`);
-      });
-    }
+    log = { log: captureLog('log'), warn: captureLog('warn'), error: captureLog('error') };
   });
   afterEach(async () => {
     for (const app of apps.splice(0).reverse()) await app.close();
@@ -50,7 +49,7 @@ describe('automatic retention', () => {
       await eventually(async () => expect(await logged()).toBe(0));
     }
     // A run may have met both.
-    const removed = () => said.flatMap((line) => /retention deliveries=0 events=(\d+) /.exec(line)?.slice(1) ?? []);
+    const removed = () => said().flatMap((line) => /retention deliveries=0 events=(\d+) /.exec(line)?.slice(1) ?? []);
     await eventually(() => expect(removed().reduce((sum, events) => sum + Number(events), 0)).toBe(10));
     await dispatching.close();
     apps.pop();
@@ -69,7 +68,7 @@ describe('automatic retention', () => {
     const dispatching = await start({ retention: { deliveredForMs: WEEK_MS, aheadDays: 9, ...OFTEN } });
     await eventually(async () => expect(await partitionsOf(first)).not.toContain(partitionOf(21)));
     await eventually(async () => expect(await partitionsOf(first)).toContain(partitionOf(-9)));
-    const stays = () => said.filter((line) => line.includes('partition kept'));
+    const stays = () => said().filter((line) => line.includes('partition kept'));
     await eventually(() => expect(stays()).toHaveLength(1));
     const runs = vi.spyOn(dispatching.module.get(PartitionService), 'maintain');
     await eventually(() => expect(runs.mock.calls.length).toBeGreaterThan(2));
@@ -87,13 +86,13 @@ describe('automatic retention', () => {
     await eventually(async () => expect(await logged()).toBe(0));
     await database.query('alter table outbox_delivery_archive rename to gone');
     await eventually(() =>
-      expect(said.some((line) => line.startsWith('error: retention failed, trying again'))).toBe(true),
+      expect(said().some((line) => line.startsWith('error: retention failed, trying again'))).toBe(true),
     );
     const attempts = vi.spyOn(app.dataSource, 'createQueryRunner');
     await eventually(() => expect(attempts.mock.calls.length).toBeGreaterThan(2));
     await database.query('alter table gone rename to outbox_delivery_archive');
-    await eventually(() => expect(said).toContain('log: retention recovered'));
-    expect(said.filter((line) => line.startsWith('error'))).toHaveLength(1);
+    await eventually(() => expect(said()).toContain('log: retention recovered'));
+    expect(said().filter((line) => line.startsWith('error'))).toHaveLength(1);
   });
 
   it('also prunes the inbox', async () => {
@@ -121,7 +120,7 @@ describe('automatic retention', () => {
     const destinations = { memory: { transport }, mail: { transport }, quick: { transport, maxDeferAgeMs: DAY_MS } };
     const app = await start({ destinations, retention: { deliveredForMs: DAY_MS } });
     await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
-    expect(said).toEqual([
+    expect(said()).toEqual([
       expect.stringContaining(
         'warn: "retention.deliveredForMs" (86400000) is less than the time for which "memory", "mail" can defer an event ("maxDeferAgeMs", up to 604800000)',
       ),
@@ -130,7 +129,7 @@ describe('automatic retention', () => {
 
   it('does not warn about seven days with the default retries', async () => {
     await start({ retention: { deliveredForMs: WEEK_MS } });
-    expect(said).toEqual([]);
+    expect(said()).toEqual([]);
   });
 
   it.each([

@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Logger } from '@nestjs/common';
 import { ConfigurationError, InboxModule, PartitionService, RetentionService } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { recordingListener } from '../../core/listeners/recording-listener.js';
+import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
@@ -14,14 +14,12 @@ import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../sup
 const aggregateTypes = { phone: { deliveredForMs: 0 } };
 let database: TestDatabase;
 let app: OutboxApp | undefined;
-let warnings: string[];
+let log: string[];
+const warnings = () => log.filter((line) => /deliveredForMs|olderThanMs/.test(line));
 
 beforeEach(async () => {
   database = await createMigratedDatabase();
-  warnings = [];
-  vi.spyOn(Logger.prototype, 'warn').mockImplementation((line) => {
-    if (/deliveredForMs|olderThanMs/.test(line)) warnings.push(line);
-  });
+  log = captureLog('warn');
 });
 afterEach(async () => {
   await app?.close();
@@ -56,7 +54,7 @@ describe.each([
     const runs = vi.spyOn(app.module.get(RetentionService), 'enforce');
     await eventually(() => expect(runs.mock.calls.length).toBeGreaterThan(1));
     await eventually(async () => expect(await countEvents()).toBe(kept));
-    expect(warnings).toEqual([expect.stringContaining(warning)]);
+    expect(warnings()).toEqual([expect.stringContaining(warning)]);
   });
 
   it('states it in the command, unless --older-than replaces it', async () => {
@@ -86,7 +84,7 @@ it('a method that receives an unset period beside aggregateTypes states the peri
   app = await startOutboxApp({ database });
   await app.module.get(RetentionService).prune({ aggregateTypes } as never);
   await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
-  expect(warnings).toEqual([
+  expect(warnings()).toEqual([
     expect.stringContaining('"olderThanMs" is missing, so delivered events are kept forever'),
     expect.stringContaining('"deliveredForMs" is null, so delivered events are kept forever'),
   ]);
@@ -129,7 +127,7 @@ it('enforce() reads a policy whose settings are getters of a class', async () =>
   await app.module.get(RetentionService).enforce(new Policy());
   const partitions = await database.query(`select from pg_inherits where inhparent = 'outbox_event'::regclass`);
   expect(partitions.length).toBeGreaterThan(20);
-  expect(warnings).toEqual([]);
+  expect(warnings()).toEqual([]);
 });
 
 it.each([

@@ -1,6 +1,5 @@
-import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { atMostOnceAdapter } from '../../../libs/outbox/src/brokers/client-proxy/consumer/at-most-once-adapter.js';
 import { kafkaAdapter } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-adapter.js';
 import { rabbitmqAdapter } from '../../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-adapter.js';
@@ -12,6 +11,7 @@ import {
   throwIfNack,
 } from '../../../libs/outbox/src/core/inbox/discovery/handler-method.js';
 import { connectNestjsCls } from '../../../libs/outbox/src/core/transaction/libraries/nestjs-cls.js';
+import { captureLog } from '../../support/capture-log.js';
 
 function modulesWith(provider: object): ModulesContainer {
   // Only the providers are read.
@@ -19,15 +19,14 @@ function modulesWith(provider: object): ModulesContainer {
 }
 
 it("an unsafe setting of golevelup's renamed connection is logged, and does not fail startup", () => {
-  const error = vi.spyOn(Logger.prototype, 'error').mockReturnValue();
-  onTestFinished(() => error.mockRestore());
+  const errors = captureLog('error');
   class _AmqpConnection {
     readonly configuration = { defaultHandler: '', defaultSubscribeErrorBehavior: 'ACK' };
   }
   const handler = { where: 'Orders.on', golevelup: {} } as HandlerMethod; // Only these members are read.
   const handlers = { all: [{ method: handler }], guardedMethods: [handler] };
   refuseUnsafeSubscribers(modulesWith({ instance: new _AmqpConnection() }), handlers as never);
-  expect(error.mock.calls).toEqual([[expect.stringContaining('Orders.on would lose events')]]);
+  expect(errors).toEqual([expect.stringContaining('Orders.on would lose events')]);
 });
 
 it("automatic acknowledgements are reported for Nest's renamed RabbitMQ server", () => {

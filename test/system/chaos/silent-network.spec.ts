@@ -1,8 +1,8 @@
-import { Logger } from '@nestjs/common';
 import { OutboxHealthService } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import pg from 'pg';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
 import { emitSteps, startOutboxApp } from '../../support/outbox-app.js';
@@ -58,7 +58,7 @@ describe('a network that drops packets silently', () => {
       await reader.close();
       await closeWalApp(app);
     });
-    const errors = vi.spyOn(Logger.prototype, 'error');
+    const errors = captureLog('error');
     const status = async (): Promise<string> => (await app.module.get(OutboxHealthService).check()).status;
     await emitSteps(app, 'a', 1);
     await hasQueued(app, 1);
@@ -69,7 +69,7 @@ describe('a network that drops packets silently', () => {
     await emitSteps(app, 'a', 2);
     await eventually(() => expect(proxy.knocks(/./).length).toBeGreaterThan(attempts + 1), PATIENT);
     expect(await status()).toBe('down');
-    expect(errors).toHaveBeenCalledWith(expect.stringContaining('received nothing'));
+    expect(errors).toContainEqual(expect.stringContaining('received nothing'));
 
     proxy.swallowFrames(undefined);
     await eventually(async () => expect(await status()).toBe('up'), PATIENT);

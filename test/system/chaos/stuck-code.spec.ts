@@ -17,6 +17,7 @@ import {
 import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { startChild } from '../../support/child-process.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
@@ -104,8 +105,7 @@ it('stuck code stops neither the requests nor a healthy listener, and each effec
       return callbackEnd.opened;
     });
   const credit = (dataSource: DataSource) => dataSource.query('update account set balance = balance + 1');
-  const logs: string[] = [];
-  const log = (line: unknown) => void logs.push(String(line));
+  const logs = captureLog('log', 'warn', 'error');
   const module = await Test.createTestingModule({
     imports: [
       TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
@@ -119,9 +119,7 @@ it('stuck code stops neither the requests nor a healthy listener, and each effec
       listener('prices', PriceChanged, hangAfterCommit, { timeoutMs: 4000 }),
       listener('ledger', AccountCredited, credit, { timeoutMs: 4000, leaseMs: 2000 }),
     ],
-  })
-    .setLogger({ log, warn: log, error: log })
-    .compile();
+  }).compile();
   const app = module.createNestApplication();
   await app.listen(0, '127.0.0.1');
   const [outbox, dataSource, url] = [app.get(OutboxService), app.get(DataSource), await app.getUrl()];

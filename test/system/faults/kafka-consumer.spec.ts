@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { Controller, Logger, type NestInterceptor, UseInterceptors } from '@nestjs/common';
+import { Controller, type NestInterceptor, UseInterceptors } from '@nestjs/common';
 import { Ctx, EventPattern, type KafkaContext, type KafkaOptions, Transport } from '@nestjs/microservices';
 import kafkajs, { logLevel } from 'kafkajs';
 import { Inbox } from 'nestjs-transactional-outbox';
@@ -9,6 +9,7 @@ import { concatMap } from 'rxjs';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type InboxMicroservice, startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { captureLog } from '../../support/capture-log.js';
 import { KAFKA_TIMEOUT_MS, type KafkaCluster, mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
 import { KafkaWire } from '../../support/kafka-wire.js';
 
@@ -109,11 +110,11 @@ describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: K
   });
 
   it('a consumer that KafkaJS does not restart after a crash is reported and restarted', async () => {
-    const logged = vi.spyOn(Logger.prototype, 'error').mockReturnValue();
+    const logged = captureLog('error');
     const { health } = await start();
     wire.deniesNextHeartbeat = true;
     await expect.poll(() => health().reasons.join(), PATIENT).toMatch(/crashed.*authoriz/);
-    expect(logged).toHaveBeenCalledWith(expect.stringContaining('Kafka consumer crashed'));
+    expect(logged).toContainEqual(expect.stringContaining('Kafka consumer crashed'));
     await publish(1);
     await expectProcessed(1);
     expect(health().status).toBe('up');
@@ -140,11 +141,11 @@ describe.skipIf(mayLackKafka)('consuming from three Kafka brokers', { timeout: K
   });
 
   it('a consumer whose connections are silent is reported until it recovers', async () => {
-    const logged = vi.spyOn(Logger.prototype, 'error').mockReturnValue();
+    const logged = captureLog('error');
     const { health } = await start();
     wire.silence();
     await expect.poll(() => health().reasons.join(), PATIENT).toMatch(/stalled/);
-    expect(logged).toHaveBeenCalledWith(expect.stringContaining('Kafka consumer stalled'));
+    expect(logged).toContainEqual(expect.stringContaining('Kafka consumer stalled'));
     wire.resume();
     await expect.poll(() => health().status, PATIENT).toBe('up');
   });

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
 import { InboxModule, InboxService, OutboxHealthService, PartitionService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
+import { captureLog } from '../../support/capture-log.js';
 import { noted } from '../../support/outbox-app.js';
 import { mayLackPgBouncer, startPgBouncer } from '../../support/pgbouncer.js';
 import { Telemetry } from '../../support/telemetry.js';
@@ -19,7 +19,6 @@ beforeAll(async () => {
   server = await startEmbeddedPostgres({ settings: { wal_level: 'replica' } });
 }, 60_000);
 afterAll(() => server.stop());
-afterEach(() => vi.restoreAllMocks());
 
 async function throughPgBouncer(url: string, settings: string): Promise<string> {
   const bouncer = await startPgBouncer(url, settings);
@@ -122,9 +121,8 @@ describe('tables that the roles of a data API can use', { timeout: 60_000 }, () 
   async function exposedDatabase(): Promise<{ database: HostedDatabase; warnings: () => string[] }> {
     const database = await createHostedDatabase(server.url);
     await grantToApiRoles(database);
-    const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => undefined);
-    const warnings = (): string[] =>
-      warn.mock.calls.map(([line]) => String(line)).filter((line) => line.includes('api roles'));
+    const log = captureLog('warn');
+    const warnings = (): string[] => log.filter((line) => line.includes('api roles'));
     return { database, warnings };
   }
 

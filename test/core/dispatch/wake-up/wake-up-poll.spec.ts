@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { type ModuleRef, ModulesContainer } from '@nestjs/core';
 import type { DispatcherOptions } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveOptions } from '../../../../libs/outbox/src/core/config/resolved-options.js';
 import { DispatchSchedule } from '../../../../libs/outbox/src/core/dispatch/wake-up/dispatch-schedule.js';
+import { captureLog } from '../../../support/capture-log.js';
 import { type ClaimWatch, watchClaims } from '../../../support/claim-watch.js';
 import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
@@ -147,7 +147,7 @@ describe('a dispatcher at its defaults', () => {
   it('polls every second while it cannot listen, and less often when it can', async () => {
     // The cast reaches a private method.
     const scheduled = vi.spyOn(DispatchSchedule.prototype as unknown as { tickAfter(ms: number): void }, 'tickAfter');
-    const said = vi.spyOn(Logger.prototype, 'log');
+    const said = captureLog('log');
     onTestFinished(() => void vi.restoreAllMocks());
     /** The delay that the next tick asks for. A busy machine changes the observed time between two polls, but not this. */
     const nextDelayMs = async (): Promise<number | undefined> => {
@@ -166,7 +166,7 @@ describe('a dispatcher at its defaults', () => {
     expect(await nextDelayMs()).toBeLessThanOrEqual(1000);
 
     proxy.refuse(undefined);
-    await eventually(() => expect(said).toHaveBeenCalledWith('wake-up connection restored'));
+    await eventually(() => expect(said).toContainEqual('wake-up connection restored'));
     await eventually(async () => expect(await nextDelayMs()).toBeGreaterThan(3000));
   });
 });

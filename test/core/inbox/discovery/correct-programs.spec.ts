@@ -4,7 +4,8 @@ import { Test, type TestingModuleBuilder } from '@nestjs/testing';
 import { enableInboxRoutes, Inbox, InboxConsumer, InboxEvent, OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { captureLog, inboxImports, OrderPaid, OrderPlaced } from '../inbox-app.js';
+import { captureLog } from '../../../support/capture-log.js';
+import { inboxImports, OrderPaid, OrderPlaced } from '../inbox-app.js';
 import { calls, handler, type Program, Timed, usePrograms } from './handler-app.js';
 
 const start = usePrograms();
@@ -185,7 +186,7 @@ it('a route that instrumentation wraps in onModuleInit() keeps its guard, and is
   }).compile();
   const app = module.createNestApplication();
   onTestFinished(() => app.close());
-  const { errors } = captureLog(app);
+  const errors = captureLog('error');
   enableInboxRoutes(app);
   await app.listen(0, '127.0.0.1');
   expect(errors).toEqual([]);
@@ -206,12 +207,9 @@ it('a worker starts with a wrapped route, which it does not register', async () 
 
 describe('a unit test', () => {
   async function linesOf({ providers, controllers }: Program, override = (builder: TestingModuleBuilder) => builder) {
-    const lines: string[] = [];
-    const log = (line: string) => lines.push(line);
+    const lines = captureLog('warn', 'error');
     const builder = Test.createTestingModule({ imports: [OutboxTestingModule], providers, controllers });
-    const module = await override(builder)
-      .setLogger({ log: () => undefined, warn: log, error: log })
-      .compile();
+    const module = await override(builder).compile();
     await (await module.init()).close();
     return lines;
   }

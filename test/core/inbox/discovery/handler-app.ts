@@ -9,8 +9,9 @@ import {
   standardWebhooksSource,
 } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach, onTestFinished } from 'vitest';
+import { captureLog } from '../../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
-import { captureLog, type InboxAppOptions, OrderPaid, OrderPlaced, SECRET, startInboxApp } from '../inbox-app.js';
+import { type InboxAppOptions, OrderPaid, OrderPlaced, SECRET, startInboxApp } from '../inbox-app.js';
 
 export const source = standardWebhooksSource({ secret: SECRET });
 
@@ -84,7 +85,7 @@ export function usePrograms() {
         ...imports,
       ],
       prepare(app) {
-        log = captureLog(app);
+        log = { errors: captureLog('error'), warnings: captureLog('warn') };
         if (!options.bodyParser) enableInboxRoutes(app);
         prepare?.(app);
       },

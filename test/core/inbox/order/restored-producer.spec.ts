@@ -1,10 +1,10 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { Logger } from '@nestjs/common';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { InboxService, NonRetryableError, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { closedAfterTest, PATIENT } from '../../../brokers/shared/server-harness.js';
+import { captureLog } from '../../../support/capture-log.js';
 import { outgoingEvent, publishOne } from '../../transport/transport-events.js';
 import { REDIS } from './brokers.js';
 import { openLedger } from './ledger.js';
@@ -37,11 +37,7 @@ async function deliver(app: TestingModule, onStale: 'skip' | 'park', ...steps: S
   return outcomes;
 }
 
-function watchWarnings(): () => unknown[] {
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
-  return () => warn.mock.calls.flat().filter((line) => String(line).includes('producer reused a sequence'));
-}
+const reuseWarnings = (log: string[]) => log.filter((line) => line.includes('producer reused a sequence'));
 
 describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)(
   "after the producer's database is restored from a backup, with an inbox on %s",
@@ -53,17 +49,17 @@ describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)(
     });
 
     it('new events are applied, even within one millisecond, and the restore is reported once', async () => {
-      const [app, warnings] = [await start(store), watchWarnings()];
+      const [app, log] = [await start(store), captureLog('warn')];
       await deliver(app, 'skip', ...BEFORE_RESTORE);
       expect(await deliver(app, 'skip', [2, 100], [3, 100], [4, 110], [5, 120])).toEqual(Array(4).fill('applied'));
-      expect(warnings()).toHaveLength(1);
+      expect(reuseWarnings(log)).toHaveLength(1);
       expect(await deliver(app, 'skip', [4, 110])).toEqual(['skipped']);
     });
 
     it('the restore is reported even if only the last sequence is reused', async () => {
-      const [app, warnings] = [await start(store), watchWarnings()];
+      const [app, log] = [await start(store), captureLog('warn')];
       expect(await deliver(app, 'park', [1, 10], [1, 10], [1, 100])).toEqual(Array(3).fill('applied'));
-      expect(warnings()).toHaveLength(1);
+      expect(reuseWarnings(log)).toHaveLength(1);
     });
 
     it('late events from before the restore do not overwrite new events', async () => {
@@ -78,7 +74,7 @@ describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)(
     });
 
     it("onStale: 'park' parks new events whose sequence goes backwards, and logs warnings", async () => {
-      const [app, warnings] = [await start(store), watchWarnings()];
+      const [app, log] = [await start(store), captureLog('warn')];
       await deliver(app, 'park', ...BEFORE_RESTORE);
       expect(await deliver(app, 'park', [2, 100], [3, 110], [4, 120], [5, 130])).toEqual([
         'parked',
@@ -86,18 +82,18 @@ describe.each(['PostgreSQL', 'SQLite', 'memory'] as const)(
         'applied',
         'applied',
       ]);
-      expect(warnings()).toHaveLength(3);
+      expect(reuseWarnings(log)).toHaveLength(3);
     });
 
     it('no restore is reported when only the timestamps are out of order or missing', async () => {
-      const [app, warnings] = [await start(store), watchWarnings()];
+      const [app, log] = [await start(store), captureLog('warn')];
       expect(await deliver(app, 'skip', [2, 50], [3, 10], [1, 30], [1])).toEqual([
         'applied',
         'applied',
         'skipped',
         'skipped',
       ]);
-      expect(warnings()).toEqual([]);
+      expect(reuseWarnings(log)).toEqual([]);
     });
   },
 );

@@ -12,7 +12,8 @@ import {
 import pg from 'pg';
 import * as installedTypeorm from 'typeorm';
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
-import { onTestFinished, vi } from 'vitest';
+import { onTestFinished } from 'vitest';
+import { captureLog } from '../../../support/capture-log.js';
 import { createMigratedDatabase } from '../../../support/database.js';
 
 /** Code in the same process that changes how TypeORM or node-postgres behaves. */
@@ -80,7 +81,7 @@ export async function startShop(neighbor: Neighbor = {}) {
   const [sales, receipts] = [dataSource.getRepository('sale'), dataSource.getRepository('receipt')];
 
   await neighbor.beforeStart?.(dataSource);
-  const errors: string[] = [];
+  const errors = captureLog('error');
   const providers = [{ provide: DataSource, useValue: dataSource }];
   const module = await Test.createTestingModule({
     imports: [
@@ -88,9 +89,7 @@ export async function startShop(neighbor: Neighbor = {}) {
       OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false, wakeUp: false } }),
     ],
     providers: [Sales],
-  })
-    .setLogger({ log: vi.fn(), warn: vi.fn(), error: (message) => errors.push(message) })
-    .compile();
+  }).compile();
   await module.init();
   onTestFinished(() => module.close());
   await neighbor.afterStart?.(dataSource);

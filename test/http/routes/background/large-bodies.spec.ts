@@ -1,9 +1,10 @@
 import { request } from 'node:http';
-import { Body, Controller, Logger, Post } from '@nestjs/common';
+import { Body, Controller, Post } from '@nestjs/common';
 import { DeadLetterService, Inbox } from 'nestjs-transactional-outbox';
 import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { PLATFORMS } from '../../../core/inbox/inbox-app.js';
+import { captureLog } from '../../../support/capture-log.js';
 import { eventually } from '../../../support/eventually.js';
 import { dropSlots, startLogicalServer } from '../../../support/logical-server.js';
 import { isReading } from '../../../support/wal-app.js';
@@ -83,10 +84,9 @@ describe.each(PLATFORMS)('the body limit of a route on %s', (platform) => {
   });
 
   it('rejects one byte above 25 MiB, and logs the route and the limit', async () => {
-    const warn = vi.spyOn(Logger.prototype, 'warn');
-    onTestFinished(() => warn.mockRestore());
+    const warnings = captureLog('warn');
     expect(await statusFor(`${app.url}/github`, 25 * MIB + 1)).toBe(413);
-    expect(warn).toHaveBeenCalledWith(expect.stringMatching(/path="?\/github"? maxBodyBytes=26214400/));
+    expect(warnings).toContainEqual(expect.stringMatching(/path="?\/github"? maxBodyBytes=26214400/));
   });
 
   /** Fastify responds and disconnects without reading the body, which could fail the upload. Express reads it first. */

@@ -17,19 +17,18 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { captureLog } from '../../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
 import { GITHUB, githubRequest, outboxOptions, route } from './background-app.js';
 
 let database: TestDatabase;
 const apps: { close(): Promise<void> }[] = [];
-const warnings: string[] = [];
 
 beforeAll(async () => {
   database = await createMigratedDatabase();
 });
 afterEach(async () => {
-  warnings.length = 0;
   // close() repeats the error of a failed startup.
   await Promise.allSettled(apps.splice(0).map((app) => app.close()));
   await database.query('truncate outbox_event, outbox_delivery, processed_events cascade');
@@ -45,9 +44,7 @@ const modules = (outbox: Partial<OutboxModuleOptions> = {}) => [
 ];
 
 function compile(metadata: ModuleMetadata) {
-  const ignore = (): void => undefined;
-  const logger = { log: ignore, error: ignore, warn: (line: string) => warnings.push(line) };
-  return Test.createTestingModule(metadata).setLogger(logger).compile();
+  return Test.createTestingModule(metadata).compile();
 }
 
 async function listen(metadata: ModuleMetadata, prepare = enableInboxRoutes): Promise<INestApplication> {
@@ -233,6 +230,7 @@ describe('a misconfigured background route', () => {
   });
 
   it("causes a startup warning if it has a body limit but the inbox's body parser is not installed", async () => {
+    const warnings = captureLog('warn');
     const metadata = () => ({ imports: modules(), controllers: [route('github', { ...GITHUB, maxBodyBytes: 5e6 })] });
     await listen(metadata());
     expect(warnings.join()).not.toContain('maxBodyBytes');
