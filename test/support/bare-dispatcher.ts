@@ -73,7 +73,7 @@ export class BareDispatcher {
   }
 
   drain(): Promise<DispatchSummary> {
-    return this.dispatch.drain(this.draining.signal, this.cutOff.signal);
+    return this.dispatch.untilIdle(this.draining.signal, this.cutOff.signal).run();
   }
 
   /** How long a loop would sleep; undefined for until it is woken. */

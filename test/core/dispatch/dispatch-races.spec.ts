@@ -4,6 +4,8 @@ import type { OutgoingEvent, PublishOutcome, Transport } from 'nestjs-transactio
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../../support/bare-dispatcher.js';
+import { captureLog } from '../../support/capture-log.js';
+import { startOnSchedule } from '../../support/cron.js';
 import { eventually } from '../../support/eventually.js';
 import { noted, skippable, step } from '../../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
@@ -79,7 +81,7 @@ describe.each(SEEDS)('dispatchers whose leases keep expiring, seed %i', (seed) =
   });
   afterEach(() => queue.close());
 
-  const newDispatcher = (index: number): BareDispatcher => {
+  const partsOf = (index: number) => {
     const random = new SeededRandom(seed * 1000 + index);
     const transport = new WildTransport(random, record);
     const store = unreliable(queue.openStore(), random, LEASE_MS, {
@@ -91,10 +93,8 @@ describe.each(SEEDS)('dispatchers whose leases keep expiring, seed %i', (seed) =
       finalizing: (claim, outcomes) => record.finalizing(claim, outcomes),
       unblocking: (ids) => record.unblocking(ids),
     });
-    return new BareDispatcher({
-      store,
+    const destination = {
       transport,
-      onDead: (type) => (type === 'order.skippable' ? 'skip' : 'block'),
       leaseMs: LEASE_MS,
       publishTimeoutMs: 100,
       batchSize: 25,
@@ -102,7 +102,42 @@ describe.each(SEEDS)('dispatchers whose leases keep expiring, seed %i', (seed) =
       maxAttempts: 4,
       retryBaseMs: 1,
       retryCapMs: 20,
-    });
+    };
+    return { store, destination };
+  };
+  /** Each starts a dispatcher, and returns the function that stops it and returns its warnings. */
+  const starters = {
+    drain(index: number) {
+      const { store, destination } = partsOf(index);
+      const dispatcher = new BareDispatcher({
+        ...destination,
+        store,
+        onDead: (type) => (type === 'order.skippable' ? 'skip' : 'block'),
+      });
+      let isOver = false;
+      const dispatching = (async () => {
+        while (!isOver) {
+          await dispatcher.drain();
+          await wait(5);
+        }
+      })();
+      return async () => {
+        isOver = true;
+        await dispatching;
+        return dispatcher.logger.lines.flatMap((line) => /^warn (.*)/.exec(line)?.[1] ?? []);
+      };
+    },
+    async cron(index: number) {
+      const { store, destination } = partsOf(index);
+      const warnings = captureLog('warn');
+      const app = await startOnSchedule('cron', {
+        database: queue.database,
+        outbox: { destinations: { memory: destination }, completion: 'keep' },
+      });
+      // No option replaces the store of an application.
+      Object.assign(Reflect.get(app.dispatcher, 'engine').store, store);
+      return () => app.close().then(() => warnings);
+    },
   };
   const emitAll = async (): Promise<number> => {
     const random = new SeededRandom(seed);
@@ -131,36 +166,33 @@ describe.each(SEEDS)('dispatchers whose leases keep expiring, seed %i', (seed) =
          lease_until = null where status = 1 and holds_key`,
     );
 
-  it('publish each aggregate in order, lose nothing, and finish each event once', async () => {
-    let isOver = false;
-    const dispatchers = Array.from({ length: DISPATCHERS }, (_, index) => newDispatcher(index));
-    const dispatching = dispatchers.map(async (dispatcher) => {
-      while (!isOver) {
-        await dispatcher.drain();
-        await wait(5);
-      }
-    });
-    const emitted = await emitAll();
-    await eventually(
-      async () => {
-        await redriveBlocking();
-        expect(await undelivered()).toBe(0);
-      },
-      { timeoutMs: 60_000, intervalMs: 50 },
-    ).finally(() => {
-      isOver = true;
-    });
-    await Promise.all(dispatching);
+  it.each(['drain', 'cron'] as const)(
+    'publish each aggregate in order, lose nothing, and finish each event once (%s)',
+    async (mode) => {
+      const stops = await Promise.all(Array.from({ length: DISPATCHERS }, (_, index) => starters[mode](index)));
+      let warnings: string[] = [];
+      const emitted = await emitAll();
+      await eventually(
+        async () => {
+          await redriveBlocking();
+          expect(await undelivered()).toBe(0);
+        },
+        { timeoutMs: 60_000, intervalMs: 50 },
+      ).finally(async () => {
+        warnings = (await Promise.all(stops.map((stop) => stop()))).flat();
+      });
 
-    expect(record.violations).toEqual([]);
-    expect(record.keysOutOfOrder()).toEqual([]);
-    expect(await queue.database.query('select what from anomaly')).toEqual([]);
-    const states = await queue.database.query<{ event_id: string; status: number }>(
-      'select event_id, status from outbox_delivery',
-    );
-    expect(states).toHaveLength(emitted);
-    expect(states.filter(({ event_id, status }) => status === 2 && !record.effects.has(event_id))).toEqual([]);
-    const lost = dispatchers.flatMap(({ logger }) => logger.lines).filter((line) => line.startsWith('warn lease lost'));
-    expect(lost.length).toBeGreaterThan(0);
-  }, 90_000);
+      expect(record.violations).toEqual([]);
+      expect(record.keysOutOfOrder()).toEqual([]);
+      expect(await queue.database.query('select what from anomaly')).toEqual([]);
+      const states = await queue.database.query<{ event_id: string; status: number }>(
+        'select event_id, status from outbox_delivery',
+      );
+      expect(states).toHaveLength(emitted);
+      expect(states.filter(({ event_id, status }) => status === 2 && !record.effects.has(event_id))).toEqual([]);
+      const lost = warnings.filter((line) => line.startsWith('lease lost'));
+      expect(lost.length).toBeGreaterThan(0);
+    },
+    90_000,
+  );
 });

@@ -20,6 +20,7 @@ export const ESSENTIAL_TESTS: readonly string[] = [
   'core/dispatch/order-across-dispatchers',
   'core/dispatch/queue/dispatch-claim-plan',
   'core/dispatch/queue/late-committer',
+  'core/dispatch/wake-up/cron-ticks',
   'core/dispatch/wake-up/wake-up-between-processes',
   'core/dispatch/wake-up/wake-up-poll',
   'core/emit/store/emit-event-table',

@@ -2,6 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { BareDispatcher } from '../../../support/bare-dispatcher.js';
+import { startOnSchedule } from '../../../support/cron.js';
+import { eventually } from '../../../support/eventually.js';
 import { noted, step } from '../../../support/outbox-app.js';
 import {
   eventIdsOf,
@@ -98,14 +100,29 @@ describe('four dispatchers over one queue', () => {
   });
   afterEach(() => queue.close());
 
-  it('publish each of 100 events once and leave nothing undelivered', async () => {
-    const emitted = await queue.emitUnordered(100);
-    const transport = new MemoryTransport();
+  async function drain(transport: MemoryTransport): Promise<void> {
     const dispatchers = Array.from(
       { length: 4 },
       () => new BareDispatcher({ store: queue.openStore(), transport, batchSize: 7 }),
     );
     await Promise.all(dispatchers.map((dispatcher) => dispatcher.drain()));
+  }
+
+  async function tick(transport: MemoryTransport): Promise<void> {
+    const options = { database: queue.database, outbox: { destinations: { memory: { transport, batchSize: 7 } } } };
+    const apps = await Promise.all(Array.from({ length: 4 }, () => startOnSchedule('cron', options)));
+    await eventually(async () => expect(await queue.deliveries()).toEqual([])).finally(() =>
+      Promise.all(apps.map((app) => app.close())),
+    );
+  }
+
+  it.each([
+    ['drain', drain],
+    ['cron', tick],
+  ])('publish each of 100 events once and leave nothing undelivered (%s)', async (_, dispatch) => {
+    const emitted = await queue.emitUnordered(100);
+    const transport = new MemoryTransport();
+    await dispatch(transport);
     expect(transport.received.map(({ envelope }) => envelope.id).toSorted()).toEqual(emitted.toSorted());
     expect(await queue.database.query('select state, count(*)::int from outbox_event_status group by state')).toEqual([
       { state: 'done', count: 100 },

@@ -2,12 +2,13 @@ import { randomUUID } from 'node:crypto';
 import type { OutgoingEvent, PublishOutcome } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { SCHEDULES, startOnSchedule } from '../../../support/cron.js';
 import { eventually } from '../../../support/eventually.js';
-import { noted, OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../../support/outbox-app.js';
+import { noted, OrderNoted, OrderStep, type OutboxApp, step } from '../../../support/outbox-app.js';
 
 const EVENTS = 200;
 
-describe('three dispatchers with an unreachable destination', () => {
+describe.each(SCHEDULES)('three dispatchers with an unreachable destination (%s)', (schedule) => {
   let apps: OutboxApp[];
   let calls: OutgoingEvent[];
   let isDown: boolean;
@@ -30,7 +31,7 @@ describe('three dispatchers with an unreachable destination', () => {
   const start = async (replicas: number, pauseMs: number): Promise<OutboxApp> => {
     for (let replica = 0; replica < replicas; replica += 1) {
       apps.push(
-        await startOutboxApp({
+        await startOnSchedule(schedule, {
           database: apps[0]?.database,
           outbox: {
             destinations: {
@@ -47,7 +48,6 @@ describe('three dispatchers with an unreachable destination', () => {
               { events: [OrderStep], to: ['down'] },
               { events: [OrderNoted], to: ['down', 'other'] },
             ],
-            dispatcher: { schedule: 'loop', pollIntervalMs: 20 },
           },
         }),
       );

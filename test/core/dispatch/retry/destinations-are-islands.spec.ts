@@ -3,6 +3,7 @@ import type { DestinationOptions, Transport } from 'nestjs-transactional-outbox'
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { SCHEDULES, startOnSchedule } from '../../../support/cron.js';
 import { noted, OrderNoted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../../support/outbox-app.js';
 import { type RecordingServer, startRecordingServer } from '../../../support/recording-server.js';
 
@@ -14,7 +15,7 @@ const hung: Transport = {
   publish: () => new Promise(() => undefined),
 };
 
-describe('a healthy destination', () => {
+describe.each(SCHEDULES)('a healthy destination (%s)', (schedule) => {
   let app: OutboxApp | undefined;
   let bad: RecordingServer;
   let healthy: MemoryTransport;
@@ -29,19 +30,23 @@ describe('a healthy destination', () => {
 
   /** Emits to both destinations, and resolves when the healthy one has every event. */
   const deliverBeside = async (neighbour: DestinationOptions): Promise<OutboxApp> => {
-    const started = await startOutboxApp({
+    const started = await startOnSchedule(schedule, {
       outbox: {
         destinations: { neighbour: { maxAttempts: 1000, ...neighbour }, healthy: { transport: healthy } },
         routes: [{ events: [OrderNoted, OrderStep], to: ['neighbour', 'healthy'] }],
-        dispatcher: { schedule: 'loop', pollIntervalMs: 20, shutdownGraceMs: 50 },
+        dispatcher: { shutdownGraceMs: 50 },
       },
     });
     app = started;
     const orders = Array.from({ length: EVENTS / 3 }, () => randomUUID());
-    await started.outbox.transaction(() =>
-      started.outbox.emit(orders.flatMap((order) => [step(order, 1), step(order, 2), noted(order)])),
-    );
-    await healthy.waitForCount(EVENTS, 20_000);
+    // The later events are emitted while the other destination is busy with the first ones.
+    for (const part of [orders.slice(0, -2), orders.slice(-2, -1), orders.slice(-1)]) {
+      const events = part.flatMap((order) => [step(order, 1), step(order, 2), noted(order)]);
+      const expected = healthy.accepted.length + events.length;
+      await started.outbox.transaction(() => started.outbox.emit(events));
+      await healthy.waitForCount(expected, 20_000);
+    }
+    expect(healthy.accepted).toHaveLength(EVENTS);
     return started;
   };
   const undelivered = async (started: OutboxApp): Promise<number> => {

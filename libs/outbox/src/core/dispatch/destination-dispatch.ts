@@ -68,9 +68,9 @@ export class DestinationDispatch {
     return summary.claimed === 0 ? undefined : summary;
   }
 
-  /** Dispatches until nothing is due. */
-  drain(draining: AbortSignal, cutOff: AbortSignal): Promise<DispatchSummary> {
-    return new DispatchRun(this.parts, { mode: 'drain', draining, cutOff }).run();
+  /** Returns a run that ends when nothing is due. */
+  untilIdle(draining: AbortSignal, cutOff: AbortSignal): DispatchRun {
+    return new DispatchRun(this.parts, { mode: 'drain', draining, cutOff });
   }
 
   /** Returns a run that sleeps while nothing is due, and ends after `draining` aborts. */

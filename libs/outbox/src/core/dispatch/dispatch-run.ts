@@ -74,10 +74,10 @@ export class DispatchRun {
     return this.summary;
   }
 
-  /** Signals that there may be new events. A batch listener waits for more first, unless it has a backlog. */
+  /** Signals that there may be new events. In the loop, a batch listener without a backlog waits for more first. */
   wake(): void {
     const hasBacklog = this.wasFull && !this.isQuiet;
-    this.state.wake(hasBacklog ? 0 : this.parts.destination.listenerBatch?.waitMs);
+    this.state.wake(hasBacklog || this.options.mode !== 'loop' ? 0 : this.parts.destination.listenerBatch?.waitMs);
     this.step();
   }
 
@@ -85,6 +85,10 @@ export class DispatchRun {
   poll(): void {
     this.parts.planner.requestSweep();
     this.wake();
+  }
+
+  get isRunning(): boolean {
+    return this.end !== undefined;
   }
 
   get claimMs(): number {

@@ -32,7 +32,8 @@ export class DispatcherEngine {
   readonly pool: DispatcherPool;
   private readonly meters: ProgressMeter[] = [];
   private readonly dispatches: readonly DestinationDispatch[];
-  private readonly loops = new Map<string, DispatchRun>();
+  /** By destination: its loop, or its latest run on a cron schedule. Each `drain()` has runs of its own. */
+  private readonly runs = new Map<string, DispatchRun>();
   private readonly store: PostgresDeliveryStore;
   private readonly receivers: PostgresReceiverStore;
   private isPolling = false;
@@ -100,24 +101,56 @@ export class DispatcherEngine {
     return this.draining.signal;
   }
 
+  get destinations(): readonly string[] {
+    return this.dispatches.map(({ name }) => name);
+  }
+
   startLoops(): void {
     for (const dispatch of this.dispatches) {
       const loop = dispatch.loop(this.draining.signal, this.cutOff.signal, (error) =>
         this.reportFault(dispatch.name, error),
       );
-      this.loops.set(dispatch.name, loop);
+      this.runs.set(dispatch.name, loop);
       this.track(loop.run());
     }
   }
 
   /** Wakes the loop of the given destination, or polls for all destinations if none is given. */
   wake(destination?: string): void {
-    if (destination !== undefined) this.loops.get(destination)?.wake();
-    else if (!this.isPolling) this.track(this.poll());
+    if (destination !== undefined) this.runs.get(destination)?.wake();
+    else if (!this.isPolling) void this.poll();
+  }
+
+  /** The destinations that may have work, or undefined if the query fails. It is one statement, so idle ones cost nothing. */
+  async findBusy(): Promise<readonly string[] | undefined> {
+    const [first] = this.dispatches;
+    if (first === undefined) return [];
+    this.pruneReceivers();
+    // An outage of the database is logged once, under the first destination.
+    const query = first.log.withAvailability('claim', () => this.store.findBusy(this.destinations));
+    this.track(query);
+    const busy = await query.catch(() => undefined);
+    return busy && this.dispatches.flatMap(({ name, needsPoll }) => (needsPoll || busy.has(name) ? name : []));
+  }
+
+  /** Makes the destination's run look for due events. Returns false if none is running. */
+  pollRun(destination: string): boolean {
+    const run = this.runs.get(destination);
+    if (!run?.isRunning) return false;
+    run.poll();
+    return true;
+  }
+
+  /** Starts a run that `pollRun` reaches, and that ends when nothing is due. Ignores a destination of another process. */
+  async runUntilIdle(destination: string): Promise<DispatchSummary> {
+    const run = this.dispatches.find(({ name }) => name === destination)?.untilIdle(this.ending, this.cutOff.signal);
+    if (run === undefined) return nothingDispatched;
+    this.runs.set(destination, run);
+    return this.sum([run.run()]);
   }
 
   claimMs(destination: string): number {
-    return this.loops.get(destination)?.claimMs ?? 0;
+    return this.runs.get(destination)?.claimMs ?? 0;
   }
 
   async dispatchOnce(): Promise<DispatchSummary> {
@@ -135,7 +168,7 @@ export class DispatcherEngine {
    */
   async drain(destinations?: ReadonlySet<string>, ending: AbortSignal = this.ending): Promise<DispatchSummary> {
     const chosen = this.dispatches.filter(({ name }) => destinations?.has(name) ?? true);
-    return this.sum(chosen.map((dispatch) => dispatch.drain(ending, this.cutOff.signal)));
+    return this.sum(chosen.map((dispatch) => dispatch.untilIdle(ending, this.cutOff.signal).run()));
   }
 
   /**
@@ -163,19 +196,11 @@ export class DispatcherEngine {
     await this.pool.close();
   }
 
-  /** One statement finds the destinations with queued deliveries, so idle ones cost nothing. */
   private async poll(): Promise<void> {
-    const [first] = this.dispatches;
-    if (first === undefined) return;
     this.isPolling = true;
-    this.pruneReceivers();
-    // An outage of the database is logged once, under the first destination.
-    const busy = await first.log
-      .withAvailability('claim', () => this.store.findBusy([...this.loops.keys()]))
-      .catch(() => undefined);
+    const busy = await this.findBusy();
     this.isPolling = false;
-    if (busy === undefined) return;
-    for (const { name, needsPoll } of this.dispatches) if (needsPoll || busy.has(name)) this.loops.get(name)?.poll();
+    for (const destination of busy ?? []) this.pollRun(destination);
   }
 
   /** Deletes the rows of endpoints that no longer fail. An error is ignored, because a later call repeats the work. */

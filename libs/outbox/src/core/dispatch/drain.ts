@@ -3,8 +3,8 @@ import type { Signal } from '../support/background.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import type { DispatcherEngine } from './dispatcher-engine.js';
 
-const MOST_FOLLOW_UP_ROUNDS = 20;
-const FOLLOW_UP_MS = 10_000;
+export const MOST_FOLLOW_UP_ROUNDS = 20;
+export const FOLLOW_UP_MS = 10_000;
 
 /**
  * One call of `drain()`, in two steps:

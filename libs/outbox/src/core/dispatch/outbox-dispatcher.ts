@@ -18,6 +18,7 @@ import type { TransportHost } from '../transport/transport.js';
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
 import { Drain } from './drain.js';
+import { CronTicks } from './wake-up/cron-ticks.js';
 import { DispatchSchedule } from './wake-up/dispatch-schedule.js';
 import { WakeUp } from './wake-up/wake-up.js';
 
@@ -99,9 +100,10 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
           this.scheduled?.wake();
           polled.announce();
         });
-      } else if (engine !== undefined) {
+      } else if (engine !== undefined && this.scheduled !== undefined) {
+        const ticks = new CronTicks(engine, this.scheduled, emitted, this.logger);
         await this.schedule.start(() => {
-          void runDetached(() => this.drainOnTick(engine));
+          void runDetached(() => ticks.tick());
           polled.announce();
         });
       }
@@ -167,7 +169,8 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     return runDetached(() => this.createDrain().run());
   }
 
-  private createDrain(engine: DispatcherEngine = this.requireEngine()): Drain {
+  private createDrain(): Drain {
+    const engine = this.requireEngine();
     this.hasHandedOver = false;
     return new Drain(engine, this.scheduled, this.parts.emitted);
   }
@@ -184,25 +187,6 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
     const count = await this.unfinished.finish(Math.max(deadlineMs - monotonicMs(), SHORTEST_FINAL_WAIT_MS));
     if (count > 0) this.logger.warn(logLine('shutting down with unfinished listeners or hooks', { count }));
     await finishCancelRequests(this.parts.dataSource, deadlineMs - monotonicMs());
-  }
-
-  private isTicking = false;
-
-  /** Ticks that come while the last one is still draining are skipped. */
-  private async drainOnTick(engine: DispatcherEngine): Promise<void> {
-    if (this.isTicking) {
-      // Under constant load the running drain never ends, so queue the scheduled events that are due for it.
-      await this.scheduled?.promoteAll();
-      return;
-    }
-    this.isTicking = true;
-    try {
-      await this.createDrain(engine).run();
-    } catch (error) {
-      this.logger.error('scheduled dispatch failed', error);
-    } finally {
-      this.isTicking = false;
-    }
   }
 
   private requireEngine(): DispatcherEngine {

@@ -1,0 +1,355 @@
+import { randomUUID } from 'node:crypto';
+import { ScheduleModule } from '@nestjs/schedule';
+import {
+  type EmitOptions,
+  OnOutboxEvent,
+  type OnOutboxEventOptions,
+  OutboxDispatcher,
+  OutboxEvent,
+  OutboxModule,
+  type OutboxRootOptions,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
+import { HttpTransport } from 'nestjs-transactional-outbox/http';
+import pg from 'pg';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { cronJobOf, RARELY } from '../../../support/cron.js';
+import type { TestDatabase } from '../../../support/database.js';
+import { eventually } from '../../../support/eventually.js';
+import { type Gate, gate } from '../../../support/gate.js';
+import { ModuleHarness } from '../../../support/module-harness.js';
+import { startRecordingServer } from '../../../support/recording-server.js';
+
+const harness = new ModuleHarness();
+let database: TestDatabase;
+let slowWork: Gate;
+beforeEach(async () => {
+  database = await harness.database();
+  slowWork = gate();
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  slowWork.open();
+  await harness.end();
+});
+
+/** A listener with an event type of its own. `work` gets the number of the call, from 1. */
+function listener(name: string, work?: (call: number) => unknown, options: OnOutboxEventOptions = {}) {
+  @OutboxEvent(`${name}.requested`, { aggregate: name, aggregateId: 'id', ordered: name === 'ledger' })
+  class Requested {
+    id: string = randomUUID();
+  }
+  class Listener {
+    static calls = 0;
+    static readonly Event = Requested;
+
+    @OnOutboxEvent(name, Requested, { timeoutMs: 60_000, ...options })
+    async onRequested() {
+      Listener.calls += 1;
+      await work?.(Listener.calls);
+    }
+  }
+  return Listener;
+}
+type Listener = ReturnType<typeof listener>;
+
+async function start(providers: Listener[], options: OutboxRootOptions = {}, idleTimeoutMillis = 200) {
+  const module = await harness.start({
+    imports: [
+      ScheduleModule.forRoot(),
+      await harness.typeOrm(database, { extra: { idleTimeoutMillis } }),
+      OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: RARELY, wakeUp: false }, ...options }),
+    ],
+    providers,
+  });
+  const outbox = module.get(OutboxService);
+  const job = cronJobOf(module);
+  return {
+    module,
+    outbox,
+    job,
+    dispatcher: module.get(OutboxDispatcher),
+    tick: () => job.fireOnTick(),
+    emit: ({ Event }: Listener, count = 1, emitOptions?: EmitOptions) =>
+      outbox.transaction(() =>
+        outbox.emit(
+          Array.from({ length: count }, () => new Event()),
+          emitOptions,
+        ),
+      ),
+  };
+}
+
+const untilCalls = (of: Listener, calls: number) => eventually(() => expect(of.calls).toBe(calls));
+
+/** Waits until the deliveries are counted, which is a tick's last statement, and the application has no connection left. */
+const untilAsleep = (delivered: number) =>
+  eventually(async () => {
+    const rows =
+      await database.query(`select (select sum(delivered)::int from outbox_destination) as delivered, count(*)::int as connections
+      from pg_stat_activity where datname = current_database() and application_name like 'module-test%'`);
+    expect(rows).toEqual([{ delivered, connections: 0 }]);
+  });
+
+describe('the next tick delivers an event', () => {
+  it.each<[string, OnOutboxEventOptions, boolean]>([
+    ['waits for its rate limit', { rateLimit: { limit: 1, intervalMs: 60_000 } }, false],
+    ['hangs', {}, true],
+  ])('while another listener %s', async (_, options, hangs) => {
+    const newsletter = listener('newsletter', () => hangs && slowWork.opened, options);
+    const reset = listener('reset');
+    const app = await start([newsletter, reset]);
+    await app.emit(newsletter, 2);
+    await app.tick();
+    await untilCalls(newsletter, hangs ? 2 : 1);
+    for (const calls of [1, 2, 3]) {
+      await app.emit(reset);
+      await app.tick();
+      await untilCalls(reset, calls);
+    }
+  });
+
+  it.each<[string, OnOutboxEventOptions]>([
+    ['listener', {}],
+    ['batch listener', { batch: { waitMs: 60_000 }, batchesInFlight: 2 }],
+  ])('while an earlier call of its %s hangs', async (_, options) => {
+    const mail = listener('mail', (call) => call === 1 && slowWork.opened, options);
+    const app = await start([mail]);
+    for (const calls of [1, 2, 3]) {
+      await app.emit(mail);
+      await app.tick();
+      await untilCalls(mail, calls);
+    }
+  });
+
+  it('while another endpoint of its destination does not respond', async () => {
+    const receiver = await startRecordingServer(async (_, index) => {
+      if (index === 0) await slowWork.opened;
+      return { status: 204 };
+    });
+    onTestFinished(() => receiver.close());
+    const hook = listener('hook');
+    const transport = new HttpTransport({
+      url: ({ envelope }) => `${receiver.url}/${envelope.id}`,
+      ssrfGuard: false,
+      timeoutMs: 60_000,
+    });
+    const app = await start([], {
+      destinations: { customers: { transport, publishTimeoutMs: 60_000, leaseMs: 90_000 } },
+      routes: [{ events: [hook.Event], to: ['customers'] }],
+    });
+    for (const count of [1, 2, 3]) {
+      await app.emit(hook);
+      await app.tick();
+      await eventually(() => expect(receiver.requests).toHaveLength(count));
+    }
+  });
+
+  it('and its follow-up while another listener hangs', async () => {
+    const newsletter = listener('newsletter', () => slowWork.opened);
+    const mail = listener('mail');
+    const order = listener('order', async (): Promise<unknown> => {
+      await untilCalls(newsletter, 1);
+      return app.emit(mail);
+    });
+    const app = await start([newsletter, order, mail]);
+    await app.emit(newsletter);
+    await app.emit(order);
+    await app.tick();
+    await untilCalls(mail, 1);
+  });
+});
+
+describe('one tick', () => {
+  it('delivers a whole backlog, the scheduled events that are due, and their follow-ups', async () => {
+    const mail = listener('mail');
+    const order = listener('order', (): unknown => app.emit(mail), { batchSize: 5 });
+    const reminder = listener('reminder', (): unknown => app.emit(order));
+    const app = await start([reminder, order, mail]);
+    await app.emit(order, 40);
+    await app.emit(reminder, 3, { delayMs: 1 });
+    await database.query('select pg_sleep(0.002)');
+    await app.tick();
+    await untilCalls(mail, 43);
+  });
+
+  it('delivers a scheduled event that becomes due during its work', async () => {
+    const mail = listener('mail');
+    const order = listener('order', async (): Promise<void> => {
+      await app.emit(mail, 1, { delayMs: 1 });
+      await database.query('select pg_sleep(0.002)');
+    });
+    const app = await start([order, mail]);
+    await app.emit(order);
+    await app.tick();
+    await untilCalls(mail, 1);
+  });
+
+  it('delivers a scheduled event whose aggregate is locked for a moment', async () => {
+    const ledger = listener('ledger');
+    const app = await start([ledger]);
+    const event = new ledger.Event();
+    await app.outbox.transaction(() => app.outbox.emit(event));
+    await app.dispatcher.drain();
+    await app.outbox.transaction(() => app.outbox.emit(event, { delayMs: 1 }));
+    // The server releases the lock as soon as the dispatcher waits for it, so a stalled test process does not prolong it.
+    const holder = new pg.Client(database.url);
+    await holder.connect();
+    await holder.query('begin; select pg_sleep(0.002) from outbox_aggregate for update');
+    const released = holder.query(`do $$ begin
+      while not exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid))) loop
+        perform pg_sleep(0.01);
+      end loop;
+    end $$; commit`);
+    await app.tick();
+    await released.finally(() => holder.end());
+    await untilCalls(ledger, 2);
+  });
+
+  it('ends an endless chain of events, which the next tick continues', async () => {
+    const ping = listener('ping', (): unknown => app.emit(pong));
+    const pong = listener('pong', (): unknown => app.emit(ping));
+    const app = await start([ping, pong]);
+    await app.emit(ping);
+    for (const _tick of [1, 2]) {
+      const before = ping.calls + pong.calls;
+      await app.tick();
+      await eventually(() => expect(ping.calls + pong.calls).toBeGreaterThan(before + 1));
+      await untilAsleep(expect.any(Number));
+      expect(await database.query('select attempts from outbox_delivery')).toEqual([{ attempts: 0 }]);
+    }
+  });
+
+  it('delivers although its first statements fail', async () => {
+    const mail = listener('mail');
+    const app = await start([mail]);
+    await app.dispatcher.drain();
+    await app.emit(mail);
+    const error = new Error('the database is waking up');
+    vi.spyOn(pg.Pool.prototype, 'connect').mockRejectedValueOnce(error).mockRejectedValueOnce(error);
+    await app.tick();
+    await untilCalls(mail, 1);
+  });
+
+  it('sends at most three statements for 20 idle listeners', async () => {
+    const app = await start(
+      Array.from({ length: 20 }, (_, index) => listener(`idle${index}`)),
+      {},
+      60_000,
+    );
+    await app.dispatcher.drain();
+    const query = vi.spyOn(pg.Client.prototype, 'query');
+    await app.tick();
+    await eventually(() => {
+      expect(query).toHaveBeenCalled();
+      expect(query.mock.settledResults.filter(({ type }) => type === 'incomplete')).toEqual([]);
+    });
+    expect(query.mock.calls.length).toBeLessThanOrEqual(3);
+  });
+});
+
+it('between ticks, nothing is delivered or retried, and no connection is used', async () => {
+  const failing = listener('failing', () => Promise.reject(new Error('as told')), { backoff: () => 500 });
+  const mail = listener('mail');
+  const app = await start([failing, mail]);
+  await app.emit(failing);
+  await app.emit(mail);
+  await app.tick();
+  await untilAsleep(1);
+  const failures = failing.calls;
+
+  await app.emit(mail);
+  await app.emit(mail, 1, { delayMs: 1 });
+  const connect = vi.spyOn(pg.Pool.prototype, 'connect');
+  await eventually(async () =>
+    expect(await database.query('select from outbox_delivery where available_at > now()')).toEqual([]),
+  );
+  await untilAsleep(1);
+  expect(connect.mock.contexts.filter((pool) => Object(pool).options.application_name?.endsWith(':outbox'))).toEqual(
+    [],
+  );
+  expect([mail.calls, failing.calls]).toEqual([1, failures]);
+
+  await app.tick();
+  await untilCalls(mail, 3);
+  await eventually(() => expect(failing.calls).toBeGreaterThan(failures));
+});
+
+it('the job can be stopped and started', async () => {
+  const mail = listener('mail');
+  const app = await start([mail], { dispatcher: { schedule: '* * * * * *' } });
+  await app.emit(mail);
+  await untilCalls(mail, 1);
+  await app.job.stop();
+  await untilAsleep(1);
+  await app.emit(mail);
+  await untilAsleep(1);
+  expect(mail.calls).toBe(1);
+  app.job.start();
+  await untilCalls(mail, 2);
+});
+
+it('overlapping ticks stay within the concurrency', async () => {
+  const calls = { running: 0, most: 0 };
+  const work = async (): Promise<void> => {
+    calls.most = Math.max(calls.most, ++calls.running);
+    await app.tick();
+    await database.query('select pg_sleep(0.02)');
+    calls.running -= 1;
+  };
+  const mail = listener('mail', work, { concurrency: 2, batchesInFlight: 1, batchSize: 2, transaction: false });
+  const app = await start([mail]);
+  await app.emit(mail, 20);
+  await app.tick();
+  await untilCalls(mail, 20);
+  expect(calls.most).toBe(2);
+});
+
+it('a shutdown lets the running call finish, and starts no follow-up', async () => {
+  const mail = listener('mail');
+  const order = listener('order', (): unknown => slowWork.opened.then(() => app.emit(mail)));
+  const app = await start([order, mail]);
+  await app.dispatcher.drain();
+  await app.emit(order);
+  await app.tick();
+  await untilCalls(order, 1);
+  const closed = app.module.close();
+  await eventually(() => expect(app.job.isActive).toBe(false));
+  slowWork.open();
+  await closed;
+  expect(await database.query('select destination, attempts from outbox_delivery')).toEqual([
+    { destination: 'mail', attempts: 0 },
+  ]);
+});
+
+describe('drain() beside a cron schedule', () => {
+  it('works inside a listener', async () => {
+    const mail = listener('mail');
+    let mailsAfterDrain = 0;
+    const work = async (): Promise<void> => {
+      await app.emit(mail);
+      await app.dispatcher.drain();
+      mailsAfterDrain = mail.calls;
+    };
+    const order = listener('order', work, { transaction: false });
+    const app = await start([order, mail]);
+    await app.dispatcher.drain();
+    await app.emit(order);
+    await app.tick();
+    await eventually(() => expect(mailsAfterDrain).toBe(1));
+  });
+
+  it.each(['a tick', 'another drain()'])('does not wait for the slow event of %s', async (caller) => {
+    const mail = listener('mail', (call) => call === 1 && slowWork.opened, {
+      concurrency: 1,
+      batchesInFlight: 1,
+      batchSize: 1,
+    });
+    const app = await start([mail]);
+    await app.emit(mail);
+    void (caller === 'a tick' ? app.tick() : app.dispatcher.drain());
+    await untilCalls(mail, 1);
+    await app.emit(mail);
+    expect(await app.dispatcher.drain()).toMatchObject({ delivered: 1 });
+  });
+});
