@@ -92,7 +92,7 @@ export function resolveDestination(
   }
   if (typeof options?.transport?.publish !== 'function') {
     throw new ConfigurationError(
-      `${where}.transport is not a transport. Use, for example, new HttpTransport({ url }).`,
+      `${where}.transport is not a transport. Use, for example, new HttpTransport({ url }). For the settings of a listener with this name, use new InProcessTransport().`,
     );
   }
   const whereOf: WhereOf = (...keys) =>

@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { type BatchOutcome, EVENT_HANDLERS, type EventHandlers, LISTENER_HANDLERS } from '../../event/handlers.js';
 import {
@@ -71,6 +72,11 @@ export class InProcessTransport implements Transport {
     if (missing.length > 0) {
       throw new ConfigurationError(
         `destination "${destination}" is delivered in this process, but no handler accepts ${missing.map((type) => `"${type}"`).join(', ')}. Put @OnOutboxEvent('${destination}', …) on one, or change the routes.`,
+      );
+    }
+    if (handlers === undefined) {
+      new Logger('Outbox').warn(
+        `The in-process destination "${destination}" has neither a listener nor a route, so its settings have no effect. Give it the name in the listener's @OnOutboxEvent(), or remove it from "destinations".`,
       );
     }
     this.#handlers.set(destination, handlers);
