@@ -26,7 +26,7 @@ import { CrashGuard, CrashGuardModule } from './brokers/shared/crash-guard.js';
 import { refuseUnsafeServers, superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
 import { type BrokerServices, FailedMessages } from './brokers/shared/parking/failed-messages.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
-import { warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
+import { checkIsGlobal, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
 import { applicationPoolSize } from './core/database/application-clients.js';
 import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './core/event/handlers.js';
@@ -91,7 +91,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
       { isGlobal: true, dataSource: DataSource },
       (definition, { isGlobal, dataSource }) => ({
         ...definition,
-        global: isGlobal,
+        global: checkIsGlobal('InboxModule', isGlobal),
         imports: [
           ...(definition.imports ?? []),
           DiscoveryModule,

@@ -27,7 +27,12 @@ import type {
 } from './core/config/module-options.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { optionalFunction } from './core/config/option-checks.js';
-import { OUTBOX_OPTION_NAMES, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
+import {
+  checkIsGlobal,
+  OUTBOX_OPTION_NAMES,
+  warnAboutAsyncOptions,
+  warnAboutModuleOptions,
+} from './core/config/option-names.js';
 import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
 import { describeDataSource, nameOfToken, outboxToken } from './core/config/tokens.js';
 import { DataSourceClient } from './core/database/application-clients.js';
@@ -180,7 +185,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
       { isGlobal: true, dataSource: DataSource },
       (definition, { isGlobal, dataSource }) => ({
         ...definition,
-        global: isGlobal ?? true,
+        global: checkIsGlobal('OutboxModule', isGlobal) ?? true,
         imports: [...(definition.imports ?? []), DiscoveryModule, OutboxStartupModule, ...SHUTDOWN_MODULES],
         providers: [...(definition.providers ?? []), ...providersFor(dataSource ?? DataSource, isGlobal ?? true)],
         exports: EXPORTED.map((service) => outboxToken<unknown>(service, dataSource)),

@@ -1,3 +1,4 @@
+import { isNotBoolean, warnAboutNonBoolean } from '../core/support/boolean-options.js';
 import type { HttpTransportOptions } from '../http/transport/index.js';
 import { ConfigurationError, type DestinationSettings } from '../index.js';
 import type { WebhookTableOptions } from './endpoint-migration.js';
@@ -56,7 +57,8 @@ export function checkOptions(options: WebhooksModuleOptions): void {
   if (unknown === 'batch') rejectOption(unknown, 'belongs beside "useFactory", not in its result');
   if (unknown !== undefined) rejectOption(unknown, `is not one of the options ${OPTION_NAMES.join(', ')}`);
 
-  const { disableAfterMs } = options;
+  const { allowHttp, disableAfterMs } = options;
+  if (isNotBoolean(allowHttp)) warnAboutNonBoolean('WebhooksModule', 'allowHttp', false);
   if (disableAfterMs !== undefined && !(typeof disableAfterMs === 'number' && disableAfterMs > 0))
     rejectOption('disableAfterMs', 'must be a positive number of milliseconds');
   for (const { name, min, max } of RANGES) {

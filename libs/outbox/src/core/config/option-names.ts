@@ -29,7 +29,7 @@ export const SETTING_NAMES: OptionNames<DestinationSettings> = {
   maxOutageMs: true,
   pauseBaseMs: true,
   pauseCapMs: true,
-  externalEndpoints: true,
+  externalEndpoints: (value) => value === true,
 };
 
 export const DESTINATION_NAMES: OptionNames<DestinationOptions> = { transport: 'opaque', ...SETTING_NAMES };
@@ -52,11 +52,11 @@ export const OUTBOX_OPTION_NAMES: OptionNames<OutboxRootOptions> = {
   startUpChecks: true,
   completion: true,
   maxPayloadBytes: true,
-  preparedStatements: true,
+  preparedStatements: Boolean,
   dispatcher: {
-    enabled: true,
+    enabled: Boolean,
     schedule: true,
-    wakeUp: true,
+    wakeUp: Boolean,
     pollIntervalMs: true,
     poolSize: true,
     shutdownGraceMs: true,
@@ -100,6 +100,12 @@ export function warnAboutModuleOptions<Options>(
 ): void {
   const misplaced = adviceFor(EXTRA_NAMES, 'Pass it directly to forRoot() or forRootAsync().');
   warnAboutUnknownOptions(module, options, names, misplaced);
+}
+
+/** Nest removes this option before the module receives the others. */
+export function checkIsGlobal(module: string, isGlobal: boolean | undefined): boolean | undefined {
+  warnAboutUnknownOptions(module, { isGlobal }, { isGlobal: Boolean });
+  return isGlobal;
 }
 
 /** Checks the argument of `forRootAsync()`. @param names the options that the factory returns. */

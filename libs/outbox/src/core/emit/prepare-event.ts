@@ -64,7 +64,7 @@ export interface PerEventOptions {
 export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
   headers: 'opaque',
   each: 'opaque',
-  moduleHeaders: true,
+  moduleHeaders: (value) => value !== false,
   delayMs: true,
   deliverAt: 'opaque',
   cancelKey: true,

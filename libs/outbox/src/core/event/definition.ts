@@ -163,7 +163,7 @@ const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
   parsed: true,
   version: true,
   upcast: 'opaque',
-  ordered: true,
+  ordered: Boolean,
   onDead: true,
 };
 

@@ -152,11 +152,11 @@ export const INBOX_OPTION_NAMES: OptionNames<InboxModuleOptions> = {
   table: true,
   migrate: true,
   secret: 'opaque',
-  requireSignature: true,
-  allowUnsigned: true,
+  requireSignature: (value, { secret }) => (value === '' || secret === undefined ? 'unset' : Boolean(value)),
+  allowUnsigned: (value) => value === true,
   ...namesOf(NUMBERS),
   retention: namesOf(PRUNING_NUMBERS),
-  preparedStatements: true,
+  preparedStatements: Boolean,
   globalEnhancers: true,
   listenerConcurrency: true,
   isolation: true,
@@ -230,5 +230,6 @@ function resolveSignature(options: InboxModuleOptions): { secrets: readonly stri
   if (secrets.length === 0) {
     throw new ConfigurationError('"secret" is an empty list. Provide at least one secret.');
   }
-  return { secrets, requireSignature: requireSignature ?? true };
+  // An empty environment variable must not turn the check off.
+  return { secrets, requireSignature: typeof requireSignature === 'string' || (requireSignature ?? true) };
 }

@@ -1,5 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { distance } from 'fastest-levenshtein';
+import { type CountsAs, isNotBoolean, warnAboutNonBoolean } from './boolean-options.js';
 import { ConfigurationError } from './errors.js';
 
 type NotOptions = ((...args: never[]) => unknown) | { readonly prototype: unknown } | string;
@@ -10,19 +11,20 @@ type MemberOf<Value> = Value extends readonly (infer Member)[] ? Member : Value[
  * How to treat the value of an option:
  *
  * - `true`: it is not an object.
+ * - a function: it is a boolean that does not reject other types. The function returns what such a value counts as.
  * - `'opaque'`: its keys are not options of this library, as in a list of names, headers or a client's configuration.
  * - names: it is an options object.
  * - `[names]`: it is a list or a record of options objects.
  */
 type Treatment<Value> = [ObjectsOf<Value>] extends [never]
-  ? true
+  ? true | CountsAs
   : 'opaque' | OptionNames<ObjectsOf<Value>> | readonly [OptionNames<MemberOf<ObjectsOf<Value>>>];
 
 /** Every key of an options type. A list of this type does not compile if an option is missing from it. */
 export type OptionNames<Options> = { readonly [Name in keyof Options & string]: Treatment<Options[Name]> };
 
 interface NameTree {
-  readonly [name: string]: true | 'opaque' | NameTree | readonly [NameTree];
+  readonly [name: string]: true | CountsAs | 'opaque' | NameTree | readonly [NameTree];
 }
 
 function isCollection(names: NameTree | readonly [NameTree]): names is readonly [NameTree] {
@@ -35,7 +37,10 @@ const MAX_WARNINGS = 100;
 /** By option name: the advice to log if that option was put in the wrong object. */
 type Misplaced = Readonly<Record<string, string>>;
 
-/** Warns once about each key that is not an option. It never throws, because earlier versions ignored such keys. */
+/**
+ * Warns once about each key that is not an option, and each boolean option with a value of another type. It never throws,
+ * because earlier versions accepted both.
+ */
 export class UnknownOptions<Options> {
   private readonly reported = new Set<string>();
   private readonly root: NameTree;
@@ -61,6 +66,8 @@ export class UnknownOptions<Options> {
     }
     for (const name in names) {
       const nested = names[name];
+      if (typeof nested === 'function' && isNotBoolean(options[name]) && this.admit(prefix + name))
+        warnAboutNonBoolean(this.owner, prefix + name, nested(options[name], options));
       if (typeof nested !== 'object') continue;
       if (isCollection(nested)) this.visitEach(options[name], nested[0], `${prefix}${name}.`);
       else this.visit(options[name], nested, `${prefix}${name}.`);
@@ -72,10 +79,16 @@ export class UnknownOptions<Options> {
     for (const [key, member] of Object.entries(collection)) this.visit(member, names, `${prefix}${key}.`);
   }
 
+  /** Returns true for the first warning about a path. */
+  private admit(path: string): boolean {
+    if (this.reported.has(path) || this.reported.size >= MAX_WARNINGS) return false;
+    this.reported.add(path);
+    return true;
+  }
+
   private report(name: string, beside: NameTree, prefix: string): void {
     const path = prefix + name;
-    if (this.reported.has(path) || this.reported.size >= MAX_WARNINGS) return;
-    this.reported.add(path);
+    if (!this.admit(path)) return;
     const advice = this.adviceOn(name, beside, prefix);
     new Logger('Outbox').warn(`${this.owner}: ${JSON.stringify(path)} is not an option, and is ignored. ${advice}`);
   }

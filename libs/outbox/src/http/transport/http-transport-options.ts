@@ -93,7 +93,7 @@ const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
   endpoint: true,
   source: true,
   secret: 'opaque',
-  svixHeaders: true,
+  svixHeaders: (value) => value === true,
   headers: 'opaque',
   encode: true,
   tls: 'opaque',
@@ -195,7 +195,9 @@ function toHttpMessage(result: unknown): CustomMessage | Dead {
 function resolvePolicy({ url, ssrfGuard }: HttpTransportOptions): AddressPolicy | undefined {
   const guard = ssrfGuard ?? typeof url === 'function';
   if (guard === false) return undefined;
-  return new AddressPolicy(guard === true ? [] : guard.allow);
+  const allow = guard === true ? [] : guard.allow;
+  if (Symbol.iterator in Object(allow)) return new AddressPolicy(allow);
+  throw new ConfigurationError('HttpTransport: "ssrfGuard" must be true, false or { allow } with a list of addresses.');
 }
 
 function fixedTarget(url: string, addressPolicy: AddressPolicy | undefined): URL {

@@ -55,7 +55,7 @@ export interface OutboxTestingOptions extends RecordingOutboxOptions {
 const OPTION_NAMES: OptionNames<OutboxTestingOptions> = {
   ...RECORDING_OPTION_NAMES,
   dataSources: 'opaque',
-  listeners: true,
+  listeners: (value) => value === true,
   inbox: INBOX_OPTION_NAMES,
 };
 

@@ -33,7 +33,7 @@ export interface InboxConsumerOptions {
 }
 
 const OPTION_NAMES: OptionNames<InboxConsumerOptions> = {
-  keepResult: true,
+  keepResult: Boolean,
   source: 'opaque',
   onStale: true,
   events: 'opaque',

@@ -25,7 +25,7 @@ const OPTION_NAMES: OptionNames<OnOutboxEventOptions & Pick<InboxConsumerOptions
   onStale: true,
   batch: 'opaque',
   dataSource: true,
-  keepResult: true,
+  keepResult: Boolean,
 };
 
 const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
