@@ -24,7 +24,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Events are queued for {{ $labels.messaging_destination_name }}, and none was delivered for ten minutes.
-          description: Run "outbox status". "unreachable" is an outage, "undecided" is an outage or bad events, and "stopped" alone means that no dispatcher is running.
+          description: Run "outbox status". "unreachable" is an outage, "undecided" is an outage or bad events, and "stopped" alone means that no dispatcher is running, or that it waits for a cron tick.
 
       - alert: OutboxSenderIsAtFault
         expr: max by (messaging_destination_name) (outbox_sender_fault) > 0
