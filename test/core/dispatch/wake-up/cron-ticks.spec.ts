@@ -13,6 +13,7 @@ import {
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { watchClaims } from '../../../support/claim-watch.js';
 import { cronJobOf, RARELY } from '../../../support/cron.js';
 import type { TestDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
@@ -82,14 +83,19 @@ async function start(providers: Listener[], options: OutboxRootOptions = {}, idl
 
 const untilCalls = (of: Listener, calls: number) => eventually(() => expect(of.calls).toBe(calls));
 
-/** Waits until the deliveries are counted, which is a tick's last statement, and the application has no connection left. */
-const untilAsleep = (delivered: number) =>
-  eventually(async () => {
-    const rows =
-      await database.query(`select (select sum(delivered)::int from outbox_destination) as delivered, count(*)::int as connections
+/** The deliveries are counted, which is a tick's last statement, and the application has no connection left. */
+async function expectAsleep(delivered: number): Promise<void> {
+  const rows =
+    await database.query(`select (select sum(delivered)::int from outbox_destination) as delivered, count(*)::int as connections
       from pg_stat_activity where datname = current_database() and application_name like 'module-test%'`);
-    expect(rows).toEqual([{ delivered, connections: 0 }]);
-  });
+  expect(rows).toEqual([{ delivered, connections: 0 }]);
+}
+const untilAsleep = (delivered: number) => eventually(() => expectAsleep(delivered));
+
+function skipTenSeconds(): void {
+  const now = performance.now.bind(performance);
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + 10_000);
+}
 
 describe('the next tick delivers an event', () => {
   it.each<[string, OnOutboxEventOptions, boolean]>([
@@ -145,6 +151,23 @@ describe('the next tick delivers an event', () => {
     }
   });
 
+  it('and its follow-up while an earlier follow-up of its listener hangs beyond the time limit', async () => {
+    const audit = listener('audit');
+    const mail = listener('mail', (call): unknown => (call === 1 ? slowWork.opened : app.emit(audit)));
+    const order = listener('order', (): unknown => app.emit(mail));
+    const app = await start([order, mail, audit]);
+    await app.dispatcher.drain();
+    await app.emit(order);
+    await app.tick();
+    await untilCalls(mail, 1);
+    skipTenSeconds();
+    await app.emit(mail);
+    await app.tick();
+    await untilCalls(mail, 2);
+    slowWork.open();
+    await untilCalls(audit, 1);
+  });
+
   it('and its follow-up while another listener hangs', async () => {
     const newsletter = listener('newsletter', () => slowWork.opened);
     const mail = listener('mail');
@@ -195,7 +218,9 @@ describe('one tick', () => {
     // The server releases the lock as soon as the dispatcher waits for it, so a stalled test process does not prolong it.
     const holder = new pg.Client(database.url);
     await holder.connect();
-    await holder.query('begin; select pg_sleep(0.002) from outbox_aggregate for update');
+    await holder.query(
+      'begin; set local statement_timeout = 25000; select pg_sleep(0.002) from outbox_aggregate for update',
+    );
     const released = holder.query(`do $$ begin
       while not exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid))) loop
         perform pg_sleep(0.01);
@@ -204,6 +229,52 @@ describe('one tick', () => {
     await app.tick();
     await released.finally(() => holder.end());
     await untilCalls(ledger, 2);
+  });
+
+  it('gives a batch listener its ordinary and its scheduled events together', async () => {
+    const digest = listener('digest', undefined, { batch: {} });
+    const app = await start([digest]);
+    await app.dispatcher.drain();
+    await app.emit(digest, 5, { delayMs: 1 });
+    await app.emit(digest, 5);
+    await database.query('select pg_sleep(0.002)');
+    await app.tick();
+    await untilAsleep(10);
+    expect(digest.calls).toBe(1);
+  });
+
+  it('does not count scheduled events as rounds of follow-ups', async () => {
+    const step = listener('step', async (call): Promise<void> => {
+      if (call < 30) await app.emit(step, 1, { delayMs: 1 });
+      await database.query('select pg_sleep(0.002)');
+    });
+    const app = await start([step]);
+    await app.emit(step);
+    await app.tick();
+    await untilCalls(step, 30);
+  });
+
+  it('ends a follow-up that keeps emitting its own event', async () => {
+    const ledger = listener('ledger', (): unknown => app.emit(ledger));
+    const order = listener('order', (): unknown => app.emit(ledger));
+    const app = await start([order, ledger]);
+    await app.dispatcher.drain();
+    await app.emit(order);
+    await app.tick();
+    await eventually(() => expect(ledger.calls).toBeGreaterThan(3));
+    skipTenSeconds();
+    await eventually(() => expectAsleep(1 + ledger.calls));
+  });
+
+  it('is skipped while the database has not responded to the one before', async () => {
+    const mail = listener('mail');
+    const app = await start([mail], {}, 60_000);
+    await app.dispatcher.drain();
+    await app.emit(mail);
+    const watch = watchClaims();
+    await Promise.all(Array.from({ length: 10 }, app.tick));
+    await untilCalls(mail, 1);
+    expect(watch.polls).toBe(1);
   });
 
   it('ends an endless chain of events, which the next tick continues', async () => {
@@ -215,16 +286,20 @@ describe('one tick', () => {
       const before = ping.calls + pong.calls;
       await app.tick();
       await eventually(() => expect(ping.calls + pong.calls).toBeGreaterThan(before + 1));
-      await untilAsleep(expect.any(Number));
+      await eventually(() => expectAsleep(ping.calls + pong.calls));
       expect(await database.query('select attempts from outbox_delivery')).toEqual([{ attempts: 0 }]);
     }
   });
 
-  it('delivers although its first statements fail', async () => {
+  it.each([
+    ['an event', {}],
+    ['a scheduled event', { delayMs: 1 }],
+  ])('delivers %s although its first statements fail', async (_, options) => {
     const mail = listener('mail');
     const app = await start([mail]);
     await app.dispatcher.drain();
-    await app.emit(mail);
+    await app.emit(mail, 1, options);
+    await database.query('select pg_sleep(0.002)');
     const error = new Error('the database is waking up');
     vi.spyOn(pg.Pool.prototype, 'connect').mockRejectedValueOnce(error).mockRejectedValueOnce(error);
     await app.tick();
@@ -283,6 +358,8 @@ it('the job can be stopped and started', async () => {
   await app.job.stop();
   await untilAsleep(1);
   await app.emit(mail);
+  const missedTick = app.job.nextDate().toMillis();
+  await eventually(() => expect(Date.now()).toBeGreaterThan(missedTick));
   await untilAsleep(1);
   expect(mail.calls).toBe(1);
   app.job.start();
@@ -294,6 +371,7 @@ it('overlapping ticks stay within the concurrency', async () => {
   const work = async (): Promise<void> => {
     calls.most = Math.max(calls.most, ++calls.running);
     await app.tick();
+    await eventually(() => expect(calls.most).toBeGreaterThan(1));
     await database.query('select pg_sleep(0.02)');
     calls.running -= 1;
   };

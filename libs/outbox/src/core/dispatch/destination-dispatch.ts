@@ -69,8 +69,8 @@ export class DestinationDispatch {
   }
 
   /** Returns a run that ends when nothing is due. */
-  untilIdle(draining: AbortSignal, cutOff: AbortSignal): DispatchRun {
-    return new DispatchRun(this.parts, { mode: 'drain', draining, cutOff });
+  untilIdle(draining: AbortSignal, cutOff: AbortSignal, mayClaim?: () => boolean): DispatchRun {
+    return new DispatchRun(this.parts, { mode: 'drain', draining, cutOff, mayClaim });
   }
 
   /** Returns a run that sleeps while nothing is due, and ends after `draining` aborts. */

@@ -144,6 +144,7 @@ export class DispatchRun {
   }
 
   private reserve(): ClaimCapacity | undefined {
+    if (this.options.mayClaim?.() === false) return undefined;
     const { memory, destination } = this.parts;
     const hasMemory = this.writer.isEmpty || memory.roomFor(destination) > 0;
     const hasRoom =

@@ -142,9 +142,10 @@ export class DispatcherEngine {
   }
 
   /** Starts a run that `pollRun` reaches, and that ends when nothing is due. Ignores a destination of another process. */
-  async runUntilIdle(destination: string): Promise<DispatchSummary> {
-    const run = this.dispatches.find(({ name }) => name === destination)?.untilIdle(this.ending, this.cutOff.signal);
-    if (run === undefined) return nothingDispatched;
+  async runUntilIdle(destination: string, mayClaim: () => boolean): Promise<DispatchSummary> {
+    const dispatch = this.dispatches.find(({ name }) => name === destination);
+    if (dispatch === undefined) return nothingDispatched;
+    const run = dispatch.untilIdle(this.ending, this.cutOff.signal, mayClaim);
     this.runs.set(destination, run);
     return this.sum([run.run()]);
   }

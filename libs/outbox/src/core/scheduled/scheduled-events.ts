@@ -215,13 +215,8 @@ export class ScheduledEvents {
   async promoteAll(): Promise<number> {
     const wasWaiting = this.busy.isWaiting;
     const promoted = await this.promoteBatches();
-    return wasWaiting && promoted === 0 ? this.finishLockWaits() : promoted + this.busy.takePromoted();
-  }
-
-  /** Waits briefly for the locks of busy aggregates. @returns the number of events that were promoted in the background. */
-  async finishLockWaits(): Promise<number> {
-    await this.busy.settle();
-    return this.busy.takePromoted();
+    if (wasWaiting && promoted === 0) await this.busy.settle();
+    return promoted + this.busy.takePromoted();
   }
 
   async stop(): Promise<void> {
@@ -232,8 +227,7 @@ export class ScheduledEvents {
     await this.store.close();
   }
 
-  /** Like `promoteAll`, but waits for no lock. */
-  async promoteBatches(): Promise<number> {
+  private async promoteBatches(): Promise<number> {
     for (let total = 0; ; ) {
       const { promoted, waitMs } = await this.promoteBatch();
       total += promoted;

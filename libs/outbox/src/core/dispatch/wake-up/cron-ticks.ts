@@ -5,14 +5,14 @@ import { monotonicMs } from '../../support/timing.js';
 import type { DispatcherEngine } from '../dispatcher-engine.js';
 import { FOLLOW_UP_MS, MOST_FOLLOW_UP_ROUNDS } from '../drain.js';
 
-/** How many further rounds of follow-ups may start, and until which monotonic time. */
+/** How many further rounds of follow-ups may start, and the monotonic time until which they may claim. */
 interface FollowUpLimit {
-  readonly rounds: number;
-  readonly until: number;
+  rounds: number;
+  until: number;
 }
 
-/** The time limit begins with the first follow-up. */
-const FULL_LIMIT: FollowUpLimit = { rounds: MOST_FOLLOW_UP_ROUNDS, until: Number.POSITIVE_INFINITY };
+/** The limit of a tick's own runs. The time begins with the first follow-up. */
+const FULL_LIMIT: Readonly<FollowUpLimit> = { rounds: MOST_FOLLOW_UP_ROUNDS, until: Number.POSITIVE_INFINITY };
 
 /**
  * Dispatches at the ticks of a cron schedule. A tick is the loop's poll and waits for no run, so slow work does not delay
@@ -26,6 +26,7 @@ export class CronTicks {
   private readonly limits = new Map<string, FollowUpLimit>();
   /** Stays aborted after the shutdown has begun, although the engine then accepts `drain()` again. */
   private readonly ending: AbortSignal;
+  private isPolling = false;
 
   constructor(
     private readonly engine: DispatcherEngine,
@@ -36,36 +37,51 @@ export class CronTicks {
     this.ending = engine.ending;
   }
 
+  /** Does nothing while the previous poll waits for the database, so that ticks do not pile up in an outage. */
   async tick(): Promise<void> {
-    void this.dispatchScheduled(FULL_LIMIT);
-    // The next tick may be a day away, so each destination looks for itself if the poll fails.
-    const destinations = (await this.engine.findBusy()) ?? this.engine.destinations;
-    for (const destination of destinations) void this.dispatch(destination, FULL_LIMIT);
+    if (this.isPolling) return;
+    this.isPolling = true;
+    // Only one batch, so that a backlog of scheduled events does not delay the poll.
+    await this.scheduled.promoteBatch();
+    await this.dispatchScheduled(FULL_LIMIT, async () => {
+      // The next tick may be a day away, so each destination looks for itself if the poll fails.
+      const destinations = (await this.engine.findBusy()) ?? this.engine.destinations;
+      this.isPolling = false;
+      for (const destination of destinations) void this.dispatch(destination, FULL_LIMIT);
+    });
   }
 
-  private async dispatch(destination: string, limit: FollowUpLimit): Promise<void> {
+  private async dispatch(destination: string, given: FollowUpLimit): Promise<void> {
     if (this.ending.aborted) return;
-    if (this.engine.pollRun(destination)) {
-      // The run now also does the caller's work, so it gets the wider limit.
-      const { rounds, until } = this.limits.get(destination) ?? limit;
-      this.limits.set(destination, { rounds: Math.max(rounds, limit.rounds), until: Math.max(until, limit.until) });
-      return;
+    // A run in progress takes over the caller's work, and gets the wider of both limits.
+    const running = this.limits.get(destination);
+    if (running !== undefined) {
+      running.rounds = Math.max(running.rounds, given.rounds);
+      running.until = Math.max(running.until, given.until);
+      if (this.engine.pollRun(destination)) return;
     }
+
+    const limit = { ...given };
     this.limits.set(destination, limit);
-    const queuedFor = await this.findQueuedDuring(async () => (await this.engine.runUntilIdle(destination)).claimed);
-    const { rounds, until } = this.limits.get(destination) ?? limit;
-    if (queuedFor === undefined || rounds === 0 || until <= monotonicMs()) return;
-    const next = { rounds: rounds - 1, until: Math.min(until, monotonicMs() + FOLLOW_UP_MS) };
-    for (const followUp of queuedFor) void this.dispatch(followUp, next);
-    void this.dispatchScheduled(next);
+    const hasTime = (): boolean => monotonicMs() < limit.until;
+    const run = async (): Promise<number> => (await this.engine.runUntilIdle(destination, hasTime)).claimed;
+    const followUps = await this.findQueuedDuring(run);
+    if (followUps === undefined || limit.rounds === 0 || !hasTime()) return;
+
+    const next = { rounds: limit.rounds - 1, until: Math.min(limit.until, monotonicMs() + FOLLOW_UP_MS) };
+    for (const followUp of followUps) void this.dispatch(followUp, next);
+    // What has become due during a tick's own run belongs to that tick, as in `drain()`.
+    await this.dispatchScheduled(limit.rounds === FULL_LIMIT.rounds ? FULL_LIMIT : next);
   }
 
-  private async dispatchScheduled(limit: FollowUpLimit): Promise<void> {
+  /** @param first runs before the promotion. Events that get their aggregate's lock meanwhile are dispatched too. */
+  private async dispatchScheduled(limit: FollowUpLimit, first?: () => Promise<void>): Promise<void> {
     if (this.ending.aborted) return;
-    // The second step takes the events whose aggregates were locked in the first.
-    for (const promote of [() => this.scheduled.promoteBatches(), () => this.scheduled.finishLockWaits()]) {
-      for (const destination of (await this.findQueuedDuring(promote)) ?? []) void this.dispatch(destination, limit);
-    }
+    const destinations = await this.findQueuedDuring(async () => {
+      await first?.();
+      return this.ending.aborted ? 0 : this.scheduled.promoteAll();
+    });
+    for (const destination of destinations ?? []) void this.dispatch(destination, limit);
   }
 
   /**
