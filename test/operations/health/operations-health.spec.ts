@@ -82,7 +82,7 @@ describe('the health of an outbox', () => {
         status: 'down',
         reasons: [
           expect.stringMatching(
-            /^nothing delivered for 2 min although events are due: check that a dispatcher is running\. With a cron schedule, set stalledAfterMs .* between ticks$/,
+            /^nothing delivered for 2 min although events are due: check that a dispatcher is running\. With a cron schedule, add .* to stalledAfterMs and laggingAfterMs/,
           ),
         ],
       });

@@ -92,7 +92,7 @@ export function resolveDestination(
   }
   if (typeof options?.transport?.publish !== 'function') {
     throw new ConfigurationError(
-      `${where}.transport is not a transport. Use, for example, new HttpTransport({ url }). For the settings of a listener with this name, use new InProcessTransport().`,
+      `${where}.transport is not a transport. Use, for example, new HttpTransport({ url }). For the settings of a listener with this name, use new InProcessTransport() from "nestjs-transactional-outbox/in-process".`,
     );
   }
   const whereOf: WhereOf = (...keys) =>

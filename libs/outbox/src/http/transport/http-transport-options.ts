@@ -197,7 +197,9 @@ function resolvePolicy({ url, ssrfGuard }: HttpTransportOptions): AddressPolicy 
   if (guard === false) return undefined;
   const allow = guard === true ? [] : guard.allow;
   if (Symbol.iterator in Object(allow)) return new AddressPolicy(allow);
-  throw new ConfigurationError('HttpTransport: "ssrfGuard" must be true, false or { allow } with a list of addresses.');
+  throw new ConfigurationError(
+    'HttpTransport: "ssrfGuard" must be true, false or { allow } with a list of addresses. Text is not converted.',
+  );
 }
 
 function fixedTarget(url: string, addressPolicy: AddressPolicy | undefined): URL {

@@ -201,7 +201,7 @@ function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
 function stoppedReason({ failures }: VitalSigns, idleMs: number): string {
   const idle = `nothing delivered for ${inWords(idleMs)}`;
   if (failures > 0) return `${idle} although other events are due`;
-  return `${idle} although events are due: check that a dispatcher is running. With a cron schedule, set stalledAfterMs (--stalled-after) above the time between ticks`;
+  return `${idle} although events are due: check that a dispatcher is running. With a cron schedule, add the time between ticks to stalledAfterMs and laggingAfterMs (--stalled-after and --max-age)`;
 }
 
 function endpointsReason({ count, names }: VitalSigns['failingEndpoints']): string {

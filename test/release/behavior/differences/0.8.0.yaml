@@ -1,0 +1,18 @@
+# Tests of version 0.8.0 that are expected to fail. See docs/contributing/releasing.md.
+# The kinds and reasons are model-labelled.
+
+- kind: internal
+  reason: >-
+    The pages for contributors link to the library's sources, which the package does not contain.
+  tests:
+    - file: test/docs/snippets.spec.ts
+      test: the snippets and links of the documentation > every link leads to a page or a file that exists
+      failure: links to ../../libs/outbox/src/
+
+- kind: internal
+  reason: >-
+    The test compares the whole text of a health reason, which now also names a cron schedule.
+  tests:
+    - file: test/operations/health/operations-health.spec.ts
+      test: the health of an outbox > is down while * events wait and the running process delivers nothing, and is up afterwards
+      failure: "to deeply equal { status: 'down'"
