@@ -1,5 +1,5 @@
 /**
- * The files of `npm run test:release`. They repeat, in further settings, what other files test for every change.
+ * The files of `npm run test:release`. They take features that are tested for every change into further settings.
  * If you change the subject of one, run it with `npm test -- <path>`.
  */
 export const RELEASE_TESTS: readonly string[] = [
