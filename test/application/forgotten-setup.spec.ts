@@ -17,11 +17,11 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, 
 import { resolveOptions } from '../../libs/outbox/src/core/config/resolved-options.js';
 import { ShutdownHooksCheck } from '../../libs/outbox/src/core/dispatch/shutdown-hooks-check.js';
 import { ItemSold, Mail } from '../core/listeners/listener-app.js';
+import { captureLog } from '../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 
-const warnings: string[] = [];
+let warnings: string[];
 const ignore = (): void => undefined;
-const logger = { log: ignore, error: ignore, warn: (message: string) => void warnings.push(message) };
 let database: TestDatabase;
 
 beforeAll(async () => {
@@ -29,7 +29,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 beforeEach(() => {
-  warnings.length = 0;
+  warnings = captureLog('warn');
 });
 
 @Injectable()
@@ -56,7 +56,7 @@ const outbox = (options: Partial<OutboxModuleOptions> = {}) =>
 async function create({ imports = [], ...metadata }: ModuleMetadata, rawBody = false): Promise<NestExpressApplication> {
   @Module({ ...metadata, imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url }), ...imports] })
   class AppModule {}
-  const app = await NestFactory.create<NestExpressApplication>(AppModule, { logger, rawBody, abortOnError: false });
+  const app = await NestFactory.create<NestExpressApplication>(AppModule, { rawBody, abortOnError: false });
   // close() repeats the error of a failed startup.
   onTestFinished(() => app.close().catch(ignore));
   return app;

@@ -188,17 +188,6 @@ function createApplication(
   return app;
 }
 
-/** Collects what the application logs. */
-export function captureLog(app: INestApplication): { readonly errors: string[]; readonly warnings: string[] } {
-  const log = { errors: [] as string[], warnings: [] as string[] };
-  app.useLogger({
-    log: () => undefined,
-    error: (line: unknown) => log.errors.push(String(line)),
-    warn: (line: unknown) => log.warnings.push(String(line)),
-  });
-  return log;
-}
-
 export function structured(message: Message): string {
   return JSON.stringify({
     specversion: '1.0',

@@ -22,16 +22,8 @@ import {
 import { mergeMap, type Observable } from 'rxjs';
 import { EntityManager, Repository } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import {
-  captureLog,
-  type InboxApp,
-  OrderPaid,
-  OrderPlaced,
-  orderPlaced,
-  PLATFORMS,
-  Shipment,
-  startInboxApp,
-} from './inbox-app.js';
+import { captureLog } from '../../support/capture-log.js';
+import { type InboxApp, OrderPaid, OrderPlaced, orderPlaced, PLATFORMS, Shipment, startInboxApp } from './inbox-app.js';
 
 /** Where the next delivery is cut off. */
 type Cut = 'after the record' | 'after the effect' | 'between the commit and the response';
@@ -153,11 +145,10 @@ describe.each(PLATFORMS)('An event that is delivered again, on %s', (platform) =
     const message = orderPlaced(100);
     await app.deliver(message);
 
-    const log = captureLog(app.app);
+    const errors = captureLog('error');
     const forged = await app.deliver(orderPlaced(101, message.id));
-    app.app.useLogger(false);
 
-    expect(log.errors).toEqual([
+    expect(errors).toEqual([
       `event id reused with different content consumer="shipping" handler="ShippingController.onOrderPlaced" id="${message.id}" type="order.placed"`,
     ]);
     expect(forged.status).toBe(409);
