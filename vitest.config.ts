@@ -37,6 +37,15 @@ const EXCLUDED = [
 const PATCHES_TYPEORM = 'test/core/transaction/*-other-libraries.spec.ts';
 /** They create millions of promises, and every AsyncLocalStorage that earlier files have used makes each one slower. */
 const SIMULATIONS = 'test/system/simulation/**/*.spec.ts';
+/** They leave a listener or a transaction hanging on purpose. Its timers would go on, and could log, in later files. */
+const LEAVE_WORK_HANGING = [
+  'test/core/listeners/batch-failures.spec.ts',
+  'test/core/listeners/batch-isolate.spec.ts',
+  'test/core/listeners/hanging-callback.spec.ts',
+  'test/core/listeners/slow-calls.spec.ts',
+  'test/core/transaction/reserve/borrowing.spec.ts',
+];
+const ISOLATED = [PATCHES_TYPEORM, SIMULATIONS, ...LEAVE_WORK_HANGING];
 
 const ours = {
   resolve: {
@@ -66,9 +75,8 @@ const shared = {
     name: 'shared',
     // Loading Nest and TypeORM for each file took longer than many a file's tests.
     isolate: false,
-    setupFiles: [...PATIENCE.setupFiles, 'test/support/stall-watches.ts'],
     include: TESTS,
-    exclude: [...EXCLUDED, ...RELEASE_TESTS, PATCHES_TYPEORM, SIMULATIONS],
+    exclude: [...EXCLUDED, ...ISOLATED, ...RELEASE_TESTS],
   },
 };
 
@@ -89,7 +97,7 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       shared,
-      { ...ours, test: { ...PATIENCE, name: 'isolated', include: [PATCHES_TYPEORM, SIMULATIONS], exclude: EXCLUDED } },
+      { ...ours, test: { ...PATIENCE, name: 'isolated', include: ISOLATED, exclude: EXCLUDED } },
       {
         ...ours,
         test: {
