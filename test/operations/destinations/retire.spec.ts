@@ -245,7 +245,10 @@ describe('a replay without a destination', () => {
   const OVERDUE = `update outbox_delivery set available_at = now() - interval '2 minutes';
     update outbox_destination set progressed_at = null`;
 
-  /** A dispatcher records its progress a moment after a delivery, which would undo OVERDUE. */
+  /**
+   * A dispatcher records its progress a moment after a delivery. That would undo OVERDUE, and it locks the row of `old`,
+   * which a release that starts just then does not mark as gone.
+   */
   const untilProgressIsRecorded = ({ database }: Leftovers) =>
     eventually(async () =>
       expect(await database.query('select sum(delivered)::int from outbox_destination')).toEqual([{ sum: 4 }]),
@@ -278,6 +281,7 @@ describe('a replay without a destination', () => {
 
   it('makes status print that command if only dead letters are left for a retired one', async () => {
     const app = await startWithLeftovers(new MemoryTransport());
+    await untilProgressIsRecorded(app);
     await app.withoutOld(async () => void (await app.cli(...RETIRE)));
     expect(await app.cli(...REPLAY, ...CONFIRMED)).toMatchObject({ code: 0 });
     await app.database.query(`update outbox_delivery set status = 1 where destination = 'old'`);
