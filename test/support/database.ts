@@ -14,6 +14,12 @@ export interface TestDatabase {
 }
 
 /**
+ * For `TypeOrmModule`, which goes on connecting after a startup has failed. With `retryAttempts: 0`, it would log the
+ * dropped database into the next test.
+ */
+export const NO_RETRY = { toRetry: () => false };
+
+/**
  * A fresh, empty database with a name of its own, so that test files never meet.
  *
  * @param adminUrl superuser connection to another server than that of the run.

@@ -15,7 +15,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { Column, DataSource, Entity, PrimaryColumn, Repository } from 'typeorm';
-import { createMigratedDatabase, type TestDatabase } from './database.js';
+import { createMigratedDatabase, NO_RETRY, type TestDatabase } from './database.js';
 
 @Entity('orders')
 export class Order {
@@ -144,7 +144,7 @@ export async function startOutboxApp(options: OutboxAppOptions = {}): Promise<Ou
           entities: [Order, ...(options.entities ?? [])],
           synchronize: options.database === undefined,
           poolSize: options.poolSize ?? 10,
-          retryAttempts: 0,
+          ...NO_RETRY,
         }),
         dataSourceFactory: given && (async () => given),
       }),

@@ -10,7 +10,7 @@ import { Webhook } from 'standardwebhooks';
 import { Column, DataSource, Entity, PrimaryGeneratedColumn } from 'typeorm';
 import { v7 } from 'uuid';
 
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../support/database.js';
 
 export const SECRET = 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw';
 export const OTHER_SECRET = 'whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA';
@@ -118,7 +118,7 @@ export function inboxImports(
       entities: [Shipment],
       synchronize: options.database === undefined,
       poolSize: options.poolSize ?? 10,
-      retryAttempts: 0,
+      ...NO_RETRY,
     }),
     TypeOrmModule.forFeature([Shipment]),
     ...(options.withoutInbox ? [] : [InboxModule.forRoot({ secret: SECRET, migrate: 'auto', ...options.inbox })]),

@@ -17,7 +17,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { EntityManager } from 'typeorm';
 import { afterEach, beforeEach } from 'vitest';
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../support/database.js';
 
 @OutboxEvent('item.sold', { aggregate: 'item' })
 export class ItemSold {
@@ -91,7 +91,7 @@ export function useApplications(): { start(setup: Setup): Promise<TestingModule>
     const app = await Test.createTestingModule({
       ...metadata,
       imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0, ...typeOrm }),
+        TypeOrmModule.forRoot({ type: 'postgres', url: database.url, ...NO_RETRY, ...typeOrm }),
         InboxModule.forRoot({ migrate: 'auto', ...inbox }),
         OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { schedule: false }, ...outbox }),
         ...imports,

@@ -24,7 +24,7 @@ import { drain, OutboxTestingModule, TestListeners } from 'nestjs-transactional-
 import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { captureLog } from '../../support/capture-log.js';
-import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
+import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { ItemSold, Mail, routedTo, Stock, sell } from './listener-app.js';
 
@@ -86,7 +86,7 @@ describe('OutboxModule with listeners: true', () => {
 
   async function start(imports: Imports, metadata: ModuleMetadata = {}): Promise<TestingModule> {
     started = await Test.createTestingModule({
-      imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0 }), ...imports],
+      imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url, ...NO_RETRY }), ...imports],
       providers: [Mail, CLOSED_GUARD],
       ...metadata,
     }).compile();
@@ -157,7 +157,7 @@ describe('OutboxModule with listeners: true', () => {
   it('works on a named DataSource', async () => {
     const dataSource = getDataSourceToken('shop');
     const app = await start([
-      TypeOrmModule.forRoot({ name: 'shop', type: 'postgres', url: database.url, retryAttempts: 0 }),
+      TypeOrmModule.forRoot({ name: 'shop', type: 'postgres', url: database.url, ...NO_RETRY }),
       OutboxModule.forRoot({ ...SHORT, dataSource }),
     ]);
     const service = app.get<OutboxService>(getOutboxToken(OutboxService, dataSource));
@@ -244,7 +244,7 @@ describe('OutboxModule with listeners: true', () => {
       }
     }
     const imports = [
-      TypeOrmModule.forRoot({ name: 'shop', type: 'postgres', url: database.url, retryAttempts: 0 }),
+      TypeOrmModule.forRoot({ name: 'shop', type: 'postgres', url: database.url, ...NO_RETRY }),
       OutboxModule.forRoot({ ...SHORT, dataSource }),
       InboxModule.forRoot({ migrate: 'auto' }),
     ];

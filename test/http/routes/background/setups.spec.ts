@@ -18,7 +18,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { captureLog } from '../../../support/capture-log.js';
-import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';
+import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../../support/database.js';
 import { eventually } from '../../../support/eventually.js';
 import { GITHUB, githubRequest, outboxOptions, route } from './background-app.js';
 
@@ -35,7 +35,7 @@ afterEach(async () => {
 });
 afterAll(() => database.drop());
 
-const postgres = () => TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0 });
+const postgres = () => TypeOrmModule.forRoot({ type: 'postgres', url: database.url, ...NO_RETRY });
 const inbox = () => InboxModule.forRoot({ migrate: 'auto' });
 const modules = (outbox: Partial<OutboxModuleOptions> = {}) => [
   postgres(),
