@@ -14,7 +14,8 @@ export function captureLog(...levels: Levels): string[] {
 
 /** Like `captureLog()`, but an entry has every argument, such as the stack. Use it to show that a secret is not logged. */
 export function captureLogWithArguments(...levels: Levels): string[] {
-  const textOf = (value: unknown) => (typeof value === 'string' ? value : inspect(value, { depth: null }));
+  const textOf = (value: unknown) =>
+    typeof value === 'string' ? value : inspect(value, { depth: null, maxArrayLength: null, maxStringLength: null });
   return capture(levels, (args) => args.map(textOf).join('\n'));
 }
 
