@@ -13,6 +13,6 @@ export function isNotBoolean(value: unknown): boolean {
  */
 export function warnAboutNonBoolean(owner: string, path: string, effect: ReturnType<CountsAs>): void {
   new Logger('Outbox').warn(
-    `${owner}: "${path}" is not a boolean, and counts as ${effect}. Pass true or false. To convert an environment variable, use value !== 'false' if the option is on by default, and value === 'true' if it is off.`,
+    `${owner}: "${path}" is not a boolean, and counts as ${effect}. Pass true or false. To convert an environment variable, use value !== 'false' if the option is on by default, and value === 'true' if it is off. An empty variable then gives the default.`,
   );
 }
