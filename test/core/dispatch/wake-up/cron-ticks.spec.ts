@@ -266,6 +266,36 @@ describe('one tick', () => {
     await eventually(() => expectAsleep(1 + ledger.calls));
   });
 
+  it('returns the claimed follow-ups of an aggregate to the queue at the time limit', async () => {
+    const ledger = listener('ledger', (call) => call === 1 && skipTenSeconds());
+    const order = listener('order', (): unknown => app.outbox.emit(Array(10).fill(new ledger.Event())));
+    const app = await start([order, ledger]);
+    await app.dispatcher.drain();
+    await app.emit(order);
+    await app.tick();
+    await untilAsleep(2);
+    expect(await database.query('select from outbox_delivery where attempts = 0 and lease_until is null')).toHaveLength(
+      9,
+    );
+  });
+
+  it('sets no time limit for scheduled events that become due while a destination is still at work', async () => {
+    const newsletter = listener('newsletter', () => slowWork.opened);
+    const reminder = listener('reminder', (call) => call === 1 && skipTenSeconds(), { batchSize: 1 });
+    const mail = listener('mail', async (): Promise<void> => {
+      await untilCalls(newsletter, 1);
+      await app.emit(reminder, 10, { delayMs: 1 });
+      await database.query('select pg_sleep(0.1)');
+    });
+    const order = listener('order', (): unknown => app.emit(mail));
+    const app = await start([newsletter, order, mail, reminder]);
+    await app.dispatcher.drain();
+    await app.emit(newsletter);
+    await app.emit(order);
+    await app.tick();
+    await untilCalls(reminder, 10);
+  });
+
   it('is skipped while the database has not responded to the one before', async () => {
     const mail = listener('mail');
     const app = await start([mail], {}, 60_000);

@@ -69,8 +69,8 @@ export class DestinationDispatch {
   }
 
   /** Returns a run that ends when nothing is due. */
-  untilIdle(draining: AbortSignal, cutOff: AbortSignal, mayClaim?: () => boolean): DispatchRun {
-    return new DispatchRun(this.parts, { mode: 'drain', draining, cutOff, mayClaim });
+  untilIdle(draining: AbortSignal, cutOff: AbortSignal, hasTime?: () => boolean): DispatchRun {
+    return new DispatchRun(this.parts, { mode: 'drain', draining, cutOff, hasTime });
   }
 
   /** Returns a run that sleeps while nothing is due, and ends after `draining` aborts. */

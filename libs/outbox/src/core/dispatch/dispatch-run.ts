@@ -106,8 +106,9 @@ export class DispatchRun {
   private step(): void {
     const { state, window, writer, end } = this;
     if (end === undefined) return;
-    const { mode, draining } = this.options;
+    const { mode, draining, hasTime } = this.options;
     if (draining.aborted) state.stop();
+    if (hasTime?.() === false) for (const job of window.evict(Number.POSITIVE_INFINITY)) this.release(job);
     for (let job = window.start(); job !== undefined; job = window.start()) this.spawn(this.publish.bind(this, job));
     for (const job of window.evict(this.evictionCutOff())) this.release(job);
     // A wait that ends during this step may have held a claim back, so it still needs the alarm.
@@ -144,7 +145,7 @@ export class DispatchRun {
   }
 
   private reserve(): ClaimCapacity | undefined {
-    if (this.options.mayClaim?.() === false) return undefined;
+    if (this.options.hasTime?.() === false) return undefined;
     const { memory, destination } = this.parts;
     const hasMemory = this.writer.isEmpty || memory.roomFor(destination) > 0;
     const hasRoom =

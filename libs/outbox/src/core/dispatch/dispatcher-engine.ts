@@ -142,10 +142,10 @@ export class DispatcherEngine {
   }
 
   /** Starts a run that `pollRun` reaches, and that ends when nothing is due. Ignores a destination of another process. */
-  async runUntilIdle(destination: string, mayClaim: () => boolean): Promise<DispatchSummary> {
+  async runUntilIdle(destination: string, hasTime: () => boolean): Promise<DispatchSummary> {
     const dispatch = this.dispatches.find(({ name }) => name === destination);
     if (dispatch === undefined) return nothingDispatched;
-    const run = dispatch.untilIdle(this.ending, this.cutOff.signal, mayClaim);
+    const run = dispatch.untilIdle(this.ending, this.cutOff.signal, hasTime);
     this.runs.set(destination, run);
     return this.sum([run.run()]);
   }

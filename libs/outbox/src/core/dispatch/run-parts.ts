@@ -24,8 +24,8 @@ export interface RunOptions {
   readonly draining: AbortSignal;
   /** When this signal aborts, running publishes are interrupted. */
   readonly cutOff: AbortSignal;
-  /** While this returns false, no claim starts, and the run ends when it has finished what it holds. */
-  readonly mayClaim?: () => boolean;
+  /** While this returns false, no further claim or publish starts. Unlike `draining`, it can allow them again. */
+  readonly hasTime?: () => boolean;
   /** Receives unexpected errors. Without it, the run stops claiming and rejects. */
   readonly onFault?: (error: unknown) => void;
 }
