@@ -279,21 +279,20 @@ describe('one tick', () => {
     );
   });
 
-  it('sets no time limit for scheduled events that become due while a destination is still at work', async () => {
-    const newsletter = listener('newsletter', () => slowWork.opened);
-    const reminder = listener('reminder', (call) => call === 1 && skipTenSeconds(), { batchSize: 1 });
-    const mail = listener('mail', async (): Promise<void> => {
-      await untilCalls(newsletter, 1);
-      await app.emit(reminder, 10, { delayMs: 1 });
-      await database.query('select pg_sleep(0.1)');
+  it('ends a follow-up that keeps scheduling its own event while another listener hangs', async () => {
+    const newsletter = listener('newsletter', () => slowWork.opened, { transaction: false });
+    const reminder = listener('reminder', async (): Promise<void> => {
+      await app.emit(reminder, 1, { delayMs: 1 });
+      await database.query('select pg_sleep(0.002)');
     });
-    const order = listener('order', (): unknown => app.emit(mail));
-    const app = await start([newsletter, order, mail, reminder]);
+    const order = listener('order', (): unknown => app.emit(reminder));
+    const app = await start([newsletter, order, reminder]);
     await app.dispatcher.drain();
     await app.emit(newsletter);
     await app.emit(order);
     await app.tick();
-    await untilCalls(reminder, 10);
+    await eventually(() => expect(reminder.calls).toBeGreaterThan(1));
+    await eventually(() => expectAsleep(1 + reminder.calls));
   });
 
   it('is skipped while the database has not responded to the one before', async () => {

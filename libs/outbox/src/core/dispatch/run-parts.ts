@@ -24,7 +24,7 @@ export interface RunOptions {
   readonly draining: AbortSignal;
   /** When this signal aborts, running publishes are interrupted. */
   readonly cutOff: AbortSignal;
-  /** While this returns false, no further claim or publish starts. Unlike `draining`, it can allow them again. */
+  /** While this returns false, nothing is claimed, and waiting jobs are released. Unlike `draining`, that is reversible. */
   readonly hasTime?: () => boolean;
   /** Receives unexpected errors. Without it, the run stops claiming and rejects. */
   readonly onFault?: (error: unknown) => void;

@@ -5,7 +5,7 @@ import { monotonicMs } from '../../support/timing.js';
 import type { DispatcherEngine } from '../dispatcher-engine.js';
 import { FOLLOW_UP_MS, MOST_FOLLOW_UP_ROUNDS } from '../drain.js';
 
-/** How many further rounds of follow-ups may start, and the monotonic time until which they may publish. */
+/** How many further rounds of follow-ups may start, and the monotonic time until which they may claim. */
 interface FollowUpLimit {
   rounds: number;
   until: number;
@@ -22,7 +22,7 @@ const FULL_LIMIT: Readonly<FollowUpLimit> = { rounds: MOST_FOLLOW_UP_ROUNDS, unt
  * has emitted. They are limited, because a chain of events can be endless.
  */
 export class CronTicks {
-  /** By destination: the limit of its run in progress. */
+  /** By destination: the limit of its latest run. */
   private readonly limits = new Map<string, FollowUpLimit>();
   /** Stays aborted after the shutdown has begun, although the engine then accepts `drain()` again. */
   private readonly ending: AbortSignal;
@@ -66,14 +66,12 @@ export class CronTicks {
     const hasTime = (): boolean => monotonicMs() < limit.until;
     const run = async (): Promise<number> => (await this.engine.runUntilIdle(destination, hasTime)).claimed;
     const followUps = await this.findQueuedDuring(run);
-    // Scheduled events that become due during any of a tick's own runs belong to that tick, as in `drain()`.
-    const isDuringTick = [...this.limits.values()].some(({ rounds }) => rounds === FULL_LIMIT.rounds);
-    if (this.limits.get(destination) === limit) this.limits.delete(destination);
     if (followUps === undefined || limit.rounds === 0 || !hasTime()) return;
 
     const next = { rounds: limit.rounds - 1, until: Math.min(limit.until, monotonicMs() + FOLLOW_UP_MS) };
     for (const followUp of followUps) void this.dispatch(followUp, next);
-    await this.dispatchScheduled(isDuringTick ? FULL_LIMIT : next);
+    // What has become due during a tick's own run belongs to that tick, as in `drain()`.
+    await this.dispatchScheduled(limit.rounds === FULL_LIMIT.rounds ? FULL_LIMIT : next);
   }
 
   /** @param first runs before the promotion. Events that get their aggregate's lock meanwhile are dispatched too. */
