@@ -5,6 +5,7 @@
 export const RELEASE_TESTS: readonly string[] = [
   // Further installed applications, and other package managers.
   'core/telemetry/tracers',
+  'package/bundling/application',
   'package/compat/git-url',
   'package/grown/grown',
   'package/installation',
@@ -13,6 +14,7 @@ export const RELEASE_TESTS: readonly string[] = [
   'system/e2e/golevelup',
 
   // Further servers and pools, and further fault runs of the brokers.
+  'brokers/rabbitmq/rabbitmq-4',
   'core/transaction/neighbors/further-pools',
   'system/e2e/over-brokers/further-servers',
   'system/faults/crashing-message',
@@ -20,6 +22,7 @@ export const RELEASE_TESTS: readonly string[] = [
   'system/faults/kafka-consumer',
   'system/faults/kafka-producers',
   'system/faults/kafka-under-load',
+  'system/faults/order-of-effects',
 
   // The scenarios of older releases.
   'release/further-rolling-deploys',
