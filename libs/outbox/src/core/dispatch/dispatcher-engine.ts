@@ -118,7 +118,7 @@ export class DispatcherEngine {
   /** Wakes the loop of the given destination, or polls for all destinations if none is given. */
   wake(destination?: string): void {
     if (destination !== undefined) this.runs.get(destination)?.wake();
-    else if (!this.isPolling) void this.poll();
+    else if (!this.isPolling) this.track(this.poll());
   }
 
   /** The destinations that may have work, or undefined if the query fails. It is one statement, so idle ones cost nothing. */
