@@ -1,5 +1,5 @@
 /**
- * The files of `npm run test:release`. They take features that are tested for every change into further settings.
+ * The files of `npm run test:release`. `.ci/run` leaves them out, and the hosted CI runs them.
  * If you change the subject of one, run it with `npm test -- <path>`.
  */
 export const RELEASE_TESTS: readonly string[] = [
