@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { Controller, Get, Module } from '@nestjs/common';
 import { HealthCheck, type HealthCheckResult, HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { DeadLetterService, DestinationService, OutboxHealthService } from 'nestjs-transactional-outbox';
@@ -66,6 +67,19 @@ describe('the health of an outbox', () => {
     await app.dispatcher.drain();
     await letTimePass(60 * MINUTE_MS);
     expect(await health()).toEqual({ status: 'up', reasons: [] });
+  });
+
+  it("with the guide's thresholds, is up between ticks that are 15 minutes apart, and down after a missed one", async () => {
+    const guide = readFileSync(new URL('../../../docs/guides/dispatching.md', import.meta.url), 'utf8');
+    const [, stalled, lagging] = /stalledAfterMs: (\d+), laggingAfterMs: (\d+)/.exec(guide.replaceAll('_', '')) ?? [];
+    const check = () =>
+      app.module.get(OutboxHealthService).check({ stalledAfterMs: Number(stalled), laggingAfterMs: Number(lagging) });
+    await start();
+    await emit(noted(randomUUID()));
+    await letTimePass(15 * MINUTE_MS);
+    expect(await check()).toMatchObject({ status: 'up' });
+    await letTimePass(2 * MINUTE_MS);
+    expect(await check()).toMatchObject({ status: 'down' });
   });
 
   it.each([

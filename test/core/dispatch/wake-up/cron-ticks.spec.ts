@@ -1,4 +1,6 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
+import type { Type } from '@nestjs/common';
 import { ScheduleModule } from '@nestjs/schedule';
 import {
   type EmitOptions,
@@ -54,7 +56,7 @@ function listener(name: string, work?: (call: number) => unknown, options: OnOut
 }
 type Listener = ReturnType<typeof listener>;
 
-async function start(providers: Listener[], options: OutboxRootOptions = {}, idleTimeoutMillis = 200) {
+async function start(providers: Type[], options: OutboxRootOptions = {}, idleTimeoutMillis = 200) {
   const module = await harness.start({
     imports: [
       ScheduleModule.forRoot(),
@@ -91,6 +93,9 @@ async function expectAsleep(delivered: number): Promise<void> {
   expect(rows).toEqual([{ delivered, connections: 0 }]);
 }
 const untilAsleep = (delivered: number) => eventually(() => expectAsleep(delivered));
+
+/** The database's clock decides when an event with `delayMs: 1` is due, so the database waits. */
+const untilScheduledAreDue = () => database.query('select pg_sleep(0.002)');
 
 function skipTenSeconds(): void {
   const now = performance.now.bind(performance);
@@ -191,7 +196,7 @@ describe('one tick', () => {
     const app = await start([reminder, order, mail]);
     await app.emit(order, 40);
     await app.emit(reminder, 3, { delayMs: 1 });
-    await database.query('select pg_sleep(0.002)');
+    await untilScheduledAreDue();
     await app.tick();
     await untilCalls(mail, 43);
   });
@@ -200,7 +205,7 @@ describe('one tick', () => {
     const mail = listener('mail');
     const order = listener('order', async (): Promise<void> => {
       await app.emit(mail, 1, { delayMs: 1 });
-      await database.query('select pg_sleep(0.002)');
+      await untilScheduledAreDue();
     });
     const app = await start([order, mail]);
     await app.emit(order);
@@ -237,7 +242,7 @@ describe('one tick', () => {
     await app.dispatcher.drain();
     await app.emit(digest, 5, { delayMs: 1 });
     await app.emit(digest, 5);
-    await database.query('select pg_sleep(0.002)');
+    await untilScheduledAreDue();
     await app.tick();
     await untilAsleep(10);
     expect(digest.calls).toBe(1);
@@ -246,7 +251,7 @@ describe('one tick', () => {
   it('does not count scheduled events as rounds of follow-ups', async () => {
     const step = listener('step', async (call): Promise<void> => {
       if (call < 30) await app.emit(step, 1, { delayMs: 1 });
-      await database.query('select pg_sleep(0.002)');
+      await untilScheduledAreDue();
     });
     const app = await start([step]);
     await app.emit(step);
@@ -283,7 +288,7 @@ describe('one tick', () => {
     const newsletter = listener('newsletter', () => slowWork.opened, { transaction: false });
     const reminder = listener('reminder', async (): Promise<void> => {
       await app.emit(reminder, 1, { delayMs: 1 });
-      await database.query('select pg_sleep(0.002)');
+      await untilScheduledAreDue();
     });
     const order = listener('order', (): unknown => app.emit(reminder));
     const app = await start([newsletter, order, reminder]);
@@ -328,7 +333,7 @@ describe('one tick', () => {
     const app = await start([mail]);
     await app.dispatcher.drain();
     await app.emit(mail, 1, options);
-    await database.query('select pg_sleep(0.002)');
+    await untilScheduledAreDue();
     const error = new Error('the database is waking up');
     vi.spyOn(pg.Pool.prototype, 'connect').mockRejectedValueOnce(error).mockRejectedValueOnce(error);
     await app.tick();
@@ -379,6 +384,22 @@ it('between ticks, nothing is delivered or retried, and no connection is used', 
   await eventually(() => expect(failing.calls).toBeGreaterThan(failures));
 });
 
+it("a tick that a request fires gives that request's context to no listener", async () => {
+  const tenant = new AsyncLocalStorage<string>();
+  onTestFinished(() => tenant.disable());
+  const seen: unknown[] = [];
+  const mail = listener('mail', () => seen.push(tenant.getStore()));
+  const order = listener('order', (): unknown => {
+    seen.push(tenant.getStore());
+    return tenant.run('globex', () => app.emit(mail));
+  });
+  const app = await start([order, mail]);
+  await app.emit(order);
+  await tenant.run('acme', app.tick);
+  await untilCalls(mail, 1);
+  expect(seen).toEqual([undefined, undefined]);
+});
+
 it('the job can be stopped and started', async () => {
   const mail = listener('mail');
   const app = await start([mail], { dispatcher: { schedule: '* * * * * *' } });
@@ -412,10 +433,17 @@ it('overlapping ticks stay within the concurrency', async () => {
   expect(calls.most).toBe(2);
 });
 
-it('a shutdown lets the running call finish, and starts no follow-up', async () => {
+it('a shutdown lets the running call finish, and neither a follow-up nor a late tick starts another', async () => {
   const mail = listener('mail');
   const order = listener('order', (): unknown => slowWork.opened.then(() => app.emit(mail)));
-  const app = await start([order, mail]);
+  // At this point of the shutdown, the dispatcher accepts drain() again.
+  class SlowToClose {
+    async onModuleDestroy(): Promise<void> {
+      await app.tick();
+      await eventually(() => expectAsleep(1 + mail.calls));
+    }
+  }
+  const app = await start([order, mail, SlowToClose]);
   await app.dispatcher.drain();
   await app.emit(order);
   await app.tick();
