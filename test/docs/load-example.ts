@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { asEsModule, writeEventFiles } from './page-files.js';
+import { asEsModule, type PageFile, pageFiles, writeEventFiles } from './page-files.js';
 import { ROOT } from './pages.js';
 
 /** The text of a page in docs/ from a heading on. */
@@ -13,6 +13,10 @@ export function sectionOf(page: string, heading: string): string {
 export function exampleOf(page: string, heading: string): string {
   const code = /^```ts.*\n([\s\S]*?)^```$/m.exec(sectionOf(page, heading))?.[1];
   if (code === undefined) throw new Error(`${page} has no example under "${heading}".`);
+  return toJavascript(code);
+}
+
+function toJavascript(code: string): string {
   const compilerOptions = { target: ts.ScriptTarget.ES2022, experimentalDecorators: true, emitDecoratorMetadata: true };
   return ts.transpileModule(asEsModule(code), { compilerOptions }).outputText;
 }
@@ -22,11 +26,27 @@ export async function loadExample<Exports>(page: string, heading: string): Promi
   return importExample(exampleOf(page, heading));
 }
 
+/** Imports the exports of all `file=` blocks of a page in docs/. */
+export async function loadPageFiles<Exports>(page: string): Promise<Exports> {
+  const files = pageFiles()
+    .filter((file) => file.page === `docs/${page}`)
+    .map((file) => ({ ...file, name: file.name.replace(/\.ts$/, '.js'), text: toJavascript(file.text) }));
+  return importExample(files.map(({ name }) => `export * from './${name}';`).join('\n'), files);
+}
+
+/** The first block below a heading whose fence has this language, with its note if it has one. */
+export function blockOf(page: string, heading: string, language: string): string {
+  const code = sectionOf(page, heading).split(`\`\`\`${language}\n`)[1]?.split('```')[0];
+  if (code === undefined) throw new Error(`${page} has no ${language} block under "${heading}".`);
+  return code;
+}
+
 /** Imports the JavaScript of one or more examples. */
-export async function importExample<Exports>(code: string): Promise<Exports> {
+export async function importExample<Exports>(code: string, imported: readonly PageFile[] = []): Promise<Exports> {
   mkdirSync(join(ROOT, '.tmp'), { recursive: true });
   const folder = mkdtempSync(join(ROOT, '.tmp/example-'));
   writeEventFiles(folder, 'js');
+  for (const { name, text } of imported) writeFileSync(join(folder, name), text);
   const file = join(folder, 'example.js');
   writeFileSync(file, code);
   return import(file).finally(() => rmSync(folder, { recursive: true }));
