@@ -1,6 +1,12 @@
 import { Logger } from '@nestjs/common';
 import { type HttpAttempt, type HttpResponseHead, HttpTransport } from '../http/transport/index.js';
-import type { Endpoint, EventEnvelope, OutgoingEvent, PublishOutcome } from '../index.js';
+import {
+  DestinationUnavailableError,
+  type Endpoint,
+  type EventEnvelope,
+  type OutgoingEvent,
+  type PublishOutcome,
+} from '../index.js';
 import type { AttemptStore } from './attempt-store.js';
 import type { EndpointMonitor, Verdict } from './endpoint-monitor.js';
 import { type EndpointStore, receives, type StoredEndpoint } from './endpoint-store.js';
@@ -44,7 +50,7 @@ type Target = Receiver | PublishOutcome;
  * enabled:      the message is sent. The result goes to the log and to EndpointMonitor.
  * unsubscribed: the message becomes a dead letter without a request, unless the customer has asked for it.
  * disabled:     the message becomes a dead letter without a request. `enable()` redrives it.
- * unreadable:   the message waits for the right key, and spends no attempt.
+ * unreadable:   the message waits for the right key or policy, and spends no attempt.
  * deleted:      the message waits until UnsentMessages discards it.
  */
 export class WebhookSender {
@@ -99,7 +105,7 @@ export class WebhookSender {
   async locate(event: OutgoingEvent): Promise<Endpoint | undefined> {
     const target = await this.loadTarget(event).catch((error: unknown) => {
       this.logger.error(`could not load the endpoint ${messageOf(event).endpointId}: ${error}`);
-      return NOT_LOADED;
+      return error instanceof DestinationUnavailableError ? notLoaded(error.message) : NOT_LOADED;
     });
     this.targets.set(event.envelope, target);
     return this.http.locate?.(event);
@@ -177,7 +183,7 @@ export class WebhookSender {
     const atMs = Date.now();
     if (problem !== undefined) {
       this.attempts.add(envelope.id, { atMs, reason: 'sender' });
-      return { kind: 'unreachable', error: `the endpoint could not be loaded: ${problem}`, isOwnFault: true };
+      return notLoaded(problem);
     }
     if (!this.schemes.some((scheme) => stored.endpoint.url.startsWith(scheme))) {
       this.attempts.add(envelope.id, { atMs, number: attempt, reason: 'address' });
@@ -200,6 +206,10 @@ export class WebhookSender {
     });
     return outcome;
   }
+}
+
+function notLoaded(problem: string): PublishOutcome {
+  return { kind: 'unreachable', error: `the endpoint could not be loaded: ${problem}`, isOwnFault: true };
 }
 
 /** Every status but 2xx is retried. A customer may slow the requests down, but may not choose a delay of a millisecond. */

@@ -1,5 +1,6 @@
 import type { DataSource } from 'typeorm';
 import { DataSourceClient } from '../../core/database/application-clients.js';
+import { findHiddenEndpoints } from '../../core/database/hidden-endpoints.js';
 import { SqlRow } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
@@ -8,12 +9,14 @@ import { type FoundIndex, findByDefinition, findIndex } from '../../core/schema/
 import type { IndexBuild } from '../../core/schema/step-plan.js';
 import { detectPooler } from '../../core/support/detect-pooler.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
 import { withConnection } from '../../core/transaction/owned-transaction.js';
 import { NAME_SLOT_SQL } from '../../wal/control/replication-slot.sql.js';
 import { DestinationState, listDestinations } from '../destinations/destination.service.js';
 import { isEmptySql } from '../partitions/convert-log.sql.js';
 import { type LogLayout, readLogLayout } from '../partitions/log-layout.js';
 import { queryRows } from '../query-rows.js';
+import { findEndpointTables } from '../webhook-tenants.js';
 import * as sql from './inspection.sql.js';
 import { readRelaySurroundingsSql } from './replication.sql.js';
 
@@ -86,6 +89,18 @@ export class DatabaseInspection {
     const { options } = this.dataSource;
     if (options.type !== 'postgres') return null;
     return options.schema || (await this.one<{ schema: string | null }>(sql.READ_SESSION_SQL)).schema;
+  }
+
+  /** Describes each table of webhook endpoints whose policy hides every row from this role, or fails without a tenant. */
+  async hiddenEndpoints(): Promise<string[]> {
+    const problems: string[] = [];
+    for (const table of await findEndpointTables(this.client)) {
+      const found = await findHiddenEndpoints(this.client, table).catch(
+        (error: unknown) => `${table} cannot be read (${describeError(error)})`,
+      );
+      if (found !== undefined) problems.push(found);
+    }
+    return problems;
   }
 
   /** False on SQLite. */

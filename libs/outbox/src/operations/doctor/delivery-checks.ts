@@ -1,5 +1,6 @@
 import { type ResolvedDestination, retryScheduleMs } from '../../core/config/resolve-destination.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
+import { ALLOW_ENDPOINTS } from '../../core/database/hidden-endpoints.js';
 import { groupBy } from '../../core/support/group-by.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { retireCommand } from '../destinations/retirement.js';
@@ -131,5 +132,17 @@ export const orphansCheck: Check = {
       `events are queued or scheduled for ${namesInWords(unknown)}, which ${owner}`,
       `Restore the destination or listener under its old name until its queued and scheduled events are delivered, or serve it from another process. To discard them, run: ${unknown.map((name) => retireCommand(name, outbox.names.schema)).join('; ')}`,
     );
+  },
+};
+
+/** Only warns, because the role may be that of a process which manages endpoints and delivers nothing. */
+export const webhookEndpointsCheck: Check = {
+  name: 'webhook endpoints',
+  runsAtStartup: false,
+  async inspect({ database, outbox }) {
+    if (outbox === undefined || outbox.options?.dispatcher.enabled === false) return undefined;
+    const found = await database.hiddenEndpoints();
+    if (found.length === 0) return undefined;
+    return warning(`${found.join('; ')}: a dispatcher with this role cannot send webhooks`, ALLOW_ENDPOINTS);
   },
 };

@@ -13,7 +13,13 @@ import {
 } from '../../wal/checks/relay-checks.js';
 import { type Obstacle, obstaclesOf, REPAIR_ADVICE } from '../recovery/obstacles.js';
 import { DEBEZIUM_CHECKS } from './debezium-checks.js';
-import { leaseCheck, orphansCheck, retryScheduleCheck, servedRoutesCheck } from './delivery-checks.js';
+import {
+  leaseCheck,
+  orphansCheck,
+  retryScheduleCheck,
+  servedRoutesCheck,
+  webhookEndpointsCheck,
+} from './delivery-checks.js';
 import type { Examined } from './examined.js';
 import { type Check, type CheckResult, type Finding, ok, problem, warning } from './finding.js';
 import { indexesCheck } from './index-check.js';
@@ -153,6 +159,7 @@ const TABLE_CHECKS: readonly Check[] = [
   apiRolesCheck,
   indexesCheck,
   tableStateCheck,
+  webhookEndpointsCheck,
   queueOrderCheck,
   leaseCheck,
   retryScheduleCheck,
