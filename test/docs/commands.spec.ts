@@ -10,6 +10,8 @@ import { codeBlocks, outputOf, pages, ROOT, wordsOf } from './pages.js';
 const commands = codeBlocks('sh')
   // Its commands need the application of changing-listeners.spec.ts, which runs them.
   .filter(({ place }) => !place.includes('changing-listeners.md'))
+  // webhooks/guide.spec.ts runs the one that needs WebhooksModule.
+  .filter(({ text }) => !text.includes('customer-webhooks-fan-out'))
   // operations/outputs.spec.ts runs those that are followed by their output.
   .filter((block) => outputOf(block) === undefined)
   .flatMap(({ place, text }) =>

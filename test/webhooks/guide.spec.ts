@@ -4,10 +4,12 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { outboxHere } from '../cli/outbox-cli.js';
+import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { useApplications } from '../core/listeners/listener-app.js';
-import { loadExample } from '../docs/load-example.js';
-import { KEY } from './webhook-app.js';
+import { blockOf, loadExample } from '../docs/load-example.js';
+import { KEY, useWebhookApps } from './webhook-app.js';
 
 const { start } = useApplications();
 
@@ -28,4 +30,26 @@ it("the guide's example starts, routes its event and refuses an internal URL", a
   const outbox = app.get(OutboxService);
   await outbox.transaction(() => outbox.emit(createEvent(example.InvoicePaid, { invoiceId: '7', customerId: 'acme' })));
   expect(await drain(app)).toMatchObject({ delivered: 1, left: [] });
+});
+
+describe('an event that has reached no endpoint', () => {
+  const startApp = useWebhookApps();
+  const step = (language: string) =>
+    blockOf('guides/sending-webhooks.md', 'An event has reached no endpoint', language).replace('2027', '2020');
+
+  it.each([false, true])("is sent by the guide's steps, which repeat no other, with batch: %s", async (batch) => {
+    const { app, acme, pay, dispatch, query } = await startApp({ batch });
+    const { url, requests } = await startReceiver(() => ({ status: 204 }));
+    const [, , ...words] = step('sh').match(/'.*?'|\S+/g) ?? [];
+    const env = { DATABASE_URL: Reflect.get(app.get(DataSource).options, 'url') };
+    const replay = () => outboxHere(words, { env }).then(dispatch);
+    await pay('missed');
+    await acme.create({ url });
+    await pay('sent');
+    await replay();
+    expect(requests).toHaveLength(1);
+
+    for (const _ of ['first', 'repeated']) await query(step('sql')).then(replay);
+    expect(requests.map(({ body }) => JSON.parse(String(body)).data.invoiceId)).toEqual(['sent', 'missed']);
+  });
 });

@@ -27,6 +27,12 @@ import {
 } from './operations/retention/inbox-retention.service.js';
 import { inboxRetentionLoop } from './operations/retention/retention-loop.js';
 
+/**
+ * The listeners of WebhooksModule write to the default DataSource. They do not name it, because a process that delivers nothing
+ * need not have an inbox there.
+ */
+const WEBHOOK_LISTENERS: readonly unknown[] = ['customer-webhooks-fan-out', 'customer-webhooks-unsent'];
+
 /** The inbox that `listeners: true` includes, unless the DataSource has an InboxModule. It serves only listeners. */
 export class ListenerInbox {
   constructor(
@@ -54,7 +60,9 @@ export class ListenerInbox {
     const { all, guardedMethods, dataSource } = this.handlers;
     for (const method of guardedMethods) {
       const isOwn = all.some((own) => own.method === method);
-      if (isOwn || !method.isInProcess || consumerOf(method)?.dataSource !== undefined) continue;
+      const declared = consumerOf(method);
+      const hasDataSource = declared?.dataSource !== undefined || WEBHOOK_LISTENERS.includes(declared?.consumer);
+      if (isOwn || !method.isInProcess || hasDataSource) continue;
       throw new ConfigurationError(
         `${method.where} would use the inbox of the default DataSource, so its writes to ${describeDataSource(dataSource)} could be applied twice. Set "dataSource" in its options to the one that it writes to, or import InboxModule for both if all listeners write to the default one.`,
       );

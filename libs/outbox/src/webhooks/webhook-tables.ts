@@ -14,6 +14,10 @@ const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
   when to_regclass($2) is not null and exists (select from pg_attribute where attrelid = to_regclass($1) and attname = 'reported_at')
   then 'current' else 'outdated' end as state`;
 
+/** The schema of the event log $1, or else the application's: TypeORM's $2 or the session's. One row; null if both are `public`. */
+const READ_OWN_SCHEMA_SQL = `select coalesce(nullif((parse_ident($1))[1], 'public'),
+  nullif(coalesce($2, current_schema()), 'public')) as schema`;
+
 /** The statements that `OutboxService.cancel()` runs on the tables beside the event log, and their codes in `pg_policy`. */
 const CANCEL_COMMANDS = `(values ('_scheduled', 'select', 'r'), ('_scheduled', 'delete', 'd'),
   ('_dedupe', 'select', 'r'), ('_dedupe', 'insert', 'a'), ('_dedupe', 'update', 'w'), ('_dedupe', 'delete', 'd'))`;
@@ -61,6 +65,7 @@ export class WebhookTables {
 
   /** @throws ConfigurationError if there is no table of endpoints. */
   async prepare(): Promise<void> {
+    if (this.options.schema === undefined) await this.warnAboutDefaultSchema();
     await this.check();
     if (this.state !== 'current' && this.options.migrate === 'auto') await this.migrate();
     if (this.state === 'missing') throw this.missingError();
@@ -94,6 +99,16 @@ export class WebhookTables {
   async mayCancelEvents(): Promise<boolean> {
     const denied: unknown[] = await this.dataSource.query(FIND_DENIED_COMMANDS_SQL, [this.eventTable]);
     return denied.length === 0;
+  }
+
+  /** The module does not inherit a schema, because running applications have their endpoints in `public`. */
+  private async warnAboutDefaultSchema(): Promise<void> {
+    const ofTypeOrm: string | null = Reflect.get(this.dataSource.options, 'schema') || null;
+    const [{ schema }] = await this.dataSource.query(READ_OWN_SCHEMA_SQL, [this.eventTable, ofTypeOrm]);
+    if (schema === null) return;
+    this.logger.warn(
+      `the application uses schema "${schema}", but the tables of WebhooksModule are in "public": another application in this database would share them, and could delete this one's endpoints or send to them. Set schema: '${schema}' in WebhooksModule and in webhookMigrations(). Existing tables are not moved: copy this application's endpoints first, or they get no more webhooks. To keep the tables where they are, set schema: 'public'.`,
+    );
   }
 
   private missingError(cause?: unknown): ConfigurationError {

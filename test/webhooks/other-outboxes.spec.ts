@@ -1,0 +1,111 @@
+import type { ModuleMetadata } from '@nestjs/common';
+import type { TestingModule } from '@nestjs/testing';
+import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
+import { createEvent, InboxModule, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { drain } from 'nestjs-transactional-outbox/testing';
+import { WebhookEndpoints, WebhooksModule, webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
+import { DataSource } from 'typeorm';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
+import { blockOf } from '../docs/load-example.js';
+import { captureLog } from '../support/capture-log.js';
+import type { TestDatabase } from '../support/database.js';
+import { ModuleHarness } from '../support/module-harness.js';
+import { events, InvoicePaid, KEY } from './webhook-app.js';
+
+const OUTBOX = { listeners: true, migrate: 'auto', dispatcher: { schedule: false } } as const;
+const LOCAL = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
+const harness = new ModuleHarness();
+let database: TestDatabase;
+beforeEach(async () => {
+  database = await harness.database();
+  await database.query('create schema shop');
+});
+afterEach(() => harness.end());
+
+function start({ typeOrm = {}, outbox = {}, webhooks = {} }, imports: ModuleMetadata['imports'] = []) {
+  return harness.start({
+    imports: [
+      TypeOrmModule.forRoot({ type: 'postgres', url: database.url, ...typeOrm }),
+      OutboxModule.forRoot({ ...OUTBOX, ...outbox }),
+      WebhooksModule.forRoot({ keys: [KEY], events, migrate: 'auto', ...LOCAL, ...webhooks }),
+      ...imports,
+    ],
+  });
+}
+
+async function subscribe(app: TestingModule) {
+  const { url, requests } = await startReceiver(() => ({ status: 204 }));
+  await app.get(WebhookEndpoints).of('acme').create({ url });
+  return requests;
+}
+
+function pay(app: TestingModule) {
+  const outbox = app.get(OutboxService);
+  return outbox.transaction(() =>
+    outbox.emit(createEvent(InvoicePaid, { invoiceId: '1', customerId: 'acme', email: '' })),
+  );
+}
+
+describe('an application with its own schema', () => {
+  const shop = { schema: 'shop' };
+
+  it.each([
+    [{ outbox: { ...shop, startUpChecks: 'refuse' } }, 1],
+    [{ typeOrm: shop }, 1],
+    [{ typeOrm: { extra: { options: '-c search_path=shop' } } }, 1],
+    [{ outbox: shop, webhooks: { schema: 'public' } }, 0],
+    [{ outbox: shop, webhooks: shop }, 0],
+    [{}, 0],
+  ])('is warned only about endpoints that are in public by default: %j', async (setup, count) => {
+    const warnings = captureLog('warn');
+    await start(setup);
+    expect(warnings.filter((line) => line.includes('WebhooksModule'))).toEqual(
+      Array(count).fill(expect.stringContaining("Set schema: 'shop' in WebhooksModule")),
+    );
+  });
+
+  it("keeps its endpoints and its waiting events when it follows the guide's steps", async () => {
+    const before = await start({ outbox: shop });
+    const requests = await subscribe(before);
+    await pay(before).then(() => drain(before));
+    await pay(before);
+    const migrator = await new DataSource({
+      type: 'postgres',
+      url: database.url,
+      migrations: webhookMigrations(shop),
+    }).initialize();
+    await migrator.runMigrations().finally(() => migrator.destroy());
+    await harness.endApplications();
+    await database.query(blockOf('guides/sending-webhooks.md', 'Moving the endpoints to a schema', 'sql move'));
+    await database.query('delete from public.outbox_webhook_endpoint');
+
+    await drain(await start({ outbox: shop, webhooks: shop }));
+    expect(requests).toHaveLength(2);
+  });
+});
+
+describe('a second DataSource', () => {
+  const dataSource = getDataSourceToken('billing');
+  const billing = async () => harness.typeOrm(await harness.database(), { name: 'billing' });
+
+  it.each([false, true])('can have an outbox with listeners, with batch: %s', async (batch) => {
+    const app = await start({ webhooks: { batch } }, [
+      await billing(),
+      OutboxModule.forRoot({ ...OUTBOX, dataSource }),
+    ]);
+    const requests = await subscribe(app);
+    await pay(app).then(() => drain(app));
+    expect(requests).toHaveLength(1);
+    expect(await database.query('select from processed_events')).toHaveLength(1);
+  });
+
+  it('can have the only inbox of a process that delivers nothing', async () => {
+    const outbox = { listeners: undefined, destinations: {}, routes: [], dispatcher: { enabled: false } };
+    const api = await start({ outbox }, [await billing(), InboxModule.forRoot({ dataSource })]);
+    const requests = await subscribe(api);
+    await pay(api);
+    await drain(await start({}));
+    expect(requests).toHaveLength(1);
+  });
+});
