@@ -17,6 +17,7 @@ import {
 import { WebhookEndpoints, WebhooksModule } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { loadExample } from '../../docs/load-example.js';
 import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase } from '../../support/database.js';
 import { outboxOptions } from '../../support/module-harness.js';
@@ -305,11 +306,48 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
     expect(warnings).toEqual([expect.stringContaining('The event stays if the caller rolls back')]);
   });
 
+  it.each(['cancel', 'erase'] as const)(
+    'reports %s(), which a rollback undoes after following the advice',
+    async (method) => {
+      const { outbox, dataSource, printed } = await start();
+      const { cancelReminder } = await loadExample<{ cancelReminder: (...args: unknown[]) => Promise<boolean> }>(
+        'guides/scheduled-events.md',
+        'Canceling',
+      );
+      const order = { aggregateType: 'order', aggregateId: randomUUID() };
+      const [mistake, followed] =
+        method === 'cancel'
+          ? [
+              () => outbox.cancel({ key: 'payment:7' }),
+              (manager: EntityManager) => cancelReminder(outbox, manager, '7'),
+            ]
+          : [() => outbox.erase(order), (manager: EntityManager) => outbox.erase(manager, order)];
+      const schedule = () =>
+        outbox.transaction(() => outbox.emit(noted(order.aggregateId), { delayMs: 60_000, cancelKey: 'payment:7' }));
+      const scheduled = () => dataSource.query('select from outbox_event_scheduled');
+
+      await schedule();
+      await expect(dataSource.transaction(() => outbox.transaction<unknown>(mistake).then(fail))).rejects.toBe(failure);
+      expect(await scheduled()).toHaveLength(0);
+      expect(printed()).toEqual([expect.stringContaining(`await outbox.${method}(manager, `)]);
+
+      await schedule();
+      await expect(dataSource.transaction((manager) => followed(manager).then(fail))).rejects.toBe(failure);
+      expect(await scheduled()).toHaveLength(1);
+      await dataSource.transaction<unknown>(followed);
+      expect([await scheduled(), printed()]).toEqual([[], []]);
+    },
+  );
+
   it('gets no message if nothing is separated by mistake', async () => {
     const app = await start({ hasOther: true });
     const acme = app.module.get(WebhookEndpoints).of('acme');
-    await app.dataSource.transaction(async () => {
+    await app.outbox.transaction(() => app.outbox.cancel({ key: 'a' }));
+    await app.dataSource.transaction(async (manager) => {
       await outsideTransaction(() => app.outbox.transaction(app.emit));
+      await outsideTransaction(() => app.outbox.transaction(() => app.outbox.cancel({ key: 'b' })));
+      await app.outbox.transaction(() => app.outbox.erase({ aggregateType: 'order', aggregateId: '7', dryRun: true }));
+      await app.outbox.transaction(() => app.outbox.cancel(manager, { key: 'c' }));
       await app.outbox.transaction(app.saveAmbient);
       await app.outbox.transaction(() => app.emit().then(fail)).catch(String);
       await app.place(() => app.outbox.transaction(app.emit));

@@ -22,7 +22,7 @@ import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
 import type { WatchedCall } from '../transaction/watch/warnings.js';
-import { noteEvent, watchCall } from '../transaction/watch/watched-calls.js';
+import { noteEvent, noteRemoval, watchCall } from '../transaction/watch/watched-calls.js';
 import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, prepareEvents, storeOptionsOf } from './prepare-event.js';
 import type { SilentChangeDetector } from './silent-change-detector.js';
 import {
@@ -103,6 +103,7 @@ export class OutboxService {
     // An absent manager must be rejected, and not fall back to the ambient transaction.
     const manager = args.length === 1 ? undefined : Object(args[0]);
     return this.withEmitClient(manager, 'cancel()', async (client) => {
+      noteRemoval(client.runner, 'cancel');
       await client.waitForEarlierEmits();
       return this.store.cancel(client, target).catch((error) => {
         throw asNotStored(error, client.runner, this.store.table, 'the cancellation');
@@ -133,8 +134,10 @@ export class OutboxService {
     origin: EventOrigin,
     managers: readonly EntityManager[] = [],
   ): Promise<ErasedEvents> {
-    const erase = (manager: EntityManager): Promise<ErasedEvents> =>
-      withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin));
+    const erase = (manager: EntityManager): Promise<ErasedEvents> => {
+      if (origin === 'emitted' && !request.dryRun) noteRemoval(manager.queryRunner, 'erase');
+      return withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin));
+    };
     return this.context.run(erase, {
       managers,
       joinsPlainTransaction: true,

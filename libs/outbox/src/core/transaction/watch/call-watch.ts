@@ -1,9 +1,11 @@
 import { Logger } from '@nestjs/common';
 import { type DataSource, getMetadataArgsStorage, type QueryRunner } from 'typeorm';
-import { poolOf } from '../connection/pg-client.js';
+import { isSameRunner, poolOf } from '../connection/pg-client.js';
 import {
   entityWarning,
+  type Removal,
   type SeparateWrite,
+  separateRemovalWarning,
   separateTransactionWarning,
   separateWriteWarning,
   type WatchedCall,
@@ -38,6 +40,7 @@ export class CallWatch {
   private saved: WeakSet<object> | undefined;
   /** The class of the first event of the call. */
   private event: string | undefined;
+  private removal: Removal | undefined;
   private readonly earlierWrites: number;
   private outcome: 'returned' | 'threw' | undefined;
 
@@ -77,6 +80,11 @@ export class CallWatch {
     this.checkTransaction();
   }
 
+  noteRemoval(method: Removal, runner: QueryRunner | undefined): void {
+    if (isSameRunner(this.transaction.runner, runner)) this.removal ??= method;
+    this.checkTransaction();
+  }
+
   /** `save()` returns the plain object that it was given, which cannot be recognized by its class. */
   noteSaved(args: readonly unknown[]): void {
     if (!this.call.storesResult) return;
@@ -103,15 +111,17 @@ export class CallWatch {
     this.checkTransaction();
   }
 
-  /** The event that the call has stored in its own transaction, although its caller has one. */
-  private get separateEvent(): string | undefined {
-    return this.isBesideCaller && this.outcome === 'returned' ? this.event : undefined;
+  /** Whether the call commits in its own transaction, although its caller has one. */
+  private get isSeparate(): boolean {
+    return this.isBesideCaller && this.outcome === 'returned';
   }
 
   private checkTransaction(): void {
-    const { call, separateEvent: event } = this;
-    if (event === undefined) return;
-    this.report(`separate ${call.name} ${event} ${call.callback}`, separateTransactionWarning(call, event));
+    if (!this.isSeparate) return;
+    const { call, event, removal } = this;
+    const key = `separate ${call.name} ${event ?? removal} ${call.callback}`;
+    if (event !== undefined) this.report(key, separateTransactionWarning(call, event));
+    else if (removal !== undefined) this.report(key, separateRemovalWarning(call, removal));
   }
 
   private checkWrites(
@@ -137,7 +147,7 @@ export class CallWatch {
     const [runner, write] = found;
     const isOfCaller = write.through === 'transaction' && !this.startedRunners?.has(runner);
     // That mistake has a warning of its own.
-    if (isOfCaller && this.separateEvent !== undefined) return;
+    if (isOfCaller && this.isSeparate && event !== undefined) return;
     const key = call.method ?? (call.callback ? `${event} ${call.callback}` : call.name);
     this.report(
       key,

@@ -13,6 +13,9 @@ export interface WatchedCall {
   readonly storesResult?: boolean;
 }
 
+/** A method of OutboxService that removes stored events. */
+export type Removal = 'cancel' | 'erase';
+
 /** A write that does not belong to the transaction of the call that made it. */
 export interface SeparateWrite {
   readonly table: string;
@@ -51,29 +54,41 @@ function adviceOn({ through }: SeparateWrite, { kind }: WatchedCall, event: stri
     const use = kind === 'method' ? `@EmitsEvent(${event}, map, { dataSource: token })` : '@InjectOutbox(token)';
     return `Give that DataSource an outbox with OutboxModule.forRoot({ dataSource: token, … }), and use it: ${use}`;
   }
-  if (through === "caller's transaction") return adviceToJoin(kind, event);
+  if (through === "caller's transaction") return adviceToJoin(kind, emitWith(event));
   // Moving the event to the runner would separate it from the writes of repositories, in another branch or in a caller.
   return 'Replace the query runner with a transaction that joins this one: await dataSource.transaction(async (manager) => { … })';
 }
 
-function adviceToJoin(kind: WatchedCall['kind'], event: string | undefined): string {
+function emitWith(event: string | undefined): string {
+  return `emit with it: await outbox.emit(manager, createEvent(${event}, { … }))`;
+}
+
+function adviceToJoin(kind: WatchedCall['kind'], useOfManager: string): string {
   if (kind === 'handler') {
     return "Write through the handler's own manager, which @InboxTransaction() provides, or open the caller's transaction with outbox.transaction(), which the handler joins. If @Transactional has opened it, set currentManager in InboxModule";
   }
   return kind === 'method'
     ? "Pass the manager of the caller's transaction as an argument of the method, which then joins that transaction"
-    : `Remove outbox.transaction(), make all of its writes through the manager of the caller's transaction, and emit with it: await outbox.emit(manager, createEvent(${event}, { … }))`;
+    : `Remove outbox.transaction(), make all of its writes through the manager of the caller's transaction, and ${useOfManager}`;
 }
 
 /** For a call that has opened a transaction of its own inside `dataSource.transaction()`. */
 export function separateTransactionWarning(call: WatchedCall, emitted: string): string {
   const event = call.event ?? emitted;
-  // A decorated method joins that transaction unless `currentManager` is set already.
-  const option =
-    call.kind === 'method'
-      ? ''
-      : ' If @Transactional has opened that transaction, you can instead set "currentManager" in OutboxModule.';
-  return `${call.name} emitted ${event} in a transaction of its own, although its caller has one open. The event stays if the caller rolls back. ${adviceToJoin(call.kind, event)}.${option} If the event is meant to be independent, make the call in outsideTransaction(() => …).`;
+  return `${call.name} emitted ${event} in a transaction of its own, although its caller has one open. The event stays if the caller rolls back. ${adviceToJoin(call.kind, emitWith(event))}.${adviceOnOption(call)} If the event is meant to be independent, make the call in outsideTransaction(() => …).`;
+}
+
+/** Like `separateTransactionWarning`, for a call that has removed events instead. */
+export function separateRemovalWarning(call: WatchedCall, method: Removal): string {
+  const advice = adviceToJoin(call.kind, `${method} with it: await outbox.${method}(manager, { … })`);
+  return `${call.name} called ${method}() in a transaction of its own, although its caller has one open. The events are not restored if the caller rolls back. ${advice}.${adviceOnOption(call)} If that is intended, make the call in outsideTransaction(() => …).`;
+}
+
+/** A decorated method joins its caller's transaction unless `currentManager` is set already. */
+function adviceOnOption({ kind }: WatchedCall): string {
+  return kind === 'method'
+    ? ''
+    : ' If @Transactional has opened that transaction, you can instead set "currentManager" in OutboxModule.';
 }
 
 export function entityWarning({ name }: WatchedCall, event: string, fields: readonly string[]): string {

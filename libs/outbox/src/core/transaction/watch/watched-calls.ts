@@ -5,7 +5,7 @@ import { currentScopes, type Scope } from '../scope/scope.js';
 import { enclosingPlainTransaction } from '../typeorm/plain-transaction.js';
 import { commandsIn, tableWrittenBy } from '../typeorm/transaction-commands.js';
 import { CallWatch } from './call-watch.js';
-import type { WatchedCall } from './warnings.js';
+import type { Removal, WatchedCall } from './warnings.js';
 
 // Passes what the hooks see to the CallWatch of the running code. Code in `outsideTransaction()`, or in a transaction that
 // another library has suspended, has no scope and therefore no watch.
@@ -55,6 +55,10 @@ export function noteWrite(source: DataSource, runner: QueryRunner | undefined, t
 
 export function noteEvent(runner: QueryRunner, event: string): void {
   for (const watch of enclosingWatches()) watch.noteEvent(event, runner);
+}
+
+export function noteRemoval(runner: QueryRunner | undefined, method: Removal): void {
+  for (const watch of enclosingWatches()) watch.noteRemoval(method, runner);
 }
 
 export function noteSaved(scope: Scope, args: readonly unknown[]): void {
