@@ -4,21 +4,15 @@ import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import type { StandardSchema } from '../event/event-schema.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
-import { isComposite, isPlainObject } from '../event/json.js';
+import { isComposite } from '../event/json.js';
 import { withDeclaredDates } from '../event/schema-dates.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
+import { compareReceived, mayChange } from './compare-received.js';
 import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
 const REPORTED = new WeakSet<EventDefinition>();
-
-/** Paths, written as in a Violation, at which a handler's instance differs from the emitted event. */
-interface Differences {
-  readonly changed: Set<string>;
-  /** Whether a plain object became an instance, whose rules have not been run yet. */
-  hasNewInstances: boolean;
-}
 
 interface AsReceived {
   readonly received?: object;
@@ -38,7 +32,7 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  * Reads the payload back as a handler of the same class would. A value that arrives in another form is logged, not
  * rejected, because the receiver may use another class or language.
  *
- * @returns the handler's instance, if the event has nested values and can be read back, and a function that rejects with
+ * @returns the handler's instance, if the event may change and can be read back, and a function that rejects with
  *   InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
  */
 export function readAsReceived(event: object, json: string, definition: EventDefinition): AsReceived {
@@ -47,12 +41,10 @@ export function readAsReceived(event: object, json: string, definition: EventDef
   warnAboutAbsentMarks(definition);
   if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition);
   if (schema !== undefined) checkParsedKeys(schema, json, definition);
-  if (!Object.values(event).some(isComposite)) return {};
+  if (!mayChange(event)) return {};
   const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
-  if (received === undefined) return {};
-  const differences: Differences = { changed: new Set(), hasNewInstances: false };
-  compare(event, received, '', differences);
-  const { changed, hasNewInstances } = differences;
+  if (received === undefined) return { validate: async () => warnAboutUnreadable(definition, json) };
+  const { changed, indirect, hasNewInstances } = compareReceived(event, received);
   const validate = async (): Promise<void> => {
     // Earlier versions accepted the nested objects of a class that requires arguments, so only its handlers check them.
     const violations = hasNewInstances && !requiresArguments ? await findViolations(received) : [];
@@ -60,7 +52,7 @@ export function readAsReceived(event: object, json: string, definition: EventDef
       definition.type,
       violations.filter(({ path }) => !overlaps(path, changed)),
     );
-    warnAboutChange(definition, changed);
+    warnAboutChange(definition, [...changed, ...indirect]);
   };
   return { received, validate };
 }
@@ -71,18 +63,17 @@ function readWithSchema(schema: StandardSchema, event: object, json: string, def
     ([key, value]) => isComposite(value) && declaresField(definition.eventClass, key),
   );
   const received = nested.length === 0 ? undefined : readBack(definition, json)?.instance;
-  const differences: Differences = { changed: new Set(), hasNewInstances: false };
-  if (received !== undefined) compare(Object.fromEntries(nested), received, '', differences);
+  const { changed = [], indirect = [] } = received ? compareReceived(Object.fromEntries(nested), received) : {};
   const validate = async (): Promise<void> => {
     const added = await validateWithSchema(schema, json, definition);
     const isAdded = (path: string): boolean => added.some((key) => path.startsWith(`${key}.`));
-    warnAboutChange(definition, [...differences.changed].filter(isAdded));
+    warnAboutChange(definition, [...changed, ...indirect].filter(isAdded));
   };
   return { received, validate };
 }
 
-function warnAboutChange(definition: EventDefinition, [path]: Iterable<string>): void {
-  if (path === undefined || REPORTED.has(definition)) return;
+function warnAboutChange(definition: EventDefinition, paths: readonly string[]): void {
+  if (paths.length === 0 || REPORTED.has(definition)) return;
   REPORTED.add(definition);
   // A class-validator rule would replace a schema that validates the event.
   const decorators = `${definition.schema && !definition.parsed ? '' : '@IsDate(), '}@Type() or @Transform()`;
@@ -91,10 +82,20 @@ function warnAboutChange(definition: EventDefinition, [path]: Iterable<string>):
       `a handler of this class receives a different value; declare it with ${decorators}, or convert it before the emit, as with date.toISOString()`,
       {
         event: definition.eventClass.name,
-        property: path.slice(0, -1),
+        // The path is empty if the result of the event's own `toJSON()` differs.
+        property: paths.find(Boolean)?.slice(0, -1) ?? 'toJSON()',
       },
     ),
   );
+}
+
+/** Names a field that no handler of this class could read, such as a declared value object that rejects its own JSON. */
+function warnAboutUnreadable(definition: EventDefinition, json: string): void {
+  if (REPORTED.has(definition)) return;
+  const paths = Object.entries(Object(JSON.parse(json))).flatMap(([key, value]) =>
+    readBack(definition, JSON.stringify({ [key]: value })) === undefined ? `${key}.` : [],
+  );
+  warnAboutChange(definition, paths);
 }
 
 function readBack({ eventClass, schema }: EventDefinition, json: string): Instantiated | undefined {
@@ -102,19 +103,6 @@ function readBack({ eventClass, schema }: EventDefinition, json: string): Instan
     return instantiate(eventClass, Object(withDeclaredDates(schema, JSON.parse(json), 'output')));
   } catch {
     return undefined; // A class that is only emitted need not be readable.
-  }
-}
-
-function compare(sent: unknown, received: unknown, path: string, differences: Differences): void {
-  if (sent === undefined || sent === received || (typeof sent === 'string' && sent.toWellFormed() === received)) return;
-  if (!isComposite(sent) || !isComposite(received)) differences.changed.add(path);
-  else if (typeof sent.toJSON === 'function') {
-    if (JSON.stringify(sent) !== JSON.stringify(received) || isPlainObject(received)) differences.changed.add(path);
-  } else {
-    differences.hasNewInstances ||= isPlainObject(sent) && !isPlainObject(received);
-    for (const key of Object.keys(sent)) {
-      if (!(key in Object.prototype)) compare(sent[key], received[key], `${path}${key}.`, differences);
-    }
   }
 }
 
