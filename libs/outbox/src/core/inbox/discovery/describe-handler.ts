@@ -138,7 +138,7 @@ export function groupForms(listeners: readonly FormedListener[]): ReadonlyMap<st
       if (conflict === undefined) continue;
       const own = earlier.isBackgroundRoute && listener.isBackgroundRoute ? 'name and its own path' : 'name';
       throw new ConfigurationError(
-        `${earlier.where} and ${where} are both consumer "${consumer}", and so share one destination, but ${conflict}. Give each its own ${own}.`,
+        `${earlier.where} and ${where} are both consumer "${consumer}", and so share one destination, but ${conflict}. Give each its own ${own}. If they handle versions of one event type, use one method instead, because each name gets every version.`,
       );
     }
     groups.set(consumer, [...group, listener]);
@@ -287,14 +287,25 @@ export function refuseSharedEvents(
   for (const [index, { method, handler }] of handlers.entries()) {
     const rival = handlers.slice(index + 1).find((other) => sharesEvents(handler, other.handler));
     if (rival === undefined) continue;
-    const advice =
+    const forOneVersion =
       method.isRoute && rival.method.isRoute
         ? 'A request reaches only one route, so handle the events in one method, or give each its own name and its own path.'
         : 'Give each its own name, or handle the events in one method.';
+    const advice = splitVersions(handler, rival.handler)
+      ? 'Handle all versions in one method, and list the class of each version there. With a name for each, both would get every version.'
+      : forOneVersion;
     throw new ConfigurationError(
       `${handler.where} and ${rival.handler.where} are both consumer "${handler.consumer}" of the same event type; one of them would only see duplicates. ${advice}`,
     );
   }
+}
+
+/** Whether the two handlers have classes for different versions of one event type. */
+function splitVersions(one: GuardedHandler, other: GuardedHandler): boolean {
+  return (one.knownClasses ?? []).some(({ type, version }) => {
+    const rivals = other.knownClasses?.filter((known) => known.type === type) ?? [];
+    return rivals.length > 0 && rivals.every((known) => known.version !== version);
+  });
 }
 
 function sharesEvents(one: GuardedHandler, other: GuardedHandler): boolean {
