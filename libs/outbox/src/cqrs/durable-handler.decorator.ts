@@ -6,6 +6,7 @@ import {
   eventSubclassesOf,
   findEventDefinition,
 } from '../core/event/definition.js';
+import type { OnOutboxEventOptions } from '../core/inbox/nest/listener-options.js';
 import { Listener } from '../core/inbox/nest/on-outbox-event.decorator.js';
 import { InboxEventOf } from '../core/inbox/nest/parameter.decorators.js';
 import { ConfigurationError } from '../core/support/errors.js';
@@ -13,17 +14,26 @@ import { ConfigurationError } from '../core/support/errors.js';
 const LISTENER = 'handleOutboxEvent';
 
 /**
- * Delivers outbox events to an `@EventsHandler` class. `handle()` runs in an inbox transaction and is retried if it fails.
+ * Delivers outbox events to an `@EventsHandler` class. `handle()` is retried if it fails, and by default runs in an inbox transaction.
  * Subclasses of the named events are delivered as the EventBus would deliver them.
  *
  * @param consumer Names the handler's destination and inbox records. Keep it stable.
- * @throws ConfigurationError unless it is placed above an `@EventsHandler`; at startup if none of its events has `@OutboxEvent`.
+ * @param options Those of `@OnOutboxEvent`, except `batch`.
+ * @throws ConfigurationError for invalid options, or unless it is placed above an `@EventsHandler`; at startup if none of its events has `@OutboxEvent`.
  */
-export function DurableHandler(consumer: string): (target: Type<{ handle(event: object): unknown }>) => void {
+export function DurableHandler(
+  consumer: string,
+  options?: Omit<OnOutboxEventOptions, 'batch'>,
+): (target: Type<{ handle(event: object): unknown }>) => void {
   return (target) => {
     if (namedEvents(target).length === 0) {
       throw new ConfigurationError(
         `@DurableHandler on ${target.name} must be placed above an @EventsHandler that names at least one @OutboxEvent class.`,
+      );
+    }
+    if (Object(options).batch !== undefined) {
+      throw new ConfigurationError(
+        `@DurableHandler on ${target.name} has "batch", but handle() takes one event. Remove the option, or use @OnOutboxEvent.`,
       );
     }
     // A separate method, because handle() may be inherited and shared with other consumers.
@@ -36,7 +46,7 @@ export function DurableHandler(consumer: string): (target: Type<{ handle(event: 
     };
     Object.defineProperty(target.prototype, LISTENER, descriptor);
     InboxEventOf(() => requireEvents(target))(target.prototype, LISTENER, 0);
-    Listener(consumer)(target.prototype, LISTENER, descriptor);
+    Listener(consumer, options)(target.prototype, LISTENER, descriptor);
   };
 }
 

@@ -61,12 +61,13 @@ export function Listener(
   options: OnOutboxEventOptions = {},
   events?: readonly EventClass[],
 ): MethodDecorator {
-  warnAboutUnknownOptions(`@OnOutboxEvent('${consumer}')`, options, OPTION_NAMES);
-  const form = toListenerForm(`@OnOutboxEvent('${consumer}')`, options);
+  const decorator = events === undefined ? '@DurableHandler' : '@OnOutboxEvent';
+  warnAboutUnknownOptions(`${decorator}('${consumer}')`, options, OPTION_NAMES);
+  const form = toListenerForm(`${decorator}('${consumer}')`, options);
   const declaration: ConsumerDeclaration = { ...options, consumer, events, form, background: false };
   return applyDecorators(
     UseGuards(InboxGuard),
-    DeclareConsumer(events === undefined ? '@DurableHandler' : '@OnOutboxEvent', consumer, declaration),
+    DeclareConsumer(decorator, consumer, declaration),
     (_: object, __: string | symbol, descriptor: PropertyDescriptor) => {
       Reflect.defineMetadata(IN_PROCESS, true, descriptor.value);
     },

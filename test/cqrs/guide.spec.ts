@@ -1,0 +1,125 @@
+import { Injectable, type Provider, type Type } from '@nestjs/common';
+import { CommandBus, CqrsModule, EventBus, EventsHandler } from '@nestjs/cqrs';
+import { OnOutboxEvent, OutboxDispatcher, OutboxModule } from 'nestjs-transactional-outbox';
+import { DurableHandler } from 'nestjs-transactional-outbox/cqrs';
+import { drain, makeRetriesDue } from 'nestjs-transactional-outbox/testing';
+import { DataSource } from 'typeorm';
+import { afterEach, expect, it, vi } from 'vitest';
+import { loadPageFiles } from '../docs/load-example.js';
+import { captureLog } from '../support/capture-log.js';
+import { ModuleHarness } from '../support/module-harness.js';
+
+type Names =
+  | 'AccountsModule'
+  | 'OpenAccount'
+  | 'MoneyDeposited'
+  | 'Deposits'
+  | 'InsertBalance'
+  | 'UpdateBalance'
+  | 'Mailer'
+  | 'SendReceipt';
+const guide = await loadPageFiles<Record<Names, Type>>('guides/cqrs.md');
+const harness = new ModuleHarness();
+afterEach(() => harness.end());
+
+async function start(...providers: Provider[]) {
+  const database = await harness.database();
+  await database.query(`create table accounts (id text); create table wallets (account_id text);
+    create table deposits (account_id text, cents int); create table balances (account_id text, cents int)`);
+  const send = vi.fn();
+  const app = await harness.start({
+    imports: [
+      await harness.typeOrm(database),
+      OutboxModule.forRoot({ listeners: true, migrate: 'auto', dispatcher: { schedule: false } }),
+      CqrsModule,
+      guide.AccountsModule,
+    ],
+    providers: [
+      guide.Deposits,
+      guide.InsertBalance,
+      guide.UpdateBalance,
+      guide.SendReceipt,
+      { provide: guide.Mailer, useValue: { send } },
+      ...providers,
+    ],
+  });
+  const openAndDeposit = async (id = 'a') => {
+    await app.get(CommandBus).execute(new guide.OpenAccount(id));
+    await app.get(guide.Deposits).deposit(id, 1250);
+  };
+  return { app, database, send, openAndDeposit };
+}
+
+it('the read model has every update after a pause, even if the inserts fail at first', async () => {
+  const { app, database, openAndDeposit } = await start();
+  for (let id = 0; id < 10; id += 1) await openAndDeposit(String(id));
+  await database.query('alter table balances add constraint closed check (false)');
+  await app.get(OutboxDispatcher).drain();
+  await database.query('alter table balances drop constraint closed');
+  await makeRetriesDue(app);
+  await drain(app);
+  expect(await database.query('select cents from balances')).toEqual(Array(10).fill({ cents: 1250 }));
+});
+
+it('the mail handler reads the value object, and has no transaction', async () => {
+  const { app, send, openAndDeposit } = await start();
+  const log = captureLog('warn', 'error');
+  send.mockImplementation(() => app.get(DataSource).manager.queryRunner !== undefined);
+  await openAndDeposit();
+  await drain(app);
+  expect(send.mock.calls).toEqual([['a', 'We have received 12.50 euros.']]);
+  expect(send).toHaveReturnedWith(false);
+  expect(log).toEqual([]);
+});
+
+it('a durable handler takes the settings of a destination', async () => {
+  @DurableHandler('once', { maxAttempts: 1 })
+  @EventsHandler(guide.MoneyDeposited)
+  class Failing {
+    handle() {
+      throw new Error('failed');
+    }
+  }
+  const { app, openAndDeposit } = await start(Failing);
+  await openAndDeposit();
+  expect(await app.get(OutboxDispatcher).drain()).toMatchObject({ dead: 1 });
+});
+
+it.each([
+  [{ batch: {} }, '@DurableHandler on Handler has "batch"'],
+  [{ transaction: 'no' }, `@DurableHandler('wrong'): "transaction" must be`],
+])('a durable handler rejects %j', (options, message) => {
+  @EventsHandler(guide.MoneyDeposited)
+  class Handler {
+    readonly handle = vi.fn();
+  }
+  expect(() => DurableHandler('wrong', options as object)(Handler)).toThrow(message);
+});
+
+it('a handler without @DurableHandler misses an emitted event, as the guide warns', async () => {
+  @EventsHandler(guide.MoneyDeposited)
+  class Forgotten {
+    readonly handle = vi.fn();
+  }
+  const { app, send, openAndDeposit } = await start(Forgotten);
+  await openAndDeposit();
+  await drain(app);
+  expect(send).toHaveBeenCalledOnce();
+  expect(app.get(Forgotten).handle).not.toHaveBeenCalled();
+});
+
+it('forwarding to the EventBus runs a durable handler twice, as the guide warns', async () => {
+  @Injectable()
+  class Forwarder {
+    constructor(private readonly bus: EventBus) {}
+
+    @OnOutboxEvent('forwarder', guide.MoneyDeposited)
+    forward(event: object) {
+      this.bus.publish(event);
+    }
+  }
+  const { app, send, openAndDeposit } = await start(Forwarder);
+  await openAndDeposit();
+  await drain(app);
+  expect(send).toHaveBeenCalledTimes(2);
+});
