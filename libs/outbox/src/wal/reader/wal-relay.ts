@@ -7,7 +7,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { quoteIdentifier } from '../../core/database/table-names.js';
 import { byTheRelay } from '../../core/manual-changes/manual-change.js';
 import { ConnectionError } from '../../core/support/errors.js';
-import { describeError, logLine, storableText } from '../../core/support/log-text.js';
+import { describeError, logLine, storableText, suggestedCommand } from '../../core/support/log-text.js';
 import { onDestroy } from '../../core/support/on-destroy.js';
 import { fullJitterMs, monotonicMs, systemRandom, waitFor } from '../../core/support/timing.js';
 import { PostgresRelayControl } from '../control/postgres-relay-control.js';
@@ -15,7 +15,7 @@ import { milestoneOf } from '../control/relay-catch-up.js';
 import type { RelayChange } from '../control/relay-change.js';
 import { foreignSlotAdvice } from '../control/slot-identity.js';
 import { eventPrefixOf } from '../event-message.js';
-import { lsnText, type RelayState } from '../relay-state.js';
+import { lsnText, type RelayState, SWITCH_WITHOUT_READER } from '../relay-state.js';
 import { PostgresReadingStore, type Reading, RestoredEvents } from './postgres-reading-store.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 import { WalStream } from './wal-stream.js';
@@ -48,13 +48,15 @@ export class WalRelay {
   private readonly upkeep: RelayUpkeep;
   private running: Promise<void> = Promise.resolve();
   private failures = 0;
+  /** The stored mode when this process last took the reader's lease. */
+  private mode: RelayState['relay'] | undefined;
 
   constructor(private readonly parts: WalRelayParts) {
     const { dataSource, names, options, client, logger } = parts;
     this.store = new PostgresReadingStore(client, names, options.wal.leaseMs);
     this.control = new PostgresRelayControl(dataSource, names);
     const restored = new RestoredEvents(new DataSourceClient(dataSource), names);
-    this.upkeep = new RelayUpkeep(this.control, restored, options, logger, parts.onQueued);
+    this.upkeep = new RelayUpkeep(dataSource, this.control, restored, options, logger, parts.onQueued);
   }
 
   start(): void {
@@ -87,6 +89,7 @@ export class WalRelay {
     const { dataSource, names, options, logger, onQueued } = this.parts;
     try {
       const state = await this.control.read();
+      this.mode = state.relay;
       // A previous reader that hung until its lease expired may still be connected to the slot.
       if (state.senderPid !== undefined) await this.control.slots.endSender(state.senderPid);
       await new WalReading(reading, {
@@ -118,7 +121,10 @@ export class WalRelay {
 
   private report(error: unknown): void {
     if (this.failures > 0) return;
-    this.parts.logger.error(logLine('the WAL cannot be read, retrying', { error: describeError(error) }));
+    const command = suggestedCommand(SWITCH_WITHOUT_READER, this.parts.names.schema);
+    const advice =
+      this.mode === 'wal' ? `Events wait until a process reads the WAL, or you run \`${command}\`.` : undefined;
+    this.parts.logger.error(logLine('the WAL cannot be read, retrying', { error: describeError(error), advice }));
   }
 
   private recover(): void {
@@ -261,7 +267,7 @@ class WalReading {
   }
 }
 
-/** How often a switch to the WAL that the server did not allow is tried again. */
+/** How often a switch to the WAL that was not possible is tried again. */
 const RETRY_SWITCH_MS = 30_000;
 const INITIAL_MODE_REASON = 'initial mode from the "relay" option';
 const SWITCH_TIMEOUTS = { lockTimeoutMs: 3000, catchUpMs: 2000 };
@@ -282,6 +288,7 @@ export class RelayUpkeep {
   private markedAfterMs: number | undefined;
 
   constructor(
+    private readonly dataSource: DataSource,
     private readonly control: PostgresRelayControl,
     private readonly restored: RestoredEvents,
     private readonly options: Pick<ResolvedOptions, 'relay' | 'wal' | 'schema'>,
@@ -294,7 +301,7 @@ export class RelayUpkeep {
     this.reportForeignSlot(state);
     if (state.isEnding) return;
     if (state.slotState === 'lost') return this.replace(state);
-    if (state.switchedAt === undefined && state.slot === undefined) return this.begin();
+    if (state.switchedAt === undefined && state.slot === undefined) return this.begin(state);
     await this.markRestoredEvents(state);
     const { retainedBytes = 0 } = state;
     if (this.isWalOnlyPending && state.reader !== undefined) await this.switchToWalOnly();
@@ -323,10 +330,12 @@ export class RelayUpkeep {
   }
 
   /** Makes the initial switch to `wal`. Events are polled until it succeeds. */
-  private async begin(): Promise<void> {
+  private async begin({ slot }: Pick<RelayState, 'slot'>): Promise<void> {
     if (monotonicMs() < this.retrySwitchAt) return;
     this.retrySwitchAt = monotonicMs() + RETRY_SWITCH_MS;
     try {
+      // Restored tables record a slot, so their mode was chosen before.
+      if (slot === undefined) await this.requireReadable();
       const change = await this.control.switchToWal(byTheRelay(INITIAL_MODE_REASON));
       if (change.kind !== 'changed') {
         this.retrySwitchAt = 0;
@@ -336,6 +345,17 @@ export class RelayUpkeep {
       this.isWalOnlyPending = this.options.relay === 'wal-only';
     } catch (error) {
       this.logger.error(logLine('cannot switch to the WAL relay, polling continues', { error: describeError(error) }));
+    }
+  }
+
+  /** After the switch, only a reader queues events, so a process that cannot read must not make it. */
+  private async requireReadable(): Promise<void> {
+    try {
+      await WalStream.requirePossible(this.dataSource, this.options.wal.connection, this.options.wal.leaseMs);
+    } catch (error) {
+      // If a server setting or a privilege is the cause, this throws an error with better advice.
+      await this.control.slots.requirePossible('poll');
+      throw error;
     }
   }
 
@@ -352,7 +372,7 @@ export class RelayUpkeep {
       lost,
     });
     // Switch to `wal` again after a restore: the mode is a sequence, which logical replication does not copy.
-    if (change.kind === 'changed' && isRestored && relay === 'poll') await this.begin();
+    if (change.kind === 'changed' && isRestored && relay === 'poll') await this.begin({ slot });
   }
 
   private async markRestoredEvents({ switchedAt }: RelayState): Promise<void> {

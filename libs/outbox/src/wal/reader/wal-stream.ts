@@ -1,5 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { DataSource } from 'typeorm';
+import { DataSourceClient } from '../../core/database/application-clients.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
@@ -43,6 +44,7 @@ const PINGS_PER_TIMEOUT = 6;
 const CLOSE_WITHIN_MS = 2000;
 const PROTOCOL_VIOLATION = '08P01';
 const FEATURE_NOT_SUPPORTED = '0A000';
+const SYNTAX_ERROR = '42601';
 const UNDEFINED_OBJECT = '42704';
 
 /** One connection to a replication slot. It cannot be reopened after it is lost or closed. */
@@ -74,14 +76,48 @@ export class WalStream {
    * @throws the server's error, for a slot that is in use or cannot be read any more.
    */
   static async open(dataSource: DataSource, options: WalStreamOptions, listener: WalListener): Promise<WalStream> {
-    const { preferred, fallback } = walConnectionOf(dataSource, options.connection);
+    return withLogin(dataSource, options.connection, (login) => WalStream.connect(login, options, listener));
+  }
+
+  /** Checks, without a slot, that this process can open a replication connection to the outbox's database. */
+  static async requirePossible(
+    dataSource: DataSource,
+    connection: string | undefined,
+    timeoutMs: number,
+  ): Promise<void> {
+    const reached = await withLogin(dataSource, connection, (login) => WalStream.readDatabaseName(login, timeoutMs));
+    const [own] = (await new DataSourceClient(dataSource).query('select current_database() as name', [])).rows;
+    if (reached === own?.name) return;
+    throw new ConfigurationError(
+      `"wal.connection" selects the database "${reached}". Change it to "${own?.name}", which has the outbox.`,
+    );
+  }
+
+  /** Sends a replication command, because a pooler may accept the connection and open an ordinary session. */
+  private static async readDatabaseName(login: ClientOptions, timeoutMs: number): Promise<string> {
+    const { LogicalReplicationService } = await importClient();
+    const service = new LogicalReplicationService({
+      ...login,
+      connectionTimeoutMillis: timeoutMs,
+      query_timeout: timeoutMs,
+      types: DEFAULT_TYPES,
+    });
     try {
-      return await WalStream.connect(preferred, options, listener);
-    } catch (error) {
-      if (fallback === undefined || !isLoginFailure(error)) throw error;
-      return WalStream.connect(fallback, options, listener).catch((second: unknown) => {
-        throw isLoginFailure(second) ? error : second;
+      return await new Promise<string>((resolve, reject) => {
+        service.on('error', reject);
+        onClientError(service, reject);
+        const plugin: Parameters<Service['subscribe']>[0] = {
+          name: 'identify-system',
+          options: {},
+          parse: () => undefined,
+          start: (client) => client.query('IDENTIFY_SYSTEM').then(({ rows }) => resolve(rows[0]?.dbname), reject),
+        };
+        service.subscribe(plugin, '').catch(reject);
       });
+    } catch (error) {
+      throw poolerErrorOf(error) ?? error;
+    } finally {
+      await closeService(service);
     }
   }
 
@@ -145,10 +181,7 @@ export class WalStream {
   async close(): Promise<void> {
     clearInterval(this.pings);
     this.end(undefined);
-    const closed = new AbortController();
-    const stopWaiting = (): void => closed.abort();
-    this.service.destroy().then(stopWaiting, stopWaiting);
-    await waitFor(CLOSE_WITHIN_MS, closed.signal);
+    await closeService(this.service);
   }
 
   /** Counts intervals instead of reading the clock, so that a blocked event loop is not mistaken for silence. */
@@ -205,25 +238,31 @@ function lsnIn(text: string | null): Lsn {
   return parseLsn(text ?? '0/0');
 }
 
+/** Never rejects. */
+async function closeService(service: Service): Promise<void> {
+  const closed = new AbortController();
+  const stopWaiting = (): void => closed.abort();
+  service.destroy().then(stopWaiting, stopWaiting);
+  await waitFor(CLOSE_WITHIN_MS, closed.signal);
+}
+
+/** A pooler rejects the `replication` startup parameter, or drops it, which makes a replication command invalid SQL. */
+function poolerErrorOf(failure: unknown): ConfigurationError | undefined {
+  if (![PROTOCOL_VIOLATION, FEATURE_NOT_SUPPORTED, SYNTAX_ERROR].includes(sqlStateOf(failure) ?? '')) return undefined;
+  return new ConfigurationError(
+    `the WAL cannot be read over this connection (${describeError(failure)}): it appears to use a pooler such as PgBouncer or RDS Proxy. Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.`,
+    failure,
+  );
+}
+
 function explained(failure: unknown, slot: string): unknown {
-  switch (sqlStateOf(failure)) {
-    // A pooler rejects the `replication` startup parameter.
-    case PROTOCOL_VIOLATION:
-    case FEATURE_NOT_SUPPORTED:
-      return new ConfigurationError(
-        `the WAL cannot be read over this connection (${describeError(failure)}): it appears to use a pooler such as PgBouncer or RDS Proxy. Set "wal.connection" to a direct PostgreSQL URL. Other connections can use the pooler.`,
-        failure,
-      );
-    // Either the slot or, before PostgreSQL 18, the publication is missing.
-    case UNDEFINED_OBJECT:
-      if (!describeError(failure).includes('publication')) return failure;
-      return new ConfigurationError(
-        `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal.md, then run \`${dropSlotAdvice(slot)}\`.`,
-        failure,
-      );
-    default:
-      return failure;
-  }
+  if (sqlStateOf(failure) !== UNDEFINED_OBJECT) return poolerErrorOf(failure) ?? failure;
+  // Either the slot or, before PostgreSQL 18, the publication is missing.
+  if (!describeError(failure).includes('publication')) return failure;
+  return new ConfigurationError(
+    `the publication "${slot}" was dropped. With \`relay: 'wal'\` it is recreated automatically, and nothing is lost. With "wal-only", later events remain in the slot and cannot be read: save them as described in docs/guides/wal.md, then run \`${dropSlotAdvice(slot)}\`.`,
+    failure,
+  );
 }
 
 async function importClient(): Promise<ClientPackage> {
@@ -232,9 +271,25 @@ async function importClient(): Promise<ClientPackage> {
     return await import('pg-logical-replication');
   } catch (error) {
     throw new ConfigurationError(
-      'the WAL cannot be read: the package "pg-logical-replication" is not installed. Run `npm install pg-logical-replication`, or use polling (`relay: \'poll\'`).',
+      'the WAL cannot be read: the package "pg-logical-replication" is not installed. Run `npm install pg-logical-replication`, and restart.',
       error,
     );
+  }
+}
+
+async function withLogin<T>(
+  dataSource: DataSource,
+  url: string | undefined,
+  connect: (login: ClientOptions) => Promise<T>,
+): Promise<T> {
+  const { preferred, fallback } = walConnectionOf(dataSource, url);
+  try {
+    return await connect(preferred);
+  } catch (error) {
+    if (fallback === undefined || !isLoginFailure(error)) throw error;
+    return connect(fallback).catch((second: unknown) => {
+      throw isLoginFailure(second) ? error : second;
+    });
   }
 }
 
