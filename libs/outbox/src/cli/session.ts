@@ -22,6 +22,7 @@ import { type ConnectionOptions, connectionFlags } from './command-line.js';
 import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
 import type { LoadedConfig } from './configuration/outbox-config.js';
 import { emptyUrlWarning, isEmptyUrl } from './empty-url.js';
+import { findOtherTables, type OtherTables } from './other-tables.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
 
 export type { ConnectionOptions };
@@ -106,6 +107,8 @@ export class Session {
     }
     const names = this.outboxNames;
     const dataSource = await this.postgres();
+    const other = await this.otherTables('outbox');
+    if (other !== undefined) throw new Failure(`${other.found}. ${other.advice}`);
     await requireTables(dataSource, outboxComponent(names), this.given);
     this.services = outboxServices(dataSource, names, this.outboxOptions, (text) => this.terminal.log(text));
     return this.services;
@@ -116,6 +119,20 @@ export class Session {
     const database = await this.inboxDatabase();
     await requireTables(await this.dataSource(), database.component, this.given);
     return database;
+  }
+
+  /** The tables that the database has in place of the default ones. Undefined if the configuration decides. */
+  async otherTables(name: SchemaComponent['name']): Promise<OtherTables | undefined> {
+    if (this.config?.inbox !== undefined || this.config?.[name] !== undefined) return undefined;
+    const dataSource = await this.dataSource();
+    if (dataSource.options.type !== 'postgres') return undefined;
+    const expected = name === 'outbox' ? outboxComponent(this.outboxNames) : (await this.inboxDatabase()).component;
+    return findOtherTables(dataSource, expected, this.given.schema);
+  }
+
+  /** Only a warning, because the tables may belong to another application. */
+  warnOfSkipped(other: OtherTables | undefined): void {
+    if (other !== undefined) this.terminal.log(`Warning: ${other.found}, which this command skips. ${other.advice}`);
   }
 
   /** The schema components that the configuration uses. Without a configuration, the outbox is assumed. */
@@ -189,13 +206,20 @@ async function requireTables(
   if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
 }
 
-/** Looks for the tables if they are not configured. Assumes an outbox if none exist, so it is reported missing. */
+/**
+ * Looks for the tables if they are not configured. Assumes an outbox if none exist or if it has other table names, so
+ * that `Session.outbox()` reports it.
+ */
 export async function findComponents(session: Session): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
   const { outbox, inbox } = session.config ?? {};
   if (inbox !== undefined) return { hasOutbox: outbox !== undefined, hasInbox: true };
   const dataSource = await session.dataSource();
   const hasInbox = (await readVersion(dataSource, (await session.inboxDatabase()).component)).version > 0;
+  if (!hasInbox) session.warnOfSkipped(await session.otherTables('inbox'));
   if (!hasInbox || outbox !== undefined) return { hasOutbox: true, hasInbox };
+  const other = await session.otherTables('outbox');
+  if (other?.isRenamed) return { hasOutbox: true, hasInbox };
+  session.warnOfSkipped(other);
   const hasOutbox =
     dataSource.options.type === 'postgres' &&
     (await readVersion(dataSource, outboxComponent(session.outboxNames))).version > 0;

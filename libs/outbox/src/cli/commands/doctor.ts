@@ -90,9 +90,12 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
     ...examined,
     applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions),
   });
+  const other = await session.otherTables('outbox');
   return [
     ...configurationProblems,
-    ...checked,
+    ...checked.map((finding) =>
+      other && finding.check === 'outbox tables' ? { ...finding, found: other.found, advice: other.advice } : finding,
+    ),
     ...(inbox === undefined ? await unconfiguredInboxFindings(session) : []),
   ];
 }

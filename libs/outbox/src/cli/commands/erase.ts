@@ -50,7 +50,11 @@ export function addErase(cli: CommandContext): void {
 async function erase({ session, options, terminal }: Invocation<EraseOptions>): Promise<CommandResult> {
   const { aggregateType, aggregateId, includeCaused } = options;
   const request = checkErasure({ aggregateType, aggregateId, includeCaused, ...manualChangeOf(options) });
-  const { hasOutbox, hasInbox } = await findComponents(session);
+  const { hasOutbox: expectsOutbox, hasInbox } = await findComponents(session);
+  // An outbox with unknown table names fails the command, but does not prevent the erasure from the inbox.
+  const renamed = expectsOutbox && hasInbox ? await session.otherTables('outbox') : undefined;
+  if (renamed) terminal.log(`The outbox's events cannot be erased: ${renamed.found}. ${renamed.advice}`);
+  const hasOutbox = expectsOutbox && renamed === undefined;
   if (hasOutbox) await session.outbox(); // checks the tables
   const messages = hasInbox ? (await session.inbox()).erasure : undefined;
 
@@ -95,7 +99,7 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   }
   const details = preview && formatErasure(preview.erased, 'would erase');
   const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview?.erased } };
-  return runConfirmed(plan, options, terminal, async () => {
+  const result = await runConfirmed(plan, options, terminal, async () => {
     const { erased, unchecked } = await run(request);
     if (unchecked.length > (preview?.unchecked.length ?? 0)) {
       const advice = 'check what these destinations have missed, and pass those options with --config from now on';
@@ -103,6 +107,7 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
     }
     return { data: erased, text: formatErasure(erased, 'erased') };
   });
+  return { ...result, hasProblem: renamed !== undefined };
 }
 
 function countWaiting(destinations: readonly string[]): Waiting[] {

@@ -1,0 +1,108 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inboxSchemaSql, type OutboxSchemaOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { createTestDatabase, type TestDatabase } from '../support/database.js';
+import { emitSteps, startOutboxApp } from '../support/outbox-app.js';
+import { withRestrictedRole } from '../support/restricted-role.js';
+import { type CliResult, outboxHere } from './outbox-cli.js';
+
+const ERASE = 'erase --aggregate-type order --aggregate-id 42 --reason request --yes';
+const FOR_BOTH = [ERASE, 'failures', 'operations', 'repair --yes'];
+const RENAMED = { event: 'ev', delivery: 'del', lane: 'lane', aggregate: 'agg', destination: 'dest' };
+
+let database: TestDatabase;
+beforeEach(async () => {
+  database = await createTestDatabase();
+  await database.query(inboxSchemaSql());
+});
+afterEach(() => database.drop());
+
+const cli = (command: string, url = database.url): Promise<CliResult> =>
+  outboxHere([...command.split(' '), '--url', url]);
+
+async function emitTo(outbox: OutboxSchemaOptions): Promise<void> {
+  const app = await startOutboxApp({ database, outbox });
+  await emitSteps(app, '42', 1);
+  await app.close();
+}
+
+function configWith(options: object): string {
+  const folder = mkdtempSync(join(tmpdir(), 'outbox-config-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'outbox.config.mjs');
+  writeFileSync(file, `export default ${JSON.stringify({ dataSource: { type: 'postgres' }, ...options })}`);
+  return `--config ${file}`;
+}
+
+async function expectQuiet(flags = '', url = database.url): Promise<void> {
+  for (const command of FOR_BOTH) {
+    expect(await cli(`${command} ${flags}`.trim(), url)).toMatchObject({ code: 0, err: '' });
+  }
+}
+
+describe.each([
+  ['all tables', RENAMED],
+  ['only the event log', { event: 'ev' }],
+])('an outbox that has renamed %s', (_, tables) => {
+  beforeEach(() => emitTo({ tables }));
+
+  it('makes erase fail after its inbox part, until it gets the configuration', async () => {
+    expect(await cli(ERASE)).toEqual({
+      code: 1,
+      out: expect.stringContaining('Inbox: erased'),
+      err: expect.stringContaining('--config'),
+    });
+    expect(await cli(`${ERASE} --dry-run`)).toMatchObject({ code: 1 });
+    expect(await cli(`${ERASE} ${configWith({ outbox: { tables, listeners: true } })}`)).toMatchObject({ code: 0 });
+    expect(await database.query('select from ev')).toEqual([]);
+  });
+
+  it.each(['status', 'doctor', 'failures', 'operations', 'repair --yes'])(
+    'makes %s ask for --config',
+    async (command) => {
+      const { code, out, err } = await cli(command);
+      expect([code, out + err]).toEqual([1, expect.stringMatching(/other table names.*--config/s)]);
+      expect(out + err).not.toContain('outbox migrate');
+    },
+  );
+
+  it('does not affect commands or a configuration for the inbox alone', async () => {
+    expect(await cli('inbox parked')).toMatchObject({ code: 0, err: '' });
+    await expectQuiet(configWith({ inbox: {} }));
+  });
+});
+
+describe('an outbox in another schema, which may belong to another application', () => {
+  beforeEach(() => emitTo({ schema: 'messaging' }));
+
+  it('is named, and changes no exit code', async () => {
+    const err = expect.stringMatching(/"messaging".*--schema/);
+    for (const command of FOR_BOTH) expect(await cli(command)).toMatchObject({ code: 0, err });
+    expect(await cli('status')).toMatchObject({ code: 1, err });
+    expect((await cli(`${ERASE} --schema messaging`)).out).toContain('erased 1 event');
+  });
+
+  it('is ignored if the schema is explicit, or the role cannot read it', async () => {
+    await expectQuiet('--schema public');
+    await withRestrictedRole(
+      database,
+      () => '',
+      (url) => expectQuiet('', url),
+    );
+  });
+});
+
+it('warns that it leaves out an inbox with another table name', async () => {
+  await database.query(outboxSchemaSql({ schema: 'shop' }) + inboxSchemaSql({ schema: 'shop', table: 'seen' }));
+  const err = expect.stringMatching(/inbox with other table names.*--config/);
+  expect(await cli(`${ERASE} --schema shop`)).toMatchObject({ code: 0, err });
+});
+
+it('needs no configuration for a database with only an inbox', () => expectQuiet());
+
+it('needs no configuration for the default outbox beside a second one', async () => {
+  await database.query(outboxSchemaSql() + outboxSchemaSql({ tables: RENAMED }));
+  await expectQuiet();
+});
