@@ -1,7 +1,8 @@
 import { refuseMissingPeriod } from '../../core/config/resolve-retention.js';
-import { isLockTimeout } from '../../core/database/sql-state.js';
+import { isLockTimeout, sqlStateOf } from '../../core/database/sql-state.js';
 import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, fullJitterMs, systemRandom, waitFor } from '../../core/support/timing.js';
 import { coversDay, type LogLayout, type LogPartition, startOfDay } from './log-layout.js';
@@ -15,6 +16,7 @@ const LEGACY_DAYS = 7;
 const PAUSE_BASE_MS = 50;
 const PAUSE_CAP_MS = 2000;
 const DEFAULT_AHEAD_DAYS = 7;
+const INSUFFICIENT_PRIVILEGE = '42501';
 
 const TEN_YEARS_MS = 3650 * 86_400_000;
 
@@ -42,6 +44,8 @@ export interface MaintainOptions extends LockOptions {
   readonly aheadDays?: number;
   /** Age in ms at which a fully delivered partition is dropped. If omitted or `Infinity`, no partition is dropped. */
   readonly deliveredForMs?: number;
+  /** @internal Retention postpones what its role may not do, because the owner may maintain the partitions separately. */
+  readonly onDenied?: OnDenied;
 }
 
 /** A partition that could not be dropped or created, with the reason. */
@@ -62,7 +66,7 @@ export interface MaintainedPartitions {
   readonly moved: number;
   /** Partitions that need an operator's attention, for example because of dead letters. */
   readonly kept: readonly KeptPartition[];
-  /** Partitions that could not be locked in time. The next run tries again. */
+  /** Partitions that could not be locked in time, or that retention's role may not create or drop. The next run tries again. */
   readonly postponed: readonly KeptPartition[];
   /** True if the run stopped because another process holds the maintenance lock. */
   readonly yielded: boolean;
@@ -132,14 +136,14 @@ export class PartitionService {
     const aheadDays = wholeNumber('aheadDays', options.aheadDays, DEFAULT_AHEAD_DAYS, 1, 60);
     const timeoutMs = lockTimeoutMs(options.lockTimeoutMs);
     const layout = await this.store.layout();
-    const report = new Report(layout.isPartitioned);
+    const report = new Report(layout.isPartitioned, options.onDenied ?? 'throw');
     if (!layout.isPartitioned) {
       await report.take('the log', () => this.conversion.dropBound(timeoutMs));
       return report;
     }
     const today = startOfDay(layout.nowMs);
     for (let day = 0; day <= aheadDays && report.shouldContinue(signal); day += 1) {
-      // Every new day locks the default partition, so after one lock timeout the others would time out too.
+      // Every new day needs the same privileges and locks the default partition, so the others would fail too.
       if (report.postponed.length > 0) break;
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
@@ -179,6 +183,9 @@ export class PartitionService {
   }
 }
 
+/** What to do with a step for which the role lacks a privilege. */
+type OnDenied = 'throw' | 'postpone';
+
 class Report implements MaintainedPartitions {
   readonly made: string[] = [];
   readonly dropped: string[] = [];
@@ -186,22 +193,32 @@ class Report implements MaintainedPartitions {
   readonly postponed: KeptPartition[] = [];
   moved = 0;
   yielded = false;
+  readonly #onDenied: OnDenied;
 
-  constructor(readonly isPartitioned: boolean) {}
+  constructor(
+    readonly isPartitioned: boolean,
+    onDenied: OnDenied,
+  ) {
+    this.#onDenied = onDenied;
+  }
 
   shouldContinue(signal: AbortSignal | undefined): boolean {
     return !this.yielded && signal?.aborted !== true;
   }
 
-  /** Returns the step's result, or undefined if another process is maintaining the partitions or a lock timed out. */
+  /** Returns the step's result, or undefined if another process is maintaining the partitions or the step is postponed. */
   async take<T>(name: string, turn: () => Promise<Turn<T>>): Promise<T | undefined> {
     try {
       const taken = await turn();
       if (taken.isOurs) return taken.result;
       this.yielded = true;
     } catch (error) {
-      if (!isLockTimeout(error)) throw error;
-      this.postponed.push({ name, reason: 'lock timeout exceeded' });
+      const isDenied = this.#onDenied === 'postpone' && sqlStateOf(error) === INSUFFICIENT_PRIVILEGE;
+      if (!isDenied && !isLockTimeout(error)) throw error;
+      const reason = isDenied
+        ? `${describeError(error)}; run PartitionService.maintain() as the owner of the tables, who needs CREATE on their schema`
+        : 'lock timeout exceeded';
+      this.postponed.push({ name, reason });
     }
     return undefined;
   }

@@ -124,7 +124,10 @@ export class RetentionService {
       const deliveredForMs = request.olderThanMs;
       // Spreading the policy would omit the getters of its class.
       const { aheadDays, lockTimeoutMs } = policy;
-      const maintained = await this.partitions.maintain({ aheadDays, lockTimeoutMs, deliveredForMs }, signal);
+      const maintained = await this.partitions.maintain(
+        { aheadDays, lockTimeoutMs, deliveredForMs, onDenied: 'postpone' },
+        signal,
+      );
       if (run.hasGeneralPeriod) {
         await run.removeEvents({ includeDays: false });
         await run.removeRecordsOfEvents();
