@@ -70,6 +70,18 @@ describe('the advice of outbox doctor --debezium, followed on a database with a 
     expect((await ask('publication'))?.found).toMatch(/only the events for which .*private/);
   });
 
+  it("keeps a partition's row filter when it adds the event log", async () => {
+    await publish(`table ${partitionOf(0)} where (type <> 'private') with (publish = 'insert', ${VIA_ROOT})`);
+    await follow('publication');
+    expect((await ask('publication'))?.found).toMatch(/only the events for which .*private/);
+  });
+
+  it('asks for a row filter wherever its statement would publish every event', async () => {
+    expect((await ask('publication'))?.advice).toContain('add a row filter');
+    await publish(`table customers with (${VIA_ROOT})`);
+    expect((await ask('publication'))?.advice).toContain('add a row filter');
+  });
+
   it.each(['all tables', 'table customers, outbox_event'])(
     'keeps the updates of a publication for %s',
     async (what) => {
@@ -148,6 +160,7 @@ describe('the advice of outbox doctor --debezium, followed on a database with a 
       await run('select pg_switch_wal()', 'checkpoint');
       expect((await ask('slot'))?.found).toContain('is lost');
     }).finally(() => run('alter system reset all', 'select pg_reload_conf()'));
+    expect((await ask('slot'))?.advice).toContain('"Recovering with a snapshot"');
     await follow('slot');
     expect((await ask('slot'))?.found).toContain('has no reader');
   });

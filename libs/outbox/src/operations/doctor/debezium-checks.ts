@@ -10,6 +10,12 @@ const ROUTED_COLUMNS: readonly string[] = ['id', 'aggregatetype', 'aggregateid',
 /** A connector that keeps up retains less WAL than this. */
 const LARGE_BYTES = 1024 ** 3;
 
+const FILTER_ADVICE =
+  'To keep private events, such as those of listeners, out of Kafka, add a row filter in the same transaction. See "Set up" in docs/guides/debezium.md.';
+
+const SNAPSHOT_ADVICE =
+  'follow "Recovering with a snapshot" in docs/guides/debezium.md. A plain snapshot ignores the publication, and also sends private events.';
+
 /** The checks that run only with `outbox doctor --debezium`. */
 export const DEBEZIUM_CHECKS: readonly Check[] = Object.entries({
   'debezium server': checkServer,
@@ -66,17 +72,16 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
       : '';
     return problem(
       `there is no publication "${name}" in this database`,
-      `As ${table?.owner}, the owner of the event log, run \`create publication "${name}" for table ${log} with (publish = 'insert'${root})\`.${olderSlot}`,
+      `As ${table?.owner}, the owner of the event log, run \`create publication "${name}" for table ${log} with (publish = 'insert'${root})\`. ${FILTER_ADVICE}${olderSlot}`,
     );
   }
   const scope = publication.hasOtherTables
     ? ' This also applies to the other tables of the publication, so check their consumers first.'
     : '';
+  const filter = publication.rowFilter === undefined ? '' : ` where (${publication.rowFilter})`;
+  const addLog = `\`alter publication "${name}" add table ${log}${filter}\`.${filter === '' ? ` ${FILTER_ADVICE}` : ''}`;
   if (!publication.hasTable && !publication.hasPartitions) {
-    return problem(
-      `the publication "${name}" does not include the event log`,
-      `\`alter publication "${name}" add table ${log}\`.`,
-    );
+    return problem(`the publication "${name}" does not include the event log`, addLog);
   }
   if (isPartitioned && !publication.isViaRoot) {
     return problem(
@@ -87,7 +92,7 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
   if (!publication.hasTable) {
     return problem(
       `the publication "${name}" includes partitions, but not the event log: future partitions will not be published`,
-      `\`alter publication "${name}" add table ${log}\`.`,
+      addLog,
     );
   }
   if (!publication.hasInserts) {
@@ -99,7 +104,6 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
   }
   const missing = ROUTED_COLUMNS.filter((column) => publication.leftOut.includes(column));
   if (missing.length > 0) {
-    const filter = publication.rowFilter === undefined ? '' : ` where (${publication.rowFilter})`;
     return problem(
       `the publication "${name}" leaves out columns that the router reads: ${namesInWords(missing)}`,
       `Run \`begin; alter publication "${name}" drop table ${log}; alter publication "${name}" add table ${log}${filter}; commit\`, which publishes all columns.`,
@@ -108,7 +112,7 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
   if (publication.rowFilter !== undefined) {
     return warning(
       `the publication "${name}" has only the events for which ${publication.rowFilter}`,
-      'Make sure that the other events are delivered another way.',
+      'Keep the filter if it excludes only private events, or events that are delivered another way.',
     );
   }
   return ok(`"${name}" publishes inserts into the event log`);
@@ -181,7 +185,7 @@ async function checkSlot(debezium: ExaminedDebezium): Promise<CheckResult> {
   if (slot.walStatus === 'lost' || slot.invalidated !== undefined) {
     return problem(
       `the slot "${name}" is lost (${slot.invalidated ?? 'reason unknown'}): events committed since its reader stopped cannot be streamed`,
-      `Stop the connector, run \`${dropSlotAdvice(name)}\` and \`${create}\` in this database, and let it take a snapshot ("snapshot.mode" initial, no offsets): the whole event log is sent again.`,
+      `Stop the connector, run \`${dropSlotAdvice(name)}\` and \`${create}\` in this database, and ${SNAPSHOT_ADVICE}`,
     );
   }
   if (slot.isTemporary) {
@@ -228,7 +232,7 @@ async function checkFailover(debezium: ExaminedDebezium): Promise<CheckResult | 
   return warning(
     `there are standbys, and the slot "${debezium.slot}" is not copied to them: a failover would skip events`,
     slot.isKeptInFailover === undefined
-      ? 'Slot synchronization requires PostgreSQL 17. On older versions, take a connector snapshot after a failover, which sends the whole event log again.'
+      ? `Slot synchronization requires PostgreSQL 17. After a failover on an older version, ${SNAPSHOT_ADVICE}`
       : `Stop the connector, and run \`ALTER_REPLICATION_SLOT "${debezium.slot}" (FAILOVER true)\` on a connection with replication=database; recreating the slot would lose its unread events. Then set "slot.failover" in the connector, and "sync_replication_slots" on the standbys.`,
   );
 }
