@@ -15,8 +15,15 @@ const kafka = installedServer('kafka');
 const debezium = installedServer('debezium');
 export const mayLackDebezium = kafka.mayLack || debezium.mayLack;
 
-/** A standalone Kafka Connect worker with the published connector file. Only the database's address is replaced. */
-export async function prepareKafkaConnect(brokers: readonly string[], database: TestDatabase, password: string) {
+export type ConnectorSettings = Readonly<Record<string, string | null>>;
+
+/** A standalone Kafka Connect worker with the published connector file. Only the database's address and `settings` are replaced. */
+export async function prepareKafkaConnect(
+  brokers: readonly string[],
+  database: TestDatabase,
+  password: string,
+  settings: ConnectorSettings = {},
+) {
   const folder = await mkdtemp(join(tmpdir(), 'outbox-connect-'));
   const address = `http://127.0.0.1:${await findFreePort()}`;
   const connector = JSON.parse(await readFile(CONNECTOR_FILE, 'utf8'));
@@ -25,6 +32,7 @@ export async function prepareKafkaConnect(brokers: readonly string[], database: 
     'database.hostname': hostname,
     'database.port': port,
     'database.dbname': pathname.slice(1),
+    ...settings,
   });
   const worker = [
     `bootstrap.servers=${brokers.join()}`,
@@ -43,7 +51,22 @@ export async function prepareKafkaConnect(brokers: readonly string[], database: 
   await writeFile(`${folder}/worker.properties`, worker.join('\n'));
   await writeFile(`${folder}/connector.json`, JSON.stringify(connector));
   let java: JavaProcess | undefined;
+  /** @param line a method and a path of the REST API, as in `GET /connectors`. */
+  async function request(line: string, body?: ConnectorSettings): Promise<string> {
+    const [method, path] = line.split(' ');
+    const headers = { 'content-type': 'application/json' };
+    const response = await fetch(`${address}${path}`, { method, headers, body: JSON.stringify(body) });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${line}: ${text}`);
+    return text;
+  }
+  const readStatus = (): Promise<string> => request(`GET /connectors/${connector.name}/status`);
+  const config: ConnectorSettings = connector.config;
   return {
+    config,
+    request,
+    readStatus,
+    output: (): string | undefined => java?.output(),
     /** Resolves with Debezium's version when the task is running. */
     async start(): Promise<string> {
       vi.stubEnv('DEBEZIUM_PASSWORD', password);
@@ -51,7 +74,7 @@ export async function prepareKafkaConnect(brokers: readonly string[], database: 
       java = startJava(kafka.folder(), ['org.apache.kafka.connect.cli.ConnectStandalone', ...files]);
       vi.unstubAllEnvs();
       const running = async (): Promise<string> => {
-        const status = JSON.parse(await (await fetch(`${address}/connectors/${connector.name}/status`)).text());
+        const status = JSON.parse(await readStatus());
         if (status.tasks?.[0]?.state !== 'RUNNING') throw new Error(JSON.stringify(status));
         return status.connector.version;
       };
