@@ -58,7 +58,7 @@ join pg_publication_tables t on t.schemaname = n.nspname and t.tablename = log.r
 join pg_publication p on p.pubname = t.pubname where not p.pubviaroot
 union all
 select 'publication ' || quote_ident(p.pubname) || ' has a column list or a row filter for it',
-  'remove the event log from the publication, and add it again afterwards with the same column list and row filter (stop emitting first, because events emitted in between are never published)'
+  'remove the event log from the publication, and add it again afterwards with the same column list and row filter (stop emitting first, because events emitted in between are never published; dispatchers and background routes write events too)'
 from log join pg_publication_rel r on r.prrelid = log.oid join pg_publication p on p.oid = r.prpubid
 where to_jsonb(r) ->> 'prattrs' is not null or to_jsonb(r) ->> 'prqual' is not null`;
 
