@@ -17,14 +17,13 @@ const PARTS = {
   operations: ['core', 'formats', 'brokers', 'wal'],
   dashboard: ['core', 'operations', 'wal'],
   cli: ['core', 'brokers', 'operations', 'wal'],
-  // Only public entry points, as for any other user of the library, and a few checks and helpers that it shares with the core.
+  // Only public entry points, as for any other user of the library, and a few checks that it shares with the core.
   webhooks: [
     'index.ts',
     'http/transport/index.ts',
     'core/listeners/transport/index.ts',
     'core/database/hidden-endpoints.ts',
     'core/event/excluded-properties.ts',
-    'core/support/background.ts',
     'core/support/boolean-options.ts',
   ],
   testing: ['core', 'formats', 'http', 'operations'],

@@ -1,4 +1,3 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
@@ -12,10 +11,9 @@ import {
 import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
-import { blockOf } from '../docs/load-example.js';
 import { createMigratedDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
@@ -25,7 +23,6 @@ const TABLE = 'outbox_webhook_endpoint';
 const SETTING = "current_setting('app.tenant', true)";
 const OF_TENANT = `tenant = ${SETTING}`;
 const UNSET_OR_OF_TENANT = `coalesce(${SETTING}, '') = '' or ${OF_TENANT}`;
-const tenants = new AsyncLocalStorage<string | undefined>();
 
 interface Setup {
   readonly policy: string;
@@ -39,8 +36,11 @@ interface Setup {
 async function startApp(url: string, { batch, setsTenant, poolSize, dispatches = true }: Setup) {
   const setTenant = (tenant?: string): Promise<unknown> =>
     app.get(DataSource).query("select set_config('app.tenant', $1, true)", [tenant]);
-  const aroundHandler: AroundHandler = ({ headers }, next) =>
-    tenants.run(headers.tenant, () => setTenant(headers.tenant).then(next));
+  const inListener = vi.fn();
+  const aroundHandler: AroundHandler = async ({ headers }, next) => {
+    await inListener();
+    return setsTenant ? setTenant(headers.tenant).then(next) : next();
+  };
   const app = await Test.createTestingModule({
     imports: [
       TypeOrmModule.forRoot({ type: 'postgres', url, poolSize }),
@@ -48,7 +48,7 @@ async function startApp(url: string, { batch, setsTenant, poolSize, dispatches =
         listeners: { classes: 'provided' },
         startUpChecks: 'refuse',
         dispatcher: { schedule: false, enabled: dispatches },
-        ...(setsTenant && { aroundHandler }),
+        aroundHandler,
       }),
       WebhooksModule.forRoot({
         keys: [KEY],
@@ -69,6 +69,8 @@ async function startApp(url: string, { batch, setsTenant, poolSize, dispatches =
   return {
     app,
     dispatch,
+    inListener,
+    sendTest: () => acme.sendTest(id),
     requests: receiver.requests,
     deleteEndpoint: () => outbox.transaction(() => setTenant('acme').then(() => acme.delete(id))),
     health: () => app.get(OutboxHealthService).check(),
@@ -133,30 +135,52 @@ describe('a policy that hides the endpoints', () => {
     }),
   );
 
-  it("is also repaired by the manual's narrower policy", () =>
-    withPolicy({ policy: OF_TENANT }, async (scene) => {
+  it.each([
+    ['enabled', `alter table ${TABLE} enable row level security`],
+    ['changed', `alter policy tenants on ${TABLE} using (${OF_TENANT})`],
+  ])('holds an event that is in its listener while the policy is %s', (change, statement) =>
+    withPolicy({ policy: change === 'enabled' ? OF_TENANT : 'true' }, async (scene) => {
+      if (change === 'enabled') await scene.asOwner(`alter table ${TABLE} disable row level security`);
+      scene.inListener.mockImplementationOnce(() => scene.asOwner(statement));
       await scene.pay('acme').then(scene.dispatch);
-      await scene.asOwner(
-        blockOf('operations/recovery.md', 'Row-level security', 'sql policy').replace('to app', `to ${scene.role}`),
-      );
-      await scene.expectRequests(1);
-    }));
-
-  it.each([false, true])("fails only the event whose recipient is not the listener's tenant, with batch: %s", (batch) =>
-    withPolicy({ policy: UNSET_OR_OF_TENANT, setsTenant: true, batch }, async (scene) => {
-      await scene.pay('acme', 'other');
-      await scene.pay('acme').then(scene.dispatch);
+      await makeRetriesDue(scene.app).then(scene.dispatch);
       const waiting = await scene.waiting();
-      expect([scene.requests.length, waiting]).toMatchObject([1, [{ last_error: expect.stringContaining(TABLE) }]]);
+      expect(waiting).toMatchObject([{ attempts: 0, last_error: expect.stringContaining('hides every row') }]);
       await followAdvice(scene, waiting[0].last_error);
-      await scene.expectRequests(2);
+      await scene.expectRequests(1);
     }),
   );
 
-  it('is named by the doctor if it fails without a tenant', () =>
+  it('holds the messages that were created before', () =>
+    withPolicy({ policy: 'true' }, async (scene) => {
+      await scene.sendTest();
+      await scene.asOwner(`alter policy tenants on ${TABLE} using (${OF_TENANT})`).then(scene.dispatch);
+      const health = await scene.health();
+      expect(health.status).toBe('degraded');
+      await followAdvice(scene, JSON.stringify(health));
+      await scene.expectRequests(1);
+    }));
+
+  it('holds events if it fails without a tenant', () =>
     withPolicy({ policy: OF_TENANT }, async (scene) => {
-      await scene.asOwner(`alter policy tenants on ${TABLE} using (tenant = current_setting('app.tenant'))`);
-      expect((await scene.doctor()).out).toContain(`${TABLE} cannot be read`);
+      await scene.asOwner(
+        `alter policy tenants on ${TABLE} using (tenant = current_setting('app.tenant')::uuid::text)`,
+      );
+      await scene.pay('acme').then(scene.dispatch);
+      expect(await scene.waiting()).toMatchObject([{ attempts: 0 }]);
+      const { out } = await scene.doctor();
+      expect(out).toContain(`${TABLE} cannot be read`);
+      await followAdvice(scene, out);
+      await scene.expectRequests(1);
+    }));
+
+  it('only gets a warning from the doctor if it shows other endpoints, because that can be intended', () =>
+    withPolicy({ policy: "tenant <> 'suspended'" }, async (scene) => {
+      await scene.asOwner(`insert into ${TABLE} (id, tenant, url, secrets) values (gen_random_uuid(), 'suspended', '', '[]');
+        update ${TABLE} set url = url where tenant = 'acme'`); // The scan then finds the hidden row first.
+      for (const tenant of ['suspended', 'acme']) await scene.pay(tenant);
+      await scene.expectRequests(1);
+      expect(await scene.doctor()).toMatchObject({ code: 0, out: expect.stringContaining('hides some rows') });
     }));
 
   it('leaves a process healthy that only manages endpoints', () =>
@@ -185,13 +209,13 @@ describe('a policy that shows the endpoints to the sender', () => {
     }),
   );
 
-  it('holds no event if the pool gives each connection the tenant of the context', () =>
-    withPolicy({ policy: UNSET_OR_OF_TENANT, setsTenant: true }, async (scene) => {
+  it('holds no event if the application prepares the connections of a full pool', () =>
+    withPolicy({ policy: `${SETTING} in ('*', tenant)`, setsTenant: true, poolSize: 1 }, async (scene) => {
       const { driver } = scene.app.get(DataSource);
       const obtain = driver.obtainMasterConnection.bind(driver);
       driver.obtainMasterConnection = async () => {
         const obtained = await obtain();
-        await obtained[0].query("select set_config('app.tenant', $1, false)", [tenants.getStore() ?? '']);
+        await obtained[0].query("select set_config('app.tenant', $1, false)", ['*']);
         return obtained;
       };
       await scene.pay('without endpoint').then(scene.dispatch);

@@ -1,8 +1,7 @@
 import type { OnApplicationBootstrap, OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { ALLOW_ENDPOINTS, findHiddenEndpoints, MAY_HIDE_ROWS } from '../core/database/hidden-endpoints.js';
-import { runDetached } from '../core/support/background.js';
-import { ConfigurationError, DestinationUnavailableError, type EventLogService } from '../index.js';
+import { ConfigurationError, type EventLogService } from '../index.js';
+import { EndpointVisibility, POLICY_VERSION } from './endpoint-visibility.js';
 import type { KeyRing, SealedHeaders } from './key-ring.js';
 import { isTestMessage, MESSAGE_PREFIX } from './webhook-events.js';
 import type { WebhookTables } from './webhook-tables.js';
@@ -60,6 +59,7 @@ const STORED = "json_strip_nulls(json_build_object('row', e, 'now', clock_timest
 
 /** The table of endpoints. Its statements join the ambient transaction, and find rows by id or by tenant. */
 export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
+  readonly visibility: EndpointVisibility;
   private readonly table: string;
   private isPrepared = false;
 
@@ -70,6 +70,7 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     private readonly events: EventLogService,
   ) {
     this.table = tables.endpoints;
+    this.visibility = new EndpointVisibility(events.statements, this.table);
   }
 
   async onModuleInit(): Promise<void> {
@@ -86,11 +87,8 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     this.isPrepared = true;
   }
 
-  /** @throws DestinationUnavailableError if row-level security hides all endpoints. */
-  async byIds(ids: readonly string[]): Promise<StoredEndpoint[]> {
-    const found = await this.select('id = any ($1::uuid[])', [ids]);
-    if (found.length === 0) await this.requireVisibleTable();
-    return found;
+  byIds(ids: readonly string[]): Promise<StoredEndpoint[]> {
+    return this.select('id = any ($1::uuid[])', [ids]);
   }
 
   async find(id: string): Promise<StoredEndpoint | undefined> {
@@ -101,23 +99,23 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     return this.selectForCaller('tenant = $1 order by created_at, id', [tenant]);
   }
 
-  /** Oldest first. @throws DestinationUnavailableError, ConfigurationError if row-level security hides a tenant's endpoints. */
+  /** Oldest first. */
   async ofTenants(tenants: readonly string[]): Promise<Subscriber[]> {
-    const [{ json, secured }] = await this.query<[{ json: string | null; secured: string }]>(
-      `select json_strip_nulls(json_agg(json_build_object('id', id, 'tenant', tenant, 'types', types,
-          'receivesFrom', to_jsonb(e) -> 'receives_from', 'now', clock_timestamp()) order by created_at, id))::text as json,
-        ${MAY_HIDE_ROWS}::text as secured
-      from ${this.table} e where tenant = any ($2::text[])`,
+    // The outer join returns the policies' version even if there is no endpoint.
+    const rows: { readonly json: string; readonly id: unknown; readonly version: string | null }[] = await this.query(
+      `select json_strip_nulls(json_build_object('id', id, 'tenant', tenant, 'types', types,
+        'receivesFrom', to_jsonb(e) -> 'receives_from', 'now', clock_timestamp()))::text as json, id, ${POLICY_VERSION} as version
+      from (select) one left join ${this.table} e on tenant = any ($2::text[]) order by created_at, id`,
       [this.table, tenants],
     );
-    const rows: SubscriberRow[] = JSON.parse(json ?? '[]');
-    const absent = secured === 'true' ? tenants.filter((one) => !rows.some(({ tenant }) => tenant === one)) : [];
-    if (absent.length > 0) await runDetached(() => this.confirmAbsence(absent));
-    return rows.map(({ receivesFrom, now, ...fields }) => ({
-      ...fields,
-      receivesFrom: receivesFrom === undefined ? undefined : new Date(receivesFrom),
-      now: new Date(now),
-    }));
+    if (rows[0]?.id === null) {
+      this.visibility.requireChecked(rows[0].version);
+      return [];
+    }
+    return rows.map(({ json }) => {
+      const { receivesFrom, now, ...fields } = JSON.parse(json);
+      return { ...fields, receivesFrom: receivesFrom && new Date(receivesFrom), now: new Date(now) };
+    });
   }
 
   all(): Promise<StoredEndpoint[]> {
@@ -230,21 +228,6 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     return (await this.update(change, [id, url])) !== undefined;
   }
 
-  /** Looks again as the sender would: outside the listener's transaction, and without the tenant of its context. */
-  private async confirmAbsence(tenants: readonly string[]): Promise<void> {
-    await this.requireVisibleTable();
-    const sql = `select from ${this.table} where tenant = any ($1::text[]) limit 1`;
-    if ((await this.events.awaitedStatements.query(sql, [tenants])).rows.length === 0) return;
-    throw new ConfigurationError(
-      `row-level security hides the tenant's rows of ${this.table} in the listener's transaction. ${ALLOW_ENDPOINTS}`,
-    );
-  }
-
-  private async requireVisibleTable(): Promise<void> {
-    const found = await findHiddenEndpoints(this.events.awaitedStatements, this.table);
-    if (found !== undefined) throw new DestinationUnavailableError(`${found}. ${ALLOW_ENDPOINTS}`);
-  }
-
   /** With the wrong keys, no webhook would leave. */
   private async checkKeys(): Promise<void> {
     const newest = await this.select("secrets <> '[]' order by created_at desc limit 100", []);
@@ -289,11 +272,6 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
 /** Whether the endpoint's types include that of the message. */
 export function receives({ types }: WebhookEndpoint, message: Record<'type' | 'aggregateType', string>): boolean {
   return types === undefined || types.includes(message.type.slice(MESSAGE_PREFIX.length)) || isTestMessage(message);
-}
-
-interface SubscriberRow extends Omit<Subscriber, 'receivesFrom' | 'now'> {
-  readonly receivesFrom?: string;
-  readonly now: string;
 }
 
 interface StoredRow {

@@ -1,12 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { type HttpAttempt, type HttpResponseHead, HttpTransport } from '../http/transport/index.js';
-import {
-  DestinationUnavailableError,
-  type Endpoint,
-  type EventEnvelope,
-  type OutgoingEvent,
-  type PublishOutcome,
-} from '../index.js';
+import type { Endpoint, EventEnvelope, OutgoingEvent, PublishOutcome } from '../index.js';
 import type { AttemptStore } from './attempt-store.js';
 import type { EndpointMonitor, Verdict } from './endpoint-monitor.js';
 import { type EndpointStore, receives, type StoredEndpoint } from './endpoint-store.js';
@@ -105,7 +99,7 @@ export class WebhookSender {
   async locate(event: OutgoingEvent): Promise<Endpoint | undefined> {
     const target = await this.loadTarget(event).catch((error: unknown) => {
       this.logger.error(`could not load the endpoint ${messageOf(event).endpointId}: ${error}`);
-      return error instanceof DestinationUnavailableError ? notLoaded(error.message) : NOT_LOADED;
+      return NOT_LOADED;
     });
     this.targets.set(event.envelope, target);
     return this.http.locate?.(event);
@@ -148,6 +142,8 @@ export class WebhookSender {
       const found = new Promise(process.nextTick).then(async () => {
         this.lookup = undefined;
         const endpoints = await this.store.byIds([...ids]);
+        const problem = endpoints.length === 0 ? await this.store.visibility.findProblem() : undefined;
+        if (problem !== undefined) return new Map([...ids].map((hidden) => [hidden, notLoaded(problem)]));
         return new Map(endpoints.map((stored) => [stored.endpoint.id, this.open(stored)]));
       });
       this.lookup = { ids, found };

@@ -14,6 +14,7 @@ import { AttemptStore } from './attempt-store.js';
 import { DeliveryLog } from './delivery-log.js';
 import { EndpointMonitor } from './endpoint-monitor.js';
 import { EndpointStore } from './endpoint-store.js';
+import { FanOutTransport } from './endpoint-visibility.js';
 import { FAN_OUT, fanOutListener } from './fan-out.js';
 import { KeyRing } from './key-ring.js';
 import { limitsFor } from './time-limits.js';
@@ -123,7 +124,7 @@ function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServ
 function outboxFeature({ events, destination }: WebhooksModuleExtras, types: readonly string[]): DynamicModule {
   return OutboxModule.forFeature({
     destinations: {
-      [FAN_OUT]: () => ({ transport: new InProcessTransport() }),
+      [FAN_OUT]: (modules) => ({ transport: new FanOutTransport(() => servicesOf(modules).store.visibility) }),
       [UNSENT]: () => ({ transport: new InProcessTransport() }),
       [DESTINATION]: (modules) => ({
         ...destination,
@@ -141,9 +142,13 @@ function outboxFeature({ events, destination }: WebhooksModuleExtras, types: rea
   });
 }
 
-/** The sender needs OutboxService, which is created after the destinations, so it is looked up when it is used. */
+/** The services need OutboxService, which is created after the destinations, so they are looked up when they are used. */
+function servicesOf(modules: ModuleRef): WebhookServices {
+  return modules.get(SERVICES, { strict: false });
+}
+
 function transportOf(modules: ModuleRef, destination: WebhooksModuleExtras['destination']): Transport {
-  const sender = (): WebhookSender => modules.get<WebhookServices>(SERVICES, { strict: false }).sender;
+  const sender = (): WebhookSender => servicesOf(modules).sender;
   return {
     capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
     fitLimits: () => limitsFor(destination, sender().timeoutMs),

@@ -1,3 +1,4 @@
+import { describeError } from '../support/log-text.js';
 import type { SqlClient } from './sql.js';
 
 /** The members of a node of `explain (analyze, format json)` that are read here. */
@@ -9,28 +10,38 @@ interface PlanNode {
   readonly Plans?: readonly PlanNode[];
 }
 
-/** An expression: row-level security applies to this role on the table $1, which has or recently had rows. */
-export const MAY_HIDE_ROWS = '(row_security_active($1::regclass) and pg_relation_size($1::regclass) > 0)';
+/** One row if row-level security applies to this role on the table $1, which has or recently had rows. */
+const FIND_SECURED_SQL = `select quote_ident(current_user) as role
+where row_security_active($1::regclass) and pg_relation_size($1::regclass) > 0`;
 
 export const ALLOW_ENDPOINTS =
   'Allow every row to the role that delivers events: create policy <role> on <table> to <role> using (true). A restrictive policy must also exempt that role. WebhookEndpoints separates the tenants by itself.';
 
 /**
- * Describes the problem if row-level security hides every webhook endpoint from the client. The catalog cannot tell, because a
- * policy with a condition may show all rows to a session without a tenant.
+ * Describes the problem if row-level security hides webhook endpoints from the client, or fails without a tenant. The catalog
+ * cannot tell, because a policy with a condition may show all rows to a session without a tenant.
  *
  * @param table quoted and qualified.
+ * @param hidden how many hidden rows are a problem. With `all`, the search ends at the first visible row.
  */
-export async function findHiddenEndpoints(client: SqlClient, table: string): Promise<string | undefined> {
-  const [secured] = (await client.query(`select quote_ident(current_user) as role where ${MAY_HIDE_ROWS}`, [table]))
-    .rows;
+export async function findHiddenEndpoints(
+  client: SqlClient,
+  table: string,
+  hidden: 'all' | 'any',
+): Promise<string | undefined> {
+  const [secured] = (await client.query(FIND_SECURED_SQL, [table])).rows;
   if (secured === undefined) return undefined;
   // Only the plan tells hidden rows from deleted ones. The sample rules out an index scan, which would not count the hidden rows.
-  const sql = `explain (analyze, format json) select from ${table} tablesample system (100) limit 1`;
-  const explained = (await client.query(sql, [])).rows[0]?.['QUERY PLAN'];
-  const plan: PlanNode = (typeof explained === 'string' ? JSON.parse(explained) : explained)[0].Plan;
-  if (plan['Actual Rows'] > 0 || hasRejectedNothing(plan)) return undefined;
-  return `row-level security hides every row of ${table} from role ${secured.role}`;
+  const sql = `explain (analyze, format json) select from ${table} tablesample system (100) ${hidden === 'all' ? 'limit 1' : ''}`;
+  try {
+    const explained = (await client.query(sql, [])).rows[0]?.['QUERY PLAN'];
+    const plan: PlanNode = (typeof explained === 'string' ? JSON.parse(explained) : explained)[0].Plan;
+    const seesRows = plan['Actual Rows'] > 0;
+    if ((seesRows && hidden === 'all') || hasRejectedNothing(plan)) return undefined;
+    return `row-level security hides ${seesRows ? 'some rows' : 'every row'} of ${table} from role ${secured.role}`;
+  } catch (error) {
+    return `${table} cannot be read by role ${secured.role} under row-level security (${describeError(error)})`;
+  }
 }
 
 /** False if the scan has not run, because the policy is false for any row. */

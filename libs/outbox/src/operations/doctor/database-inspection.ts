@@ -9,7 +9,6 @@ import { type FoundIndex, findByDefinition, findIndex } from '../../core/schema/
 import type { IndexBuild } from '../../core/schema/step-plan.js';
 import { detectPooler } from '../../core/support/detect-pooler.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
-import { describeError } from '../../core/support/log-text.js';
 import { withConnection } from '../../core/transaction/owned-transaction.js';
 import { NAME_SLOT_SQL } from '../../wal/control/replication-slot.sql.js';
 import { DestinationState, listDestinations } from '../destinations/destination.service.js';
@@ -91,13 +90,11 @@ export class DatabaseInspection {
     return options.schema || (await this.one<{ schema: string | null }>(sql.READ_SESSION_SQL)).schema;
   }
 
-  /** Describes each table of webhook endpoints whose policy hides every row from this role, or fails without a tenant. */
+  /** Describes each table of webhook endpoints whose policy hides rows from this role, or fails without a tenant. */
   async hiddenEndpoints(): Promise<string[]> {
     const problems: string[] = [];
     for (const table of await findEndpointTables(this.client)) {
-      const found = await findHiddenEndpoints(this.client, table).catch(
-        (error: unknown) => `${table} cannot be read (${describeError(error)})`,
-      );
+      const found = await findHiddenEndpoints(this.client, table, 'any');
       if (found !== undefined) problems.push(found);
     }
     return problems;

@@ -143,6 +143,6 @@ export const webhookEndpointsCheck: Check = {
     if (outbox === undefined || outbox.options?.dispatcher.enabled === false) return undefined;
     const found = await database.hiddenEndpoints();
     if (found.length === 0) return undefined;
-    return warning(`${found.join('; ')}: a dispatcher with this role cannot send webhooks`, ALLOW_ENDPOINTS);
+    return warning(`${found.join('; ')}: a dispatcher with this role cannot send to those endpoints`, ALLOW_ENDPOINTS);
   },
 };
