@@ -78,10 +78,14 @@ describe('an outbox in another schema, which may belong to another application',
   beforeEach(() => emitTo({ schema: 'messaging' }));
 
   it('is named, and changes no exit code', async () => {
-    const err = expect.stringMatching(/"messaging".*--schema/);
+    const err = expect.stringMatching(/"messaging".*both "outbox" and "inbox"/);
     for (const command of FOR_BOTH) expect(await cli(command)).toMatchObject({ code: 0, err });
-    expect(await cli('status')).toMatchObject({ code: 1, err });
-    expect((await cli(`${ERASE} --schema messaging`)).out).toContain('erased 1 event');
+    expect(await cli('status')).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/"messaging".*--schema.*outbox migrate/),
+    });
+    const both = configWith({ outbox: { schema: 'messaging', listeners: true }, inbox: {} });
+    expect((await cli(`${ERASE} ${both}`)).out).toMatch(/erased 1 event.*Inbox: erased/s);
   });
 
   it('is ignored if the schema is explicit, or the role cannot read it', async () => {
@@ -96,7 +100,7 @@ describe('an outbox in another schema, which may belong to another application',
 
 it('warns that it leaves out an inbox with another table name', async () => {
   await database.query(outboxSchemaSql({ schema: 'shop' }) + inboxSchemaSql({ schema: 'shop', table: 'seen' }));
-  const err = expect.stringMatching(/inbox with other table names.*--config/);
+  const err = expect.stringMatching(/inbox with other table names.*both "outbox" and "inbox"/);
   expect(await cli(`${ERASE} --schema shop`)).toMatchObject({ code: 0, err });
 });
 

@@ -129,7 +129,7 @@ it('keeps a stored mode without the package, and advises a command that delivers
   expect(errors[0]).not.toContain("relay: 'poll'");
   await stopApps();
   const polling = await start({ relay: 'poll' });
-  expect((await outboxHere(['status', '--url', database.url])).out).toContain(
+  expect((await outboxHere(['doctor', '--url', database.url])).out).toContain(
     'relay switch poll --reason no-reader --url',
   );
   const command = /`outbox (.*?)`/.exec(errors.join())?.[1]?.split(' ') ?? [];

@@ -75,7 +75,7 @@ describe('retention of a partitioned event log', () => {
   it('deletes rows and reports the partitions that only the owner can create or drop', async () => {
     const policy = { ...POLICY, aheadDays: 10 };
     const retention = app.module.get(RetentionService);
-    const reason = expect.stringContaining('maintain() as the owner');
+    const reason = expect.stringContaining('maintain({ deliveredForMs }) as the owner');
     expect(await retention.enforce(policy)).toMatchObject({
       events: 5,
       partitions: { postponed: [{ reason }, { name: partitionOf(40), reason }] },

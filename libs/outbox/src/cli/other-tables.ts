@@ -51,6 +51,7 @@ export async function findOtherTables(
   return {
     isRenamed: false,
     found: `the ${expected.name} tables in schema ${expected.schema} are missing, but there is an ${expected.name} in ${namesInWords(schemas)}`,
-    advice: `Select the schema of your ${expected.name} with --schema.`,
+    advice:
+      "If it is this application's, select it with --schema. Otherwise run `outbox migrate`, or the migrations of the DataSource.",
   };
 }

@@ -132,7 +132,10 @@ export class Session {
 
   /** Only a warning, because the tables may belong to another application. */
   warnOfSkipped(other: OtherTables | undefined): void {
-    if (other !== undefined) this.terminal.log(`Warning: ${other.found}, which this command skips. ${other.advice}`);
+    if (other === undefined) return;
+    this.terminal.log(
+      `Warning: ${other.found}, which this command skips. If it is this application's, pass --config with a file that has both "outbox" and "inbox"; see docs/operations/cli.md.`,
+    );
   }
 
   /** The schema components that the configuration uses. Without a configuration, the outbox is assumed. */

@@ -2,7 +2,6 @@ import type { Relay } from '../core/config/module-options.js';
 import type { SqlClient, SqlRow } from '../core/database/sql.js';
 import { relayOfMode } from '../core/database/sql-fragments.js';
 import type { OutboxNames } from '../core/database/table-names.js';
-import { suggestedCommand } from '../core/support/log-text.js';
 import { findRelayRowSql, readRelayModeSql, readRelaySql, restoreRelayRowSql } from './read-relay.sql.js';
 import { SWITCH_TO_POLLING } from './reader/take-reading.sql.js';
 
@@ -125,25 +124,11 @@ export interface RelayHealth {
   readonly retainedBytes: number | undefined;
 }
 
-/** The command that leaves the mode `wal`. Leaving `wal-only` needs a reader. */
-export const SWITCH_WITHOUT_READER: readonly string[] = ['relay', 'switch', 'poll', '--reason', 'no-reader'];
-
-export function relayHealthOf({
-  relay,
-  slotState,
-  lost,
-  reader,
-  error,
-  unreadBytes,
-  retainedBytes,
-}: RelayState): RelayHealth {
+export function relayHealthOf({ slotState, lost, reader, error, unreadBytes, retainedBytes }: RelayState): RelayHealth {
   const reasons: string[] = [];
   if (slotState === 'lost') reasons.push(`the replication slot is lost: ${lost}`);
   if (reader === undefined) {
-    const alternative = relay === 'wal' ? `, or run \`${suggestedCommand(SWITCH_WITHOUT_READER)}\`` : '';
-    reasons.push(
-      `the WAL has no active reader: check that an application with \`relay: 'wal'\` is running${alternative}`,
-    );
+    reasons.push("the WAL has no active reader: check that an application with `relay: 'wal'` is running");
   }
   // A reader holds the lease while it tries to reconnect. Its first progress clears the error.
   if (error !== undefined) reasons.push(error);

@@ -84,7 +84,7 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
       destinations: rows,
       ...(relayHealth && { relay: relayHealth }),
     },
-    text: relayHealth === undefined ? text : `${text}\n\n${forSameTables(formatRelay(relayHealth), options)}`,
+    text: relayHealth === undefined ? text : `${text}\n\n${formatRelay(relayHealth)}`,
     hasProblem,
   };
 }

@@ -216,7 +216,7 @@ class Report implements MaintainedPartitions {
       const isDenied = this.#onDenied === 'postpone' && sqlStateOf(error) === INSUFFICIENT_PRIVILEGE;
       if (!isDenied && !isLockTimeout(error)) throw error;
       const reason = isDenied
-        ? `${describeError(error)}; run PartitionService.maintain() as the owner of the tables, who needs CREATE on their schema`
+        ? `${describeError(error)}; run PartitionService.maintain({ deliveredForMs }) as the owner of the tables, who needs CREATE on their schema`
         : 'lock timeout exceeded';
       this.postponed.push({ name, reason });
     }

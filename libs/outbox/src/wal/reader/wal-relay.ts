@@ -15,7 +15,7 @@ import { milestoneOf } from '../control/relay-catch-up.js';
 import type { RelayChange } from '../control/relay-change.js';
 import { foreignSlotAdvice } from '../control/slot-identity.js';
 import { eventPrefixOf } from '../event-message.js';
-import { lsnText, type RelayState, SWITCH_WITHOUT_READER } from '../relay-state.js';
+import { lsnText, type RelayState } from '../relay-state.js';
 import { PostgresReadingStore, type Reading, RestoredEvents } from './postgres-reading-store.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 import { WalStream } from './wal-stream.js';
@@ -121,7 +121,8 @@ export class WalRelay {
 
   private report(error: unknown): void {
     if (this.failures > 0) return;
-    const command = suggestedCommand(SWITCH_WITHOUT_READER, this.parts.names.schema);
+    // Leaving `wal-only` needs a reader.
+    const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'no-reader'], this.parts.names.schema);
     const advice =
       this.mode === 'wal' ? `Events wait until a process reads the WAL, or you run \`${command}\`.` : undefined;
     this.parts.logger.error(logLine('the WAL cannot be read, retrying', { error: describeError(error), advice }));
