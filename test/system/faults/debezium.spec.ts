@@ -176,6 +176,14 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await expect.poll(() => [...unrouted.handled].sort(), PATIENT).toEqual(['github', 'reset-mail']);
   });
 
+  it('no logical message but the heartbeat is published, because it can be an event of wal-only', async () => {
+    for (const prefix of ['outbox', 'heartbeat'])
+      await orders.query("select pg_logical_emit_message(true, $1, 'secret')", [prefix]);
+    await waitForConfirmation();
+    const keys = (await readTopic(kafka, `${PREFIX}.message`)).map(({ key }) => `${key}`);
+    expect([...new Set(keys)]).toEqual([expect.stringContaining('heartbeat')]);
+  });
+
   it('the doctor warns only about the filter, and advises keeping it', async () => {
     const findings: { check: string; status: string }[] = JSON.parse(await runCommand('doctor', '--json')).findings;
     expect(findings.filter(({ check, status }) => check.startsWith('debezium') && status !== 'ok')).toMatchObject([
@@ -289,6 +297,8 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await run('filter');
     const query = statements('snapshot').join().replace('<time>', `${since?.time}`);
     const [snapshot] = await orders.query<{ settings: ConnectorSettings }>(query);
+    await orders.query(`alter table ${SCHEMA}.outbox_event enable row level security`);
+    await orders.query(inOwnSchema(printed('create policy')));
     await connect.request(printed('PUT \\S+/stop'));
     await expect.poll(() => orders.query('select from pg_replication_slots where active'), PATIENT).toEqual([]);
     await run('drop-slot');
