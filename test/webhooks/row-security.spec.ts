@@ -137,10 +137,12 @@ describe('a policy that hides the endpoints', () => {
 
   it.each([
     ['enabled', `alter table ${TABLE} enable row level security`],
+    ['forced', `alter table ${TABLE} force row level security`],
     ['changed', `alter policy tenants on ${TABLE} using (${OF_TENANT})`],
   ])('holds an event that is in its listener while the policy is %s', (change, statement) =>
-    withPolicy({ policy: change === 'enabled' ? OF_TENANT : 'true' }, async (scene) => {
+    withPolicy({ policy: change === 'changed' ? 'true' : OF_TENANT }, async (scene) => {
       if (change === 'enabled') await scene.asOwner(`alter table ${TABLE} disable row level security`);
+      if (change === 'forced') await scene.asOwner(`alter table ${TABLE} owner to ${scene.role}`);
       scene.inListener.mockImplementationOnce(() => scene.asOwner(statement));
       await scene.pay('acme').then(scene.dispatch);
       await makeRetriesDue(scene.app).then(scene.dispatch);
@@ -208,6 +210,22 @@ describe('a policy that shows the endpoints to the sender', () => {
       expect((await scene.doctor()).out).not.toContain(TABLE);
     }),
   );
+
+  it('lets a deferred event pass after a harmless change', () =>
+    withPolicy({ policy: 'true' }, async (scene) => {
+      scene.inListener.mockImplementationOnce(() => scene.asOwner(`create policy other on ${TABLE} using (true)`));
+      await scene.pay('without endpoint');
+      await scene.expectRequests(0);
+      expect(scene.inListener).toHaveBeenCalledTimes(2);
+    }));
+
+  it('holds no event if only the listener has a role to which it applies', () =>
+    withPolicy({ policy: OF_TENANT, setsTenant: true }, async (scene) => {
+      await scene.asOwner(`alter role ${scene.role} bypassrls; grant pg_read_all_data to ${scene.role}`);
+      scene.inListener.mockImplementation(() => scene.app.get(DataSource).query('set local role pg_read_all_data'));
+      await scene.pay('without endpoint').then(scene.dispatch);
+      expect(await scene.waiting()).toEqual([]);
+    }));
 
   it('holds no event if the application prepares the connections of a full pool', () =>
     withPolicy({ policy: `${SETTING} in ('*', tenant)`, setsTenant: true, poolSize: 1 }, async (scene) => {

@@ -4,8 +4,12 @@ import { type EventLogService, type OutgoingEvent, type PublishOutcome, RetryLat
 
 const RECHECK_DELAY_MS = 1000;
 
-/** An expression: a text that changes with the policies of the table $1. Null without row-level security. */
-export const POLICY_VERSION = `(select array(select p.xmin::text from pg_policy p where p.polrelid = c.oid order by p.oid)::text
+/**
+ * An expression: a text that changes with the row-level security of the table $1, or null if that is disabled. It does not
+ * depend on the role, because an `aroundHandler` may set another.
+ */
+export const POLICY_VERSION = `(select concat(c.relowner, c.relforcerowsecurity,
+    array(select p.xmin::text from pg_policy p where p.polrelid = c.oid order by p.oid))
   from pg_class c where c.oid = $1::regclass and c.relrowsecurity)`;
 
 /**
@@ -33,7 +37,7 @@ export class EndpointVisibility {
 
   /** Returns the outcome of events that must wait. Never rejects. */
   async check(): Promise<PublishOutcome | undefined> {
-    if (!this.needsCheck) return undefined;
+    if (!this.needsCheck || (await this.isStillVisible())) return undefined;
     try {
       const version = (await this.client.query(`select ${POLICY_VERSION} as version`, [this.table])).rows[0]?.version;
       const problem = version === null ? undefined : await this.findProblem();
@@ -51,6 +55,14 @@ export class EndpointVisibility {
     if (version === null || this.passed === undefined || version === this.passed) return;
     this.needsCheck = true;
     throw new RetryLaterError(`the row-level security of ${this.table} has changed.`, RECHECK_DELAY_MS);
+  }
+
+  /** Settles the usual case with one statement, because each may wait for the pool. The full check explains a failure. */
+  private async isStillVisible(): Promise<boolean> {
+    if (typeof this.passed !== 'string') return false;
+    const sql = `select 1 from ${this.table} where ${POLICY_VERSION} = $2 limit 1`;
+    const { rows } = await this.client.query(sql, [this.table, this.passed]).catch(() => ({ rows: [] }));
+    return rows.length > 0;
   }
 }
 
