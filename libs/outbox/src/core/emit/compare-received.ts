@@ -43,14 +43,8 @@ function compare(sent: unknown, received: unknown, path: string, differences: Di
   if (!isComposite(sent) || !isComposite(received)) changed.add(path);
   else if (typeof sent.toJSON === 'function') {
     const json = jsonOf(() => sent);
-    if (
-      isPlainObject(received) ||
-      !isDeepStrictEqual(
-        json,
-        jsonOf(() => received),
-      )
-    )
-      changed.add(path);
+    const receivedJson = jsonOf(() => received);
+    if (isPlainObject(received) || !isDeepStrictEqual(json, receivedJson)) changed.add(path);
     if (isObject(json)) compareFields(sent, received, path, { ...differences, changed: indirect }, stored ?? json);
   } else {
     differences.hasNewInstances ||= isPlainObject(sent) && !isPlainObject(received);
@@ -76,14 +70,10 @@ function compareFields(
 
 /** An instance without public fields is stored as `{}`, so nothing that its getters read can arrive. */
 function losesGetter(sent: JsonObject, received: JsonObject, { key, isSafeToCall }: Getter): boolean {
-  if (!(key in received) || (!isSafeToCall && Object.keys(sent).length === 0)) return true;
-  return (
-    isSafeToCall &&
-    !isDeepStrictEqual(
-      jsonOf(() => sent[key]),
-      jsonOf(() => received[key]),
-    )
-  );
+  if (!(key in received)) return true;
+  if (!isSafeToCall) return Object.keys(sent).length === 0;
+  const [before, after] = [sent, received].map((instance) => jsonOf(() => instance[key]));
+  return !isDeepStrictEqual(before, after);
 }
 
 /** Undefined if the value cannot be read, or has no JSON form. */
