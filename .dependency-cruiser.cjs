@@ -24,6 +24,7 @@ const PARTS = {
     'core/listeners/transport/index.ts',
     'core/database/hidden-endpoints.ts',
     'core/event/excluded-properties.ts',
+    'core/event/handlers.ts',
     'core/support/boolean-options.ts',
   ],
   testing: ['core', 'formats', 'http', 'operations'],

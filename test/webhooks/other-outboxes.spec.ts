@@ -1,7 +1,7 @@
 import type { ModuleMetadata } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
-import { createEvent, InboxModule, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { createEvent, getOutboxToken, InboxModule, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
@@ -11,6 +11,7 @@ import { blockOf } from '../docs/load-example.js';
 import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { ModuleHarness } from '../support/module-harness.js';
+import { withRestrictedRole } from '../support/restricted-role.js';
 import { events, InvoicePaid, KEY } from './webhook-app.js';
 
 const OUTBOX = { listeners: true, migrate: 'auto', dispatcher: { schedule: false } } as const;
@@ -40,8 +41,7 @@ async function subscribe(app: TestingModule) {
   return requests;
 }
 
-function pay(app: TestingModule) {
-  const outbox = app.get(OutboxService);
+function pay(app: TestingModule, outbox: OutboxService = app.get(OutboxService)) {
   return outbox.transaction(() =>
     outbox.emit(createEvent(InvoicePaid, { invoiceId: '1', customerId: 'acme', email: '' })),
   );
@@ -98,6 +98,22 @@ describe('a second DataSource', () => {
     await pay(app).then(() => drain(app));
     expect(requests).toHaveLength(1);
     expect(await database.query('select from processed_events')).toHaveLength(1);
+  });
+
+  it.each([false, true])('holds its events too while a policy hides the endpoints, with batch: %s', async (batch) => {
+    const requests = await subscribe(await start({}));
+    const secure = () => 'alter table outbox_webhook_endpoint enable row level security';
+    await withRestrictedRole(database, secure, async (url) => {
+      const second = [await billing(), OutboxModule.forRoot({ ...OUTBOX, dataSource })];
+      const app = await start({ typeOrm: { url }, webhooks: { batch } }, second);
+      await pay(app, app.get(getOutboxToken(OutboxService, dataSource)));
+      expect(await drain(app, { dataSource })).toMatchObject({ delivered: 0 });
+      await database.query('create policy everyone on outbox_webhook_endpoint using (true)');
+      await drain(app, { dataSource, retries: 'now' });
+      await drain(app);
+      await harness.endApplications();
+      expect(requests).toHaveLength(1);
+    });
   });
 
   it('can have the only inbox of a process that delivers nothing', async () => {

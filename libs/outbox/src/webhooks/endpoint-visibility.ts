@@ -1,6 +1,5 @@
 import { ALLOW_ENDPOINTS, findHiddenEndpoints } from '../core/database/hidden-endpoints.js';
-import { InProcessTransport } from '../core/listeners/transport/index.js';
-import { type EventLogService, type OutgoingEvent, type PublishOutcome, RetryLaterError } from '../index.js';
+import { DestinationUnavailableError, type EventLogService, RetryLaterError } from '../index.js';
 
 const RECHECK_DELAY_MS = 1000;
 
@@ -35,24 +34,23 @@ export class EndpointVisibility {
     return found && `${found}. ${ALLOW_ENDPOINTS}`;
   }
 
-  /** Returns the outcome of events that must wait. Never rejects. */
-  async check(): Promise<PublishOutcome | undefined> {
-    if (!this.needsCheck || (await this.isStillVisible())) return undefined;
-    try {
-      const version = (await this.client.query(`select ${POLICY_VERSION} as version`, [this.table])).rows[0]?.version;
-      const problem = version === null ? undefined : await this.findProblem();
-      if (problem !== undefined) return { kind: 'unreachable', error: problem };
-      this.passed = version;
-      this.needsCheck = version !== null;
-      return undefined;
-    } catch (error) {
-      return { kind: 'defer', reason: `could not read ${this.table}: ${error}`, delayMs: RECHECK_DELAY_MS };
-    }
+  /** @throws DestinationUnavailableError while the endpoints are hidden; RetryLaterError if the database fails. */
+  async check(): Promise<void> {
+    if (!this.needsCheck || (await this.isStillVisible())) return;
+    const defer = (error: unknown): never => {
+      throw new RetryLaterError(`could not read ${this.table}: ${error}`, RECHECK_DELAY_MS);
+    };
+    const { rows } = await this.client.query(`select ${POLICY_VERSION} as version`, [this.table]).catch(defer);
+    const version = rows[0]?.version;
+    const problem = version === null ? undefined : await this.findProblem().catch(defer);
+    if (problem !== undefined) throw new DestinationUnavailableError(problem);
+    this.passed = version;
+    this.needsCheck = version !== null;
   }
 
   /** @throws RetryLaterError if the listener has read the table with policies that were added or changed since the check. */
   requireChecked(version: string | null): void {
-    if (version === null || this.passed === undefined || version === this.passed) return;
+    if (version === null || version === this.passed) return;
     this.needsCheck = true;
     throw new RetryLaterError(`the row-level security of ${this.table} has changed.`, RECHECK_DELAY_MS);
   }
@@ -63,17 +61,5 @@ export class EndpointVisibility {
     const sql = `select 1 from ${this.table} where ${POLICY_VERSION} = $2 limit 1`;
     const { rows } = await this.client.query(sql, [this.table, this.passed]).catch(() => ({ rows: [] }));
     return rows.length > 0;
-  }
-}
-
-/** Calls the fan-out only if the check passes. */
-export class FanOutTransport extends InProcessTransport {
-  constructor(private readonly visibility: () => EndpointVisibility) {
-    super();
-  }
-
-  override async publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    const waiting = await this.visibility().check();
-    return waiting === undefined ? super.publish(batch, signal) : batch.map(() => waiting);
   }
 }

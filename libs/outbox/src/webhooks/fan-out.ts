@@ -1,4 +1,5 @@
 import { Injectable, type Type } from '@nestjs/common';
+import { BEFORE_CALL } from '../core/event/handlers.js';
 import { isNotBoolean, warnAboutNonBoolean } from '../core/support/boolean-options.js';
 import {
   ConfigurationError,
@@ -51,6 +52,10 @@ function singleFanOut(webhooks: readonly Webhook[], classes: EventClasses): Type
       private readonly messages: WebhookMessages,
     ) {}
 
+    [BEFORE_CALL](): Promise<void> {
+      return this.store.visibility.check();
+    }
+
     @OnOutboxEvent(FAN_OUT, ...classes)
     async onEvent(event: object, @InboxEnvelope() envelope: ReceivedEvent): Promise<void> {
       for await (const { tenant, source } of mapEvent(webhooks, event, envelope)) {
@@ -70,6 +75,10 @@ function batchFanOut(webhooks: readonly Webhook[], classes: EventClasses): Type 
       private readonly store: EndpointStore,
       private readonly messages: WebhookMessages,
     ) {}
+
+    [BEFORE_CALL](): Promise<void> {
+      return this.store.visibility.check();
+    }
 
     // Several batches are in flight, so that later events pass one that hangs.
     @OnOutboxEvent(FAN_OUT, ...classes, { batch: { isolate: true }, batchesInFlight: 4 })

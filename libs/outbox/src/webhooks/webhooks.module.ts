@@ -14,7 +14,6 @@ import { AttemptStore } from './attempt-store.js';
 import { DeliveryLog } from './delivery-log.js';
 import { EndpointMonitor } from './endpoint-monitor.js';
 import { EndpointStore } from './endpoint-store.js';
-import { FanOutTransport } from './endpoint-visibility.js';
 import { FAN_OUT, fanOutListener } from './fan-out.js';
 import { KeyRing } from './key-ring.js';
 import { limitsFor } from './time-limits.js';
@@ -124,7 +123,7 @@ function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServ
 function outboxFeature({ events, destination }: WebhooksModuleExtras, types: readonly string[]): DynamicModule {
   return OutboxModule.forFeature({
     destinations: {
-      [FAN_OUT]: (modules) => ({ transport: new FanOutTransport(() => servicesOf(modules).store.visibility) }),
+      [FAN_OUT]: () => ({ transport: new InProcessTransport() }),
       [UNSENT]: () => ({ transport: new InProcessTransport() }),
       [DESTINATION]: (modules) => ({
         ...destination,
@@ -142,13 +141,9 @@ function outboxFeature({ events, destination }: WebhooksModuleExtras, types: rea
   });
 }
 
-/** The services need OutboxService, which is created after the destinations, so they are looked up when they are used. */
-function servicesOf(modules: ModuleRef): WebhookServices {
-  return modules.get(SERVICES, { strict: false });
-}
-
+/** The sender needs OutboxService, which is created after the destinations, so it is looked up when it is used. */
 function transportOf(modules: ModuleRef, destination: WebhooksModuleExtras['destination']): Transport {
-  const sender = (): WebhookSender => servicesOf(modules).sender;
+  const sender = (): WebhookSender => modules.get<WebhookServices>(SERVICES, { strict: false }).sender;
   return {
     capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
     fitLimits: () => limitsFor(destination, sender().timeoutMs),

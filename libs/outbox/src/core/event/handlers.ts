@@ -7,6 +7,12 @@ export const EVENT_HANDLERS = Symbol.for('nestjs-transactional-outbox:event-hand
 /** Injection token of the EventHandlers of the inbox that an OutboxModule includes; `false` if it includes none. */
 export const LISTENER_HANDLERS = Symbol.for('nestjs-transactional-outbox:listener-handlers');
 
+/**
+ * Names a method of one of the library's own listener classes, which runs before each call and its transaction. A guard would
+ * do the same, but would keep events from sharing a batch.
+ */
+export const BEFORE_CALL = Symbol('nestjs-transactional-outbox:before-call');
+
 /** One run of a handler, as `@InboxAttempt()` provides it. */
 export interface HandlerAttempt {
   /** From 1. Deferrals and outages do not count. Undefined if the sender of a request does not report it. */

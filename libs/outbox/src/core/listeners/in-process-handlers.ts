@@ -1,6 +1,13 @@
 import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../event/envelope.js';
-import type { BatchDelivery, BatchOutcome, EventHandlers, HandlerAttempt, HandlerSlots } from '../event/handlers.js';
+import {
+  type BatchDelivery,
+  type BatchOutcome,
+  BEFORE_CALL,
+  type EventHandlers,
+  type HandlerAttempt,
+  type HandlerSlots,
+} from '../event/handlers.js';
 import type { InboxHandlers, RegisteredHandler } from '../inbox/discovery/inbox-handlers.js';
 import {
   findMissingEnhancers,
@@ -126,7 +133,9 @@ export class InProcessHandlers implements EventHandlers {
     }
     if (replaced === undefined) {
       const instance = this.handlers.instanceOf(method.controller);
-      return instance && this.caller.prepare(instance, method, { skipsEnhancers: handler.isBackground });
+      return (
+        instance && withCheck(instance, this.caller.prepare(instance, method, { skipsEnhancers: handler.isBackground }))
+      );
     }
     return this.prepareReplacement(replaced);
   }
@@ -153,6 +162,15 @@ export class InProcessHandlers implements EventHandlers {
     };
     return Object.assign(admitAndCall, { hasEnhancers: call.hasEnhancers });
   }
+}
+
+function withCheck(instance: { [BEFORE_CALL]?(): Promise<void> }, call: HandlerCall): HandlerCall {
+  if (!(BEFORE_CALL in instance)) return call;
+  const checkAndCall: HandlerCall = async (...args) => {
+    await instance[BEFORE_CALL]?.();
+    return call(...args);
+  };
+  return Object.assign(checkAndCall, { hasEnhancers: call.hasEnhancers });
 }
 
 /** Warns at startup, and fails each event, which stays queued or becomes a dead letter. */
