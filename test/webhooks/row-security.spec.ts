@@ -12,6 +12,7 @@ import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { WebhookEndpoints, WebhooksModule, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { EndpointStore } from '../../libs/outbox/src/webhooks/endpoint-store.js';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { createMigratedDatabase } from '../support/database.js';
@@ -210,6 +211,26 @@ describe('a policy that shows the endpoints to the sender', () => {
       expect((await scene.doctor()).out).not.toContain(TABLE);
     }),
   );
+
+  it('defers events instead of filling the pool while an earlier check waits for a lock', () =>
+    withPolicy({ policy: 'true' }, async (scene) => {
+      const migration = scene.app.get(DataSource).createQueryRunner();
+      await migration.startTransaction();
+      await migration.query(`lock ${TABLE}`);
+      const abandoned = scene.app.get(EndpointStore).visibility.check();
+      await expect
+        .poll(() => scene.asOwner(`select from pg_locks where not granted and relation = '${TABLE}'::regclass`))
+        .toHaveLength(1);
+      const now = performance.now.bind(performance);
+      const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 6000);
+      onTestFinished(() => clock.mockRestore());
+
+      await scene.pay('acme').then(scene.dispatch);
+      expect(await scene.waiting()).toEqual([{ attempts: 0, last_error: expect.stringContaining('is locked') }]);
+      await migration.commitTransaction().then(() => migration.release());
+      await abandoned;
+      await scene.expectRequests(1);
+    }));
 
   it('lets a deferred event pass after a harmless change', () =>
     withPolicy({ policy: 'true' }, async (scene) => {

@@ -2,6 +2,12 @@ import { ALLOW_ENDPOINTS, findHiddenEndpoints } from '../core/database/hidden-en
 import { DestinationUnavailableError, type EventLogService, RetryLaterError } from '../index.js';
 
 const RECHECK_DELAY_MS = 1000;
+/** Less than the listener's timeout, after which further calls start. */
+const SLOW_CHECK_MS = 5000;
+
+/** A row for each statement that waits for a lock on the table $1. */
+const FIND_LOCK_WAITS_SQL = `select 1 from pg_locks l join pg_database d on d.oid = l.database
+where l.relation = $1::regclass and d.datname = current_database() and not l.granted`;
 
 /**
  * An expression: a text that changes with the row-level security of the table $1, or null if that is disabled. It does not
@@ -22,6 +28,8 @@ export class EndpointVisibility {
   private passed: unknown;
   /** False for a table without row-level security, so that its events need no further statement. */
   private needsCheck = true;
+  /** Set from the start of a check until any check ends. */
+  private busySinceMs: number | undefined;
 
   constructor(
     private readonly client: EventLogService['statements'],
@@ -34,18 +42,14 @@ export class EndpointVisibility {
     return found && `${found}. ${ALLOW_ENDPOINTS}`;
   }
 
-  /** @throws DestinationUnavailableError while the endpoints are hidden; RetryLaterError if the database fails. */
+  /** @throws DestinationUnavailableError while the endpoints are hidden; RetryLaterError if the table cannot be read now. */
   async check(): Promise<void> {
-    if (!this.needsCheck || (await this.isStillVisible())) return;
-    const defer = (error: unknown): never => {
+    if (!this.needsCheck) return;
+    if (await this.isBehindLock()) throw new RetryLaterError(`${this.table} is locked.`, SLOW_CHECK_MS);
+    const problem = await this.examine().catch((error: unknown) => {
       throw new RetryLaterError(`could not read ${this.table}: ${error}`, RECHECK_DELAY_MS);
-    };
-    const { rows } = await this.client.query(`select ${POLICY_VERSION} as version`, [this.table]).catch(defer);
-    const version = rows[0]?.version;
-    const problem = version === null ? undefined : await this.findProblem().catch(defer);
+    });
     if (problem !== undefined) throw new DestinationUnavailableError(problem);
-    this.passed = version;
-    this.needsCheck = version !== null;
   }
 
   /** @throws RetryLaterError if the listener has read the table with policies that were added or changed since the check. */
@@ -55,11 +59,37 @@ export class EndpointVisibility {
     throw new RetryLaterError(`the row-level security of ${this.table} has changed.`, RECHECK_DELAY_MS);
   }
 
-  /** Settles the usual case with one statement, because each may wait for the pool. The full check explains a failure. */
+  private async examine(): Promise<string | undefined> {
+    this.busySinceMs ??= performance.now();
+    try {
+      if (await this.isStillVisible()) return undefined;
+      const version = (await this.client.query(`select ${POLICY_VERSION} as version`, [this.table])).rows[0]?.version;
+      const problem = version === null ? undefined : await this.findProblem();
+      if (problem !== undefined) return problem;
+      this.passed = version;
+      this.needsCheck = version !== null;
+      return undefined;
+    } finally {
+      this.busySinceMs = undefined;
+    }
+  }
+
+  /** A check keeps its connection after the listener's timeout, so further ones would fill the pool during a long migration. */
+  private async isBehindLock(): Promise<boolean> {
+    if (this.busySinceMs === undefined || performance.now() - this.busySinceMs < SLOW_CHECK_MS) return false;
+    return this.findsRow(FIND_LOCK_WAITS_SQL, [this.table]);
+  }
+
+  /** Settles the usual case with one statement, because each may wait for the pool. */
   private async isStillVisible(): Promise<boolean> {
     if (typeof this.passed !== 'string') return false;
     const sql = `select 1 from ${this.table} where ${POLICY_VERSION} = $2 limit 1`;
-    const { rows } = await this.client.query(sql, [this.table, this.passed]).catch(() => ({ rows: [] }));
+    return this.findsRow(sql, [this.table, this.passed]);
+  }
+
+  /** False if the statement fails, because the full check then reports the error. */
+  private async findsRow(sql: string, values: readonly unknown[]): Promise<boolean> {
+    const { rows } = await this.client.query(sql, values).catch(() => ({ rows: [] }));
     return rows.length > 0;
   }
 }
