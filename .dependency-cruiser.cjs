@@ -23,6 +23,7 @@ const PARTS = {
     'http/transport/index.ts',
     'core/listeners/transport/index.ts',
     'core/database/hidden-endpoints.ts',
+    'core/database/sql-state.ts',
     'core/event/excluded-properties.ts',
     'core/event/handlers.ts',
     'core/support/boolean-options.ts',

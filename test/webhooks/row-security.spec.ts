@@ -232,6 +232,15 @@ describe('a policy that shows the endpoints to the sender', () => {
       await scene.expectRequests(1);
     }));
 
+  it('fails an attempt if the table is missing, instead of deferring the event every second', () =>
+    withPolicy({ policy: 'true' }, async (scene) => {
+      await scene.asOwner(`alter table ${TABLE} rename to moved`);
+      await scene.pay('acme').then(scene.dispatch);
+      expect(await scene.waiting()).toEqual([{ attempts: 1, last_error: expect.stringContaining('does not exist') }]);
+      await scene.asOwner(`alter table moved rename to ${TABLE}`);
+      await scene.expectRequests(1);
+    }));
+
   it('lets a deferred event pass after a harmless change', () =>
     withPolicy({ policy: 'true' }, async (scene) => {
       scene.inListener.mockImplementationOnce(() => scene.asOwner(`create policy other on ${TABLE} using (true)`));

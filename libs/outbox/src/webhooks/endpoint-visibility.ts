@@ -1,4 +1,5 @@
 import { ALLOW_ENDPOINTS, findHiddenEndpoints } from '../core/database/hidden-endpoints.js';
+import { isInaccessible } from '../core/database/sql-state.js';
 import { DestinationUnavailableError, type EventLogService, RetryLaterError } from '../index.js';
 
 const RECHECK_DELAY_MS = 1000;
@@ -47,6 +48,7 @@ export class EndpointVisibility {
     if (!this.needsCheck) return;
     if (await this.isBehindLock()) throw new RetryLaterError(`${this.table} is locked.`, SLOW_CHECK_MS);
     const problem = await this.examine().catch((error: unknown) => {
+      if (isInaccessible(error)) throw error; // It needs an operator, so health must report it as a failure.
       throw new RetryLaterError(`could not read ${this.table}: ${error}`, RECHECK_DELAY_MS);
     });
     if (problem !== undefined) throw new DestinationUnavailableError(problem);
