@@ -358,6 +358,20 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
   });
 });
 
+it("the guide's reschedule() leaves one event after concurrent calls, and rolls back with its caller", async () => {
+  const { outbox, dataSource, printed } = await start();
+  const { reschedule } = await loadExample<{ reschedule: (...args: unknown[]) => Promise<void> }>(
+    'guides/scheduled-events.md',
+    'Rescheduling',
+  );
+  const moveTo = (year: string) => (manager: EntityManager) =>
+    reschedule(outbox, manager, event(), 'key', new Date(year));
+  await Promise.all([1, 2, 3].map(() => dataSource.transaction(moveTo('2100'))));
+  await expect(dataSource.transaction((manager) => moveTo('2101')(manager).then(fail))).rejects.toBe(failure);
+  expect(await dataSource.query('select due_at from outbox_event_scheduled')).toEqual([{ due_at: new Date('2100') }]);
+  expect(printed()).toEqual([]);
+});
+
 it('a cached read on a query runner is not reported, although it writes to the cache table', async () => {
   const app = await start();
   await app.place(() => app.onRunner(({ manager }) => manager.find(Order, { cache: true })));
