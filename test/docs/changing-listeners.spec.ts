@@ -18,10 +18,15 @@ import { writeEventFiles } from './page-files.js';
 import { pages, ROOT } from './pages.js';
 
 const PAGE = 'guides/changing-listeners.md';
+/** The sections with commands that are on other pages. */
+const OTHER_PAGES: Record<string, string> = {
+  'A listener misses events': 'reference/listeners.md',
+  'Copy production to staging': 'operations/recovery.md',
+};
 const PATIENT = { timeout: 90_000, interval: 200 };
 
 function commandsOf(heading: string): string[] {
-  const [section = ''] = sectionOf(PAGE, heading).split(/\n#+ /);
+  const [section = ''] = sectionOf(OTHER_PAGES[heading] ?? PAGE, heading).split(/\n#+ /);
   const lines = section.match(/(?<=^`?)(npx outbox|psql) [^`\n]*/gm) ?? [];
   expect(lines).not.toEqual([]);
   return lines;

@@ -8,8 +8,8 @@ import { codeBlocks, outputOf, pages, ROOT, wordsOf } from './pages.js';
 
 /** `npx outbox …` in the shell snippets of all pages; a line that ends with a backslash goes on. */
 const commands = codeBlocks('sh')
-  // Its commands need the application of changing-listeners.spec.ts, which runs them.
-  .filter(({ place }) => !place.includes('changing-listeners.md'))
+  // These need the application of changing-listeners.spec.ts, which runs them.
+  .filter(({ place, text }) => !place.includes('changing-listeners.md') && !/search-index|STAGING_URL/.test(text))
   // webhooks/guide.spec.ts runs the one that needs WebhooksModule.
   .filter(({ text }) => !text.includes('customer-webhooks-fan-out'))
   // operations/outputs.spec.ts runs those that are followed by their output.

@@ -1,8 +1,4 @@
-import { createHash } from 'node:crypto';
-import { once } from 'node:events';
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePort } from 'embedded-postgres-server';
 import ts from 'typescript';
@@ -20,38 +16,23 @@ const TUTORIAL = 'docs/guides/getting-started.md';
 // entities of the others: it is the only one that has any.
 describe('an application assembled from the snippets of a page', { timeout: 60_000 }, () => {
   let database: TestDatabase;
-  let payments: Server;
   let port: number;
-  const chargeKeys: string[] = [];
 
   beforeAll(async () => {
     database = await createTestDatabase();
-    payments = createServer((request, response) => {
-      chargeKeys.push(String(request.headers['idempotency-key']));
-      response.writeHead(chargeKeys.length === 1 ? 503 : 201).end();
-    });
-    const paymentsPort = await listen(payments);
     port = await findFreePort();
 
     writePageFiles(PROGRAMS, javascriptOf);
     const mains = pageFiles().filter(({ name }) => name === 'main.ts');
     expect(mains.map(({ page }) => page)).toContain(TUTORIAL);
-    addPaymentsToTutorial();
     const all = join(PROGRAMS, 'all.js');
     const imports = mains.map(({ page }) => `await import('${join(folderOf(page, PROGRAMS), 'main.js')}');`);
     writeFileSync(all, [...imports, "console.log('all programs have started');"].join('\n'));
-    const child = startChild(all, {
-      env: {
-        DATABASE_URL: database.url,
-        PORT: String(port),
-        PAYMENTS_URL: `http://127.0.0.1:${paymentsPort}/charges`,
-      },
-    });
+    const child = startChild(all, { env: { DATABASE_URL: database.url, PORT: String(port) } });
     await child.waitForLine(/^all programs have started$/, 60_000);
   }, 90_000);
   afterAll(async () => {
     await endAllChildren();
-    payments.close();
     rmSync(PROGRAMS, { recursive: true, force: true });
     await database.drop();
   });
@@ -73,29 +54,7 @@ describe('an application assembled from the snippets of a page', { timeout: 60_0
     ]);
     expect(await database.query('select consumer_name from processed_events')).toEqual([{ consumer_name: 'stock' }]);
   });
-
-  it('the failures guide retries a payment with one idempotency key until it succeeds', async () => {
-    await eventually(() => expect(chargeKeys).toHaveLength(2));
-    const [order] = await database.query<{ id: string }>('select id from orders');
-    const charges = await database.query<{ id: string; aggregateid: string }>(
-      `select id, aggregateid from outbox_event where type = 'order.placed'`,
-    );
-    expect(charges.map(({ aggregateid }) => aggregateid)).toEqual([order?.id]);
-    const key = createHash('sha256')
-      .update(JSON.stringify(['payments', charges[0]?.id]))
-      .digest('base64url');
-    expect(chargeKeys).toEqual([key, key]);
-  });
 });
-
-/** Adds the listener of the failures guide to the tutorial's application, as a reader would. */
-function addPaymentsToTutorial(): void {
-  const folder = folderOf(TUTORIAL, PROGRAMS);
-  copyFileSync(join(folderOf('docs/guides/failures.md', PROGRAMS), 'payments.js'), join(folder, 'payments.js'));
-  const module = join(folder, 'app.module.js');
-  const text = readFileSync(module, 'utf8').replace('providers: [', 'providers: [Payments, ');
-  writeFileSync(module, `import { Payments } from './payments.js';\n${text}`);
-}
 
 /** Whether the types are right is another test's question. */
 function javascriptOf({ text }: PageFile): string {
@@ -108,10 +67,4 @@ function javascriptOf({ text }: PageFile): string {
       emitDecoratorMetadata: true,
     },
   }).outputText;
-}
-
-async function listen(server: Server): Promise<number> {
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  return (server.address() as AddressInfo).port; // it listens on TCP
 }

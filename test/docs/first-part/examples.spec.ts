@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -94,6 +94,17 @@ describe('the examples of listeners', () => {
     const keys = createCustomer.mock.calls.map(([, { idempotencyKey }]) => idempotencyKey);
     expect(keys).toEqual([expect.any(String), keys[0]]);
     expect(await database.query('select credits from users')).toEqual([{ credits: 10 }]);
+  });
+
+  it('the idempotency key has the format that the reference states', async () => {
+    await accounts.signUp(ADA);
+    await drain(app);
+
+    const [event] = await database.query('select id from outbox_event');
+    const idempotencyKey = createHash('sha256')
+      .update(JSON.stringify(['billing', event?.id]))
+      .digest('base64url');
+    expect(createCustomer).toHaveBeenCalledWith(expect.anything(), expect.objectContaining({ idempotencyKey }));
   });
 
   it('the event of a missing user becomes a dead letter at once', async () => {

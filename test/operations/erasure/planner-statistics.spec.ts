@@ -10,7 +10,7 @@ import { emitSteps, type OutboxApp, startOutboxApp, step } from '../../support/o
 import { logEvents, makeDay, partitionOf } from '../../support/partitioned-log.js';
 
 const [STOP_SAMPLING = '', RESET_TYPES = ''] = codeBlocks('sql')
-  .filter(({ place }) => place.startsWith('docs/operations/personal-data.md'))
+  .filter(({ place }) => place.startsWith('docs/reference/personal-data.md'))
   .map(({ text }) => text);
 const PHONE = '+1 555 0100';
 
