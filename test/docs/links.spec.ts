@@ -40,6 +40,14 @@ describe('the documentation pages', () => {
     expect(named.length).toBeGreaterThan(0);
     expect(named.filter(({ page }) => !all.has(page))).toEqual([]);
   });
+
+  it('have every heading that a message of the library names', () => {
+    const named = sources().flatMap((source) => [
+      ...readFileSync(source, 'utf8').matchAll(/"([^"\n]+)" in (docs\/[\w./-]+\.md)/g),
+    ]);
+    expect(named.length).toBeGreaterThan(0);
+    for (const [advice, heading, page = ''] of named) expect(all.get(page), advice).toContain(`# ${heading}\n`);
+  });
 });
 
 function sources(): string[] {
