@@ -1,5 +1,5 @@
 import { DataSourceClient } from '../../libs/outbox/src/core/database/application-clients.js';
-import { Turns } from '../../libs/outbox/src/core/database/turns.js';
+import { MaintenanceLock } from '../../libs/outbox/src/core/database/maintenance-lock.js';
 import { PostgresPartitionStore } from '../../libs/outbox/src/operations/partitions/postgres-partition-store.js';
 import type { OutboxApp } from './outbox-app.js';
 import { tableNames } from './outbox-queue.js';
@@ -24,7 +24,7 @@ export function partitionOf(daysAgo: number): string {
 /** Makes the partition of a day, also of one that is over, on a log that is partitioned. */
 export async function makeDay({ dataSource }: OutboxApp, daysAgo: number): Promise<void> {
   const client = new DataSourceClient(dataSource);
-  const store = new PostgresPartitionStore(client, tableNames, new Turns(dataSource, 'test'));
+  const store = new PostgresPartitionStore(client, tableNames, new MaintenanceLock(dataSource, 'test'));
   await store.makeDay(Math.floor(Date.now() / DAY_MS - daysAgo) * DAY_MS, 10_000);
 }
 

@@ -22,7 +22,7 @@ import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
 import { createInternals, createListeners, createService, type Internals, prepareTables } from './inbox.module.js';
 import {
   InboxRetentionService,
-  inboxRetentionTurns,
+  inboxRetentionLock,
   listenerRecordRetention,
 } from './operations/retention/inbox-retention.service.js';
 import { inboxRetentionLoop } from './operations/retention/retention-loop.js';
@@ -118,7 +118,7 @@ function createRetentionLoop(
 ): object {
   const names = resolveInboxNames(options.tables);
   const consumers = (): string[] => [...listed, ...handlers.all.map(({ handler }) => handler.consumer)];
-  const retention = listenerRecordRetention(inboxRetentionTurns(dataSource, names), names, consumers);
+  const retention = listenerRecordRetention(inboxRetentionLock(dataSource, names), names, consumers);
   return inboxRetentionLoop(new InboxRetentionService(retention, options.dedupeWindowMs), options.retention, order);
 }
 

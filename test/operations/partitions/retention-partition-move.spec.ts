@@ -3,7 +3,7 @@ import { PartitionService, RetentionService, UpkeepPostponedError } from 'nestjs
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DataSourceClient } from '../../../libs/outbox/src/core/database/application-clients.js';
-import { Turns } from '../../../libs/outbox/src/core/database/turns.js';
+import { MaintenanceLock } from '../../../libs/outbox/src/core/database/maintenance-lock.js';
 import { PostgresLogConversion } from '../../../libs/outbox/src/operations/partitions/postgres-partition-store.js';
 import { emitConstantly } from '../../support/constant-emits.js';
 import { eventually } from '../../support/eventually.js';
@@ -25,7 +25,11 @@ describe('partitioning the event log', { timeout: 60_000 }, () => {
   const query = (sql: string): Promise<Record<string, unknown>[]> => app.database.query(sql);
   const emit = (): Promise<string[]> => app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
   const conversion = (): PostgresLogConversion =>
-    new PostgresLogConversion(new DataSourceClient(app.dataSource), tableNames, new Turns(app.dataSource, 'test'));
+    new PostgresLogConversion(
+      new DataSourceClient(app.dataSource),
+      tableNames,
+      new MaintenanceLock(app.dataSource, 'test'),
+    );
 
   it('runs while events are emitted and delivered, without failures, losses or duplicates', async () => {
     await logEvents(app, { daysAgo: 20, delivered: 20_000, dead: 1 });

@@ -13,8 +13,8 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
+import { MaintenanceLock } from '../../../libs/outbox/src/core/database/maintenance-lock.js';
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
-import { Turns } from '../../../libs/outbox/src/core/database/turns.js';
 import { stepUp, versionIn } from '../../../libs/outbox/src/core/schema/component.js';
 import { inboxComponent, resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
 import { outboxComponent } from '../../../libs/outbox/src/core/schema/outbox-schema.js';
@@ -164,13 +164,13 @@ describe('tables that a test tool resets', () => {
     await emitSteps(other, 'a', 1, 2);
     await database.query('alter table outbox_delivery alter id restart');
     const log = captureLog('warn', 'error');
-    const take = vi.spyOn(Turns.prototype, 'take');
+    const take = vi.spyOn(MaintenanceLock.prototype, 'take');
     onTestFinished(() => take.mockRestore());
     let starting: Promise<OutboxApp> | undefined;
-    await new Turns(other.dataSource, 'repair of "public"."outbox_delivery"').take(1000, async (client) => {
+    await new MaintenanceLock(other.dataSource, 'repair of "public"."outbox_delivery"').take(1000, async (client) => {
       starting = start({ outbox: { migrate: 'verify' } });
       await eventually(async () => {
-        await client.query('select', []); // An idle turn is ended.
+        await client.query('select', []); // An idle holder loses the lock.
         expect(take).toHaveResolvedWith({ isOurs: false });
       }, PATIENT);
     });

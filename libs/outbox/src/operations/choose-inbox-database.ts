@@ -18,7 +18,7 @@ import { MessageErasure } from './erasure/message-erasure.js';
 import { type InboxBacklogStore, postgresInboxBacklog, sqliteInboxBacklog } from './health/inbox-health.service.js';
 import { inboxTables, TableRecovery } from './recovery/table-recovery.js';
 import {
-  inboxRetentionTurns,
+  inboxRetentionLock,
   type ProcessedEventRetention,
   postgresProcessedEventRetention,
   sqliteProcessedEventRetention,
@@ -53,7 +53,7 @@ export function inboxDatabaseOf(
     return {
       store: new PostgresInboxStore(names, statements),
       component: inboxComponent(names),
-      retention: postgresProcessedEventRetention(inboxRetentionTurns(dataSource, names), names),
+      retention: postgresProcessedEventRetention(inboxRetentionLock(dataSource, names), names),
       failed: FailedMessageStore.onPostgres(client, names),
       audit: new InboxAuditLog(client, names),
       erasure: new MessageErasure(names, 'postgres'),

@@ -1,7 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { DataSourceClient, SeparateConnectionClient } from '../core/database/application-clients.js';
+import { MaintenanceLock } from '../core/database/maintenance-lock.js';
 import type { OutboxNames } from '../core/database/table-names.js';
-import { Turns } from '../core/database/turns.js';
 import type { Signal } from '../core/support/background.js';
 import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
 import { RelayService } from '../wal/relay.service.js';
@@ -72,10 +72,10 @@ export function createOutboxOperations(
   const relay = new PostgresRelayControl(dataSource, names);
   // No timeout, because a concurrent index build waits for every open transaction. It blocks no writer meanwhile.
   const indexClient = new DataSourceClient(dataSource, Number.POSITIVE_INFINITY);
-  const retentionLock = `retention of ${names.event}`;
-  const retentionTurns = new Turns(dataSource, retentionLock);
+  const retentionLockName = `retention of ${names.event}`;
+  const retentionLock = new MaintenanceLock(dataSource, retentionLockName);
   // A backfill starts with the oldest events, which retention could otherwise delete while they are being queued.
-  const writer = new BetweenErasuresClient(dataSource, names, [retentionLock]);
+  const writer = new BetweenErasuresClient(dataSource, names, [retentionLockName]);
   return {
     backfills: new BackfillService({ names, reader: new LogScanClient(dataSource), writer }, destinations, emitted),
     backlog: new BacklogService(client, names),
@@ -85,7 +85,7 @@ export function createOutboxOperations(
     events: new EventLogService(
       dataSource,
       names,
-      new SearchIndex(indexClient, names, partitionTurns(dataSource, names), new SeparateConnectionClient(dataSource)),
+      new SearchIndex(indexClient, names, partitionLock(dataSource, names), new SeparateConnectionClient(dataSource)),
       emitted,
     ),
     health: createHealthService({ dataSource, names, destinations, dispatches }),
@@ -96,7 +96,7 @@ export function createOutboxOperations(
     retention: new RetentionService(
       client,
       names,
-      retentionTurns,
+      retentionLock,
       partitions,
       new AggregateTypePruning(dataSource, names),
     ),
@@ -118,13 +118,13 @@ export function createHealthService({
 
 export function createPartitionService(dataSource: DataSource, names: OutboxNames): PartitionService {
   const client = new DataSourceClient(dataSource);
-  const turns = partitionTurns(dataSource, names);
+  const lock = partitionLock(dataSource, names);
   return new PartitionService(
-    new PostgresPartitionStore(client, names, turns),
-    new PostgresLogConversion(client, names, turns),
+    new PostgresPartitionStore(client, names, lock),
+    new PostgresLogConversion(client, names, lock),
   );
 }
 
-function partitionTurns(dataSource: DataSource, names: OutboxNames): Turns {
-  return new Turns(dataSource, `partitions of ${names.event}`);
+function partitionLock(dataSource: DataSource, names: OutboxNames): MaintenanceLock {
+  return new MaintenanceLock(dataSource, `partitions of ${names.event}`);
 }

@@ -1,6 +1,6 @@
 import { refuseMissingPeriod } from '../../core/config/resolve-retention.js';
+import type { LockAttempt } from '../../core/database/maintenance-lock.js';
 import { isLockTimeout, sqlStateOf } from '../../core/database/sql-state.js';
-import type { Turn } from '../../core/database/turns.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { wholeNumber } from '../../core/support/options.js';
@@ -104,7 +104,7 @@ export class PartitionService {
     if (isPartitioned) return 'already';
     await this.conversion.requirePossible();
     const untilMs = startOfDay(nowMs) + LEGACY_DAYS * DAY_MS;
-    const withRetries = <T>(step: () => Promise<Turn<T>>): Promise<T> => repeat(step, attempts, signal);
+    const withRetries = <T>(step: () => Promise<LockAttempt<T>>): Promise<T> => repeat(step, attempts, signal);
     let isSwapped = false;
     try {
       for (;;) {
@@ -207,9 +207,9 @@ class Report implements MaintainedPartitions {
   }
 
   /** Returns the step's result, or undefined if another process is maintaining the partitions or the step is postponed. */
-  async take<T>(name: string, turn: () => Promise<Turn<T>>): Promise<T | undefined> {
+  async take<T>(name: string, step: () => Promise<LockAttempt<T>>): Promise<T | undefined> {
     try {
-      const taken = await turn();
+      const taken = await step();
       if (taken.isOurs) return taken.result;
       this.yielded = true;
     } catch (error) {
@@ -229,13 +229,13 @@ class Report implements MaintainedPartitions {
  *
  * @throws UpkeepPostponedError after the last attempt.
  */
-async function repeat<T>(step: () => Promise<Turn<T>>, attempts: number, signal?: AbortSignal): Promise<T> {
+async function repeat<T>(step: () => Promise<LockAttempt<T>>, attempts: number, signal?: AbortSignal): Promise<T> {
   const pause = signal ?? new AbortController().signal;
   let cause: unknown;
   for (let attempt = 1; attempt <= attempts; attempt += 1) {
     try {
-      const turn = await step();
-      if (turn.isOurs && turn.result !== 'in use') return turn.result;
+      const taken = await step();
+      if (taken.isOurs && taken.result !== 'in use') return taken.result;
     } catch (error) {
       if (!isLockTimeout(error)) throw error;
       cause = error;

@@ -1,7 +1,7 @@
+import type { LockAttempt, MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import { literal, type SqlClient, type SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { Turn, Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { pruneWebhookAttempts } from '../webhook-attempts.js';
@@ -60,7 +60,7 @@ export class PostgresPartitionStore {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    private readonly turns: Turns,
+    private readonly lock: MaintenanceLock,
   ) {}
 
   layout(): Promise<LogLayout> {
@@ -72,8 +72,8 @@ export class PostgresPartitionStore {
   }
 
   /** Creates the partition of a day, and moves the events of that day out of the default partition. */
-  makeDay(startMs: number, lockTimeoutMs: number): Promise<Turn<MadeDay>> {
-    return this.turns.take(lockTimeoutMs, async (client): Promise<MadeDay> => {
+  makeDay(startMs: number, lockTimeoutMs: number): Promise<LockAttempt<MadeDay>> {
+    return this.lock.take(lockTimeoutMs, async (client): Promise<MadeDay> => {
       // Read the layout again, because another process may have created the partition meanwhile.
       const { partitions } = await readLogLayout(client, this.names);
       if (partitions.some((partition) => coversDay(partition, startMs))) return { outcome: 'present' };
@@ -95,14 +95,18 @@ export class PostgresPartitionStore {
   }
 
   /** Drops a partition if a check under its lock finds nothing that must be kept. */
-  async drop(partition: LogPartition, deliveredForMs: number, lockTimeoutMs: number): Promise<Turn<DroppedPartition>> {
+  async drop(
+    partition: LogPartition,
+    deliveredForMs: number,
+    lockTimeoutMs: number,
+  ): Promise<LockAttempt<DroppedPartition>> {
     const table = this.names.table(partition.name);
     const values = [...idsOf(partition), deliveredForMs];
     // Check without a lock first, which finds most partitions that must be kept.
     const contents = await this.contentsOf(table, partition, values);
     if (contents === undefined) return { isOurs: true, result: { outcome: 'absent' } };
     if (holdsAnything(contents)) return { isOurs: true, result: { outcome: 'kept', contents } };
-    const turn = await this.turns.take(lockTimeoutMs, async (client) => {
+    const attempt = await this.lock.take(lockTimeoutMs, async (client) => {
       const by = await findLongLockHolder(client, [this.names.event, table], lockTimeoutMs);
       if (by !== undefined) return { outcome: 'in use', by } as const;
       if (!(await this.has(client, partition))) return { outcome: 'absent' } as const;
@@ -112,8 +116,8 @@ export class PostgresPartitionStore {
       await client.query(dropPartitionSql(table), []);
       return { outcome: 'dropped' } as const;
     });
-    if (!turn.isOurs) return turn;
-    if (turn.result !== undefined) return { isOurs: true, result: turn.result };
+    if (!attempt.isOurs) return attempt;
+    if (attempt.result !== undefined) return { isOurs: true, result: attempt.result };
     // Count after the lock is released, so that emits do not wait for the count.
     const found = await this.contentsOf(table, partition, values);
     return { isOurs: true, result: found === undefined ? { outcome: 'absent' } : { outcome: 'kept', contents: found } };
@@ -181,7 +185,7 @@ export class PostgresLogConversion {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    private readonly turns: Turns,
+    private readonly lock: MaintenanceLock,
   ) {
     this.legacy = names.table(names.partition('legacy'));
   }
@@ -206,8 +210,8 @@ export class PostgresLogConversion {
   }
 
   /** Adds an unvalidated check that all ids are before `untilMs`. If it is still there at that time, emits fail. */
-  addBound(untilMs: number, lockTimeoutMs: number): Promise<Turn<BoundOutcome>> {
-    return this.turns.take(lockTimeoutMs, async (client): Promise<BoundOutcome> => {
+  addBound(untilMs: number, lockTimeoutMs: number): Promise<LockAttempt<BoundOutcome>> {
+    return this.lock.take(lockTimeoutMs, async (client): Promise<BoundOutcome> => {
       if (await this.isInUse(client, lockTimeoutMs)) return 'in use';
       if ((await readLogLayout(client, this.names)).isPartitioned) return 'partitioned already';
       await client.query(addBoundSql(this.names, lowestIdAt(untilMs)), []);
@@ -216,9 +220,9 @@ export class PostgresLogConversion {
   }
 
   /** Validates the constraint while emits continue. @throws ConfigurationError if an id violates it. */
-  async validateBound(lockTimeoutMs: number): Promise<Turn<void>> {
+  async validateBound(lockTimeoutMs: number): Promise<LockAttempt<void>> {
     try {
-      return await this.turns.take(lockTimeoutMs, async (client) => {
+      return await this.lock.take(lockTimeoutMs, async (client) => {
         // The constraint is gone if another process has replaced the log; `swap` reports that.
         const { rows } = await client.query(READ_BOUND_SQL, [this.names.event, '']);
         if (rows.length > 0) await client.query(validateBoundSql(this.names), []);
@@ -233,9 +237,9 @@ export class PostgresLogConversion {
   }
 
   /** Replaces the log with a partitioned table, whose first partition is the old log. */
-  swap(untilMs: number, lockTimeoutMs: number): Promise<Turn<SwapOutcome>> {
+  swap(untilMs: number, lockTimeoutMs: number): Promise<LockAttempt<SwapOutcome>> {
     const { names, legacy } = this;
-    return this.turns.take(lockTimeoutMs, async (client): Promise<SwapOutcome> => {
+    return this.lock.take(lockTimeoutMs, async (client): Promise<SwapOutcome> => {
       if (await this.isInUse(client, lockTimeoutMs)) return 'in use';
       await client.query(lockLogSql(names), []);
       if ((await readLogLayout(client, names)).isPartitioned) return 'partitioned already';
@@ -260,8 +264,8 @@ export class PostgresLogConversion {
   }
 
   /** Drops the constraint. @returns whether it existed. */
-  dropBound(lockTimeoutMs: number): Promise<Turn<boolean>> {
-    return this.turns.take(lockTimeoutMs, async (client) => {
+  dropBound(lockTimeoutMs: number): Promise<LockAttempt<boolean>> {
+    return this.lock.take(lockTimeoutMs, async (client) => {
       if ((await readLogLayout(client, this.names)).isPartitioned) return false;
       const { rows } = await client.query(READ_BOUND_SQL, [this.names.event, '']);
       if (rows.length === 0) return false;

@@ -1,15 +1,15 @@
 import type { DataSource, EntityManager } from 'typeorm';
 import { DataSourceClient } from '../../core/database/application-clients.js';
+import { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
-import { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { pause } from '../../core/support/timing.js';
 import * as queries from './recovery.sql.js';
 
 /** How long a repair waits for its locks. Other writers queue behind that request for at most this long. */
 const LOCK_TIMEOUT_MS = 3000;
-const TURN_RETRY_MS = 100;
+const LOCK_RETRY_MS = 100;
 const HIDDEN_ROWS = ['none', 'some', 'all'] as const;
 
 /** A command that works on existing rows. */
@@ -62,14 +62,14 @@ interface StateRow {
 /** Detects damage that other tools have done to the tables, and repairs tables that were copied without sequences. */
 export class TableRecovery {
   private readonly client: SqlClient;
-  private readonly turns: Turns;
+  private readonly lock: MaintenanceLock;
 
   constructor(
     dataSource: DataSource,
     private readonly set: TableSet,
   ) {
     this.client = new DataSourceClient(dataSource);
-    this.turns = new Turns(dataSource, `repair of ${set.tables[0]?.name}`);
+    this.lock = new MaintenanceLock(dataSource, `repair of ${set.tables[0]?.name}`);
   }
 
   async read(): Promise<TablesState> {
@@ -132,13 +132,13 @@ export class TableRecovery {
     const { outbox } = this.set;
     const advanced = behind.map(({ table }) => table);
     if (outbox !== undefined && (await this.hasLostRelayMode(rows))) {
-      await this.inTurn((client) => client.query(queries.restoreRelayModeSql(outbox), [outbox.relayMode]));
+      await this.underLock((client) => client.query(queries.restoreRelayModeSql(outbox), [outbox.relayMode]));
       advanced.push(outbox.relay);
     }
     const hasWrongIds = (await this.countOvertaking()) > 0 || (await this.countReusedIds()) > 0;
     if (behind.length === 0 && !hasWrongIds) return { advanced, reordered: 0 };
 
-    const reordered = await this.inTurn(async (client) => {
+    const reordered = await this.underLock(async (client) => {
       for (const identity of identities) await client.query(lockSql(identity), []);
       for (const identity of identities) await client.query(advanceSql(identity), [identity.table]);
       if (outbox === undefined) return 0;
@@ -148,11 +148,11 @@ export class TableRecovery {
   }
 
   /** Runs `work` under the repair lock. Waiting is safe, because another process's repair has its own time limits. */
-  private async inTurn<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
+  private async underLock<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
     for (;;) {
-      const turn = await this.turns.take(LOCK_TIMEOUT_MS, work);
-      if (turn.isOurs) return turn.result;
-      await pause(TURN_RETRY_MS);
+      const attempt = await this.lock.take(LOCK_TIMEOUT_MS, work);
+      if (attempt.isOurs) return attempt.result;
+      await pause(LOCK_RETRY_MS);
     }
   }
 

@@ -1,8 +1,8 @@
 import type { DataSource } from 'typeorm';
 import { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
+import { type LockAttempt, MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { InboxNames } from '../../core/database/table-names.js';
-import { type Turn, Turns } from '../../core/database/turns.js';
 import { wholeNumber } from '../../core/support/options.js';
 import type { PruneRequest } from './retention.service.js';
 import { pruneConsumersSql, pruneProcessedEventsOnSqliteSql, pruneProcessedEventsSql } from './retention.sql.js';
@@ -48,11 +48,11 @@ export class InboxRetentionService {
     let total: InboxPrunedRows = { records: 0, failures: 0, yielded: false };
     let place: string | undefined;
     while (!signal?.aborted) {
-      const turn = await this.retention.prune(request, place);
-      if (!turn.isOurs) return { ...total, yielded: true };
-      const { records, failures } = turn.result;
+      const attempt = await this.retention.prune(request, place);
+      if (!attempt.isOurs) return { ...total, yielded: true };
+      const { records, failures } = attempt.result;
       if (records === 0 && failures === 0) break;
-      place = turn.result.place;
+      place = attempt.result.place;
       total = { records: total.records + records, failures: total.failures + failures, yielded: false };
     }
     return total;
@@ -72,13 +72,13 @@ interface PrunedInboxBatch {
  * first, and does nothing while another process is pruning the same tables.
  */
 export interface ProcessedEventRetention {
-  prune(request: PruneRequest, place?: string): Promise<Turn<PrunedInboxBatch>>;
+  prune(request: PruneRequest, place?: string): Promise<LockAttempt<PrunedInboxBatch>>;
 }
 
-export function postgresProcessedEventRetention(turns: Turns, names: InboxNames): ProcessedEventRetention {
+export function postgresProcessedEventRetention(lock: MaintenanceLock, names: InboxNames): ProcessedEventRetention {
   return {
     prune({ olderThanMs, batchSize, lockTimeoutMs }) {
-      return turns.take(lockTimeoutMs, async (client) => {
+      return lock.take(lockTimeoutMs, async (client) => {
         const { rows } = await client.query(pruneProcessedEventsSql(names), [olderThanMs, batchSize]);
         const failed = FailedMessageStore.onPostgres(client, names);
         return { records: rows.length, failures: await failed.prune(olderThanMs, batchSize) };
@@ -92,13 +92,13 @@ export function postgresProcessedEventRetention(turns: Turns, names: InboxNames)
  * failure counters.
  */
 export function listenerRecordRetention(
-  turns: Turns,
+  lock: MaintenanceLock,
   names: InboxNames,
   consumers: () => readonly string[],
 ): ProcessedEventRetention {
   return {
     prune({ olderThanMs, batchSize, lockTimeoutMs }, place = '-infinity') {
-      return turns.take(lockTimeoutMs, async (client) => {
+      return lock.take(lockTimeoutMs, async (client) => {
         const { rows } = await client.query(pruneConsumersSql(names), [olderThanMs, batchSize, consumers(), place]);
         return { records: Number(rows[0]?.pruned), failures: 0, place: String(rows[0]?.place ?? place) };
       });
@@ -107,8 +107,8 @@ export function listenerRecordRetention(
 }
 
 /** The lock that lets one process at a time prune an inbox on PostgreSQL. */
-export function inboxRetentionTurns(dataSource: DataSource, names: InboxNames): Turns {
-  return new Turns(dataSource, `retention of ${names.processed}`);
+export function inboxRetentionLock(dataSource: DataSource, names: InboxNames): MaintenanceLock {
+  return new MaintenanceLock(dataSource, `retention of ${names.processed}`);
 }
 
 /** SQLite lets one process write at a time, and its own busy timeout bounds the wait. */

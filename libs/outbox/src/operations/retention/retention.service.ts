@@ -5,10 +5,10 @@ import {
   resolveShorterPeriods,
   warnAboutMissingPeriod,
 } from '../../core/config/resolve-retention.js';
+import { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
-import { Turns } from '../../core/database/turns.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { readLogLayout } from '../partitions/log-layout.js';
 import {
@@ -84,7 +84,7 @@ export class RetentionService {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    private readonly turns: Turns,
+    private readonly lock: MaintenanceLock,
     private readonly partitions: PartitionService,
     private readonly aggregateTypes: AggregateTypePruning,
   ) {}
@@ -98,7 +98,7 @@ export class RetentionService {
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const request = requestOf('olderThanMs', options.olderThanMs, options);
-    const run = new RetentionRun(this.client, this.names, this.turns, request, signal);
+    const run = new RetentionRun(this.client, this.names, this.lock, request, signal);
     await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
       if (!run.hasGeneralPeriod) return;
       await run.removeDeliveries();
@@ -117,7 +117,7 @@ export class RetentionService {
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const request = requestOf('deliveredForMs', policy.deliveredForMs, policy);
-    const run = new RetentionRun(this.client, this.names, this.turns, request, signal);
+    const run = new RetentionRun(this.client, this.names, this.lock, request, signal);
     const partitions = await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
       // Completed deliveries go first, because they prevent the partition of their events from being dropped.
       if (run.hasGeneralPeriod) await run.removeDeliveries();
@@ -161,7 +161,7 @@ class RetentionRun {
   constructor(
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
-    private readonly turns: Turns,
+    private readonly lock: MaintenanceLock,
     private readonly request: RunRequest,
     private readonly signal: AbortSignal | undefined,
   ) {}
@@ -250,8 +250,8 @@ class RetentionRun {
   /** Returns undefined without running `work` once the run is aborted or has yielded to another process. */
   private async underLock<T>(work: (client: SqlClient) => Promise<T>): Promise<T | undefined> {
     if (this.pruned.yielded || this.signal?.aborted) return undefined;
-    const turn = await this.turns.take(this.request.lockTimeoutMs, work);
-    if (turn.isOurs) return turn.result;
+    const attempt = await this.lock.take(this.request.lockTimeoutMs, work);
+    if (attempt.isOurs) return attempt.result;
     this.pruned.yielded = true;
     return undefined;
   }

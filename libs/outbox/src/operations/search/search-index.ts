@@ -1,7 +1,7 @@
+import type { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import { literal, type SqlClient } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import type { Turns } from '../../core/database/turns.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { waitFor } from '../../core/support/timing.js';
 import { unlessDropped } from '../partitions/log-layout.js';
@@ -45,7 +45,7 @@ export class SearchIndex {
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
     /** Shared with partition maintenance. */
-    private readonly turns: Turns,
+    private readonly lock: MaintenanceLock,
     /** Builds the index of a destination. That happens unattended, so it must not take a connection of the pool. */
     private readonly separate: SqlClient,
   ) {}
@@ -104,7 +104,7 @@ export class SearchIndex {
   /** Creates the parent's index, which adopts the partitions' indexes without a scan. New partitions inherit it. */
   private async attach({ definition, pattern }: IndexPart): Promise<boolean> {
     try {
-      const { isOurs } = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
+      const { isOurs } = await this.lock.take(LOCK_TIMEOUT_MS, async (client) => {
         const [table] = (await client.query(LACKING_INDEX_SQL, [this.names.event, pattern])).rows;
         if (table?.is_parent) await client.query(`create index on ${this.names.event} ${definition}`, []);
       });

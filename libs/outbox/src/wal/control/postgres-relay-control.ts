@@ -1,10 +1,10 @@
 import type { DataSource } from 'typeorm';
 import { DataSourceClient } from '../../core/database/application-clients.js';
+import { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import { POLL, WAL, WAL_ONLY } from '../../core/database/sql-fragments.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { Turns } from '../../core/database/turns.js';
 import { byTheRelay, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { monotonicMs } from '../../core/support/timing.js';
 import { withConnection } from '../../core/transaction/owned-transaction.js';
@@ -52,7 +52,7 @@ const SEIZED_MS = 60_000;
  */
 export class PostgresRelayControl {
   private readonly client: SqlClient;
-  private readonly turns: Turns;
+  private readonly lock: MaintenanceLock;
   readonly slots: RelaySlots;
   private readonly catchUp: RelayCatchUp;
   /** What an unfinished switch to polling has queued, across its attempts. */
@@ -65,7 +65,7 @@ export class PostgresRelayControl {
     private readonly names: OutboxNames,
   ) {
     this.client = new DataSourceClient(dataSource);
-    this.turns = new Turns(dataSource, `relay of ${names.event}`);
+    this.lock = new MaintenanceLock(dataSource, `relay of ${names.event}`);
     this.slots = new RelaySlots(this.client, names);
     this.catchUp = new RelayCatchUp(names);
   }
@@ -213,8 +213,8 @@ export class PostgresRelayControl {
     work: (client: SqlClient) => Promise<RelayChange>,
   ): Promise<RelayChange> {
     try {
-      const turn = await this.turns.take(lockTimeoutMs, work);
-      return turn.isOurs ? turn.result : { kind: 'switch-in-progress' };
+      const attempt = await this.lock.take(lockTimeoutMs, work);
+      return attempt.isOurs ? attempt.result : { kind: 'switch-in-progress' };
     } catch (error) {
       if (isLockTimeout(error)) return { kind: 'lock-timeout' };
       throw error;
@@ -271,7 +271,7 @@ export class PostgresRelayControl {
       const { rows } = await this.client.query(seizeReadingSql(this.names), [SEIZED_MS]);
       this.seizedEpoch = String(rows[0]?.epoch);
     };
-    const turn = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
+    const attempt = await this.lock.take(LOCK_TIMEOUT_MS, async (client) => {
       const { relay, slot } = await readRelay(client, this.names);
       // Keep the slot if the mode has changed to wal-only: it holds the only copy of unread events.
       if (relay !== 'wal' || slot === undefined) return false;
@@ -279,29 +279,29 @@ export class PostgresRelayControl {
       await this.slots.drop(slot);
       return true;
     });
-    return turn.isOurs && turn.result ? this.queueBeforeBlocking(seize) : NOTHING_QUEUED;
+    return attempt.isOurs && attempt.result ? this.queueBeforeBlocking(seize) : NOTHING_QUEUED;
   }
 
   /** Queues the unread events of a lost slot while emits continue, so that emits are blocked only for the last few. */
   private async queueBeforeBlocking(onRound?: () => Promise<unknown>): Promise<QueuedBySwitch> {
     let sum = NOTHING_QUEUED;
     for (let round = 1; round <= MAX_ROUNDS_BEFORE_BLOCKING; round += 1) {
-      const turn = await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
+      const attempt = await this.lock.take(LOCK_TIMEOUT_MS, async (client) => {
         const { slotState, isRestored } = await readRelay(client, this.names);
         // Skip restored tables: this server's snapshots do not apply to the transaction ids of another server.
         return slotState === 'lost' && !isRestored ? queueUnreadSoFar(client, this.names) : NOTHING_QUEUED;
       });
-      if (!turn.isOurs) break;
-      sum = addQueued(sum, turn.result);
+      if (!attempt.isOurs) break;
+      sum = addQueued(sum, attempt.result);
       await onRound?.();
-      if (turn.result.queued < FEW_EVENTS) break;
+      if (attempt.result.queued < FEW_EVENTS) break;
     }
     return sum;
   }
 
   /** Keeps the slot if another process has switched back to the WAL, because the new slot has the same name. */
   private async dropUnusedSlot(slot: string): Promise<void> {
-    await this.turns.take(LOCK_TIMEOUT_MS, async (client) => {
+    await this.lock.take(LOCK_TIMEOUT_MS, async (client) => {
       const state = await readRelay(client, this.names);
       if (state.slot === undefined) await this.slots.drop(slot);
     });
