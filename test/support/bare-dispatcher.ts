@@ -5,7 +5,7 @@ import { MemoryBudget } from '../../libs/outbox/src/core/dispatch/claim/memory-b
 import { DestinationDispatch } from '../../libs/outbox/src/core/dispatch/destination-dispatch.js';
 import { DispatchLog } from '../../libs/outbox/src/core/dispatch/dispatch-log.js';
 import type { DispatchSummary } from '../../libs/outbox/src/core/dispatch/dispatch-summary.js';
-import { CallLimiter } from '../../libs/outbox/src/core/dispatch/publish/call-limits.js';
+import { PublishTimeLimiter } from '../../libs/outbox/src/core/dispatch/publish/publish-time-limiter.js';
 import type { OnDead } from '../../libs/outbox/src/core/event/definition.js';
 import { systemRandom } from '../../libs/outbox/src/core/support/timing.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
@@ -58,7 +58,7 @@ export class BareDispatcher {
       owner,
       receivers: store.breakers,
       memory: new MemoryBudget(),
-      limiter: new CallLimiter(),
+      timeLimiter: new PublishTimeLimiter(),
       log,
       telemetry: new OutboxTelemetry().ofDestination(DESTINATION),
       onDead: typeof onDead === 'function' ? onDead : () => onDead,

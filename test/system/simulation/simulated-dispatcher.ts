@@ -4,7 +4,7 @@ import { MemoryBudget } from '../../../libs/outbox/src/core/dispatch/claim/memor
 import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/destination-dispatch.js';
 import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-log.js';
 import type { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatch-run.js';
-import { CallLimiter } from '../../../libs/outbox/src/core/dispatch/publish/call-limits.js';
+import { PublishTimeLimiter } from '../../../libs/outbox/src/core/dispatch/publish/publish-time-limiter.js';
 import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import type { ReceiverStore } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
 import type { OnDead } from '../../../libs/outbox/src/core/event/definition.js';
@@ -95,7 +95,7 @@ export class SimulatedDispatcher implements Owner {
       store,
       receivers,
       memory: new MemoryBudget(),
-      limiter: new CallLimiter(),
+      timeLimiter: new PublishTimeLimiter(),
       log,
       telemetry,
       onDead,

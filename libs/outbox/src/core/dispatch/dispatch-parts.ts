@@ -5,8 +5,8 @@ import type { Random } from '../support/timing.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { MemoryBudget } from './claim/memory-budget.js';
 import type { DispatchLog } from './dispatch-log.js';
-import type { CallLimiter } from './publish/call-limits.js';
-import type { CrashTurns } from './publish/crash-turns.js';
+import type { CrashSuspectScheduler } from './publish/crash-suspect-scheduler.js';
+import type { PublishTimeLimiter } from './publish/publish-time-limiter.js';
 import type { DispatchStore } from './queue/delivery-store.js';
 import type { ReceiverStore } from './retry/receiver-store.js';
 
@@ -15,9 +15,9 @@ export interface DispatchParts {
   readonly store: DispatchStore;
   readonly receivers: ReceiverStore;
   readonly memory: MemoryBudget;
-  readonly limiter: CallLimiter;
+  readonly timeLimiter: PublishTimeLimiter;
   /** Undefined if the dispatcher has one destination, whose claims already take one isolated delivery at a time. */
-  readonly crashTurns?: CrashTurns | undefined;
+  readonly suspectScheduler?: CrashSuspectScheduler | undefined;
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
   readonly onDead: (type: string | undefined) => OnDead;

@@ -15,8 +15,8 @@ import { DispatchLog } from './dispatch-log.js';
 import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { ProgressMeter } from './progress-meter.js';
-import { CallLimiter } from './publish/call-limits.js';
-import { CrashTurns } from './publish/crash-turns.js';
+import { CrashSuspectScheduler } from './publish/crash-suspect-scheduler.js';
+import { PublishTimeLimiter } from './publish/publish-time-limiter.js';
 import { PostgresDeliveryStore } from './queue/postgres-delivery-store.js';
 import { PostgresReceiverStore } from './retry/postgres-receiver-store.js';
 
@@ -70,8 +70,8 @@ export class DispatcherEngine {
       .filter(({ name }) => !options.remoteDestinations.has(name))
       .map((destination) => ({ ...destination, ...destination.transport.fitLimits?.() }));
     const memory = new MemoryBudget();
-    const limiter = new CallLimiter();
-    const crashTurns = local.length > 1 ? new CrashTurns() : undefined;
+    const timeLimiter = new PublishTimeLimiter();
+    const suspectScheduler = local.length > 1 ? new CrashSuspectScheduler() : undefined;
     this.dispatches = local.map((destination) => {
       const log = new DispatchLog(logger, destination.name);
       const owner = options.dispatcher.instanceName;
@@ -82,8 +82,8 @@ export class DispatcherEngine {
         store: this.store,
         receivers: this.receivers,
         memory,
-        limiter,
-        crashTurns,
+        timeLimiter,
+        suspectScheduler,
         log,
         telemetry: telemetry.ofDestination(destination.name),
         hooks: destination.externalEndpoints ? externalHooks : hooks,

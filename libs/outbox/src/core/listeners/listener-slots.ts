@@ -1,6 +1,6 @@
 import type { HandlerSlots } from '../event/handlers.js';
 import { runDetached } from '../support/background.js';
-import { SharedTurns, type SlotRelease } from '../support/shared-turns.js';
+import { LongRunLimiter, type SlotRelease } from '../support/long-run-limiter.js';
 import { monotonicMs } from '../support/timing.js';
 
 /** A call that has run this long no longer keeps another consumer from starting. */
@@ -32,7 +32,7 @@ export class ListenerSlots implements HandlerSlots {
   private readonly calls = new Set<{ readonly slowAtMs: number }>();
   private readonly limitPerConsumer: number;
   private readonly equalShare: number;
-  private readonly turns: SharedTurns;
+  private readonly longRunLimiter: LongRunLimiter;
   private recheck: NodeJS.Timeout | undefined;
 
   constructor(
@@ -41,7 +41,7 @@ export class ListenerSlots implements HandlerSlots {
   ) {
     this.limitPerConsumer = consumerCount > 1 ? Math.max(1, limits.limit - 1) : limits.limit;
     this.equalShare = Math.max(1, Math.floor(limits.ceiling / consumerCount));
-    this.turns = new SharedTurns(Math.max(1, limits.ceiling - 1));
+    this.longRunLimiter = new LongRunLimiter(Math.max(1, limits.ceiling - 1));
   }
 
   acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined> {
@@ -71,7 +71,7 @@ export class ListenerSlots implements HandlerSlots {
       this.calls.delete(call);
       this.admit();
     };
-    release.turns = this.turns;
+    release.turns = this.longRunLimiter;
     return release;
   }
 

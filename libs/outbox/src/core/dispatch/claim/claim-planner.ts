@@ -92,7 +92,7 @@ export class ClaimPlanner {
 
   /** Every plan must be followed by `recordResult`. */
   async plan(capacity: ClaimCapacity, batchBytes: number): Promise<PlannedClaim> {
-    const { destination, owner, crashTurns } = this.parts;
+    const { destination, owner, suspectScheduler } = this.parts;
     const { name, batchSize, leaseMs, maxAttempts } = destination;
     // Forget a retry time that has passed, or the loop would spin while PostgreSQL is unavailable.
     if ((this.nextDueAt ?? 0) <= monotonicMs()) this.nextDueAt = undefined;
@@ -107,7 +107,7 @@ export class ClaimPlanner {
     const { openings, closings } = this.breakers;
     const fromUs = recentFromUs ?? (this.maySkipAhead() ? await this.skipAhead() : undefined) ?? scanStart?.fromUs;
     const limits = { batchSize, batchBytes, ...capacity, rate: rateOf(destination) };
-    const isolation = { mayIsolate, defersBlame: crashTurns !== undefined };
+    const isolation = { mayIsolate, defersBlame: suspectScheduler !== undefined };
     const resumes = this.endpoints?.takeResumes();
     const request = { destination: name, owner, leaseMs, maxAttempts, fromUs, resumes, ...isolation, ...limits };
     return { request, scanStart, hasMoreRetries, requestedAt: monotonicMs(), busyAt: busyMs(), openings, closings };

@@ -203,7 +203,7 @@ export class OutcomeWriter {
     if (held.state === 'writing') held.state = 'open';
     held.lease.resumeWithout(deliveries, leaseLost);
     if (held.lease.claim.deliveries.length === 0) this.claims.delete(held);
-    this.parts.crashTurns?.leave(deliveries);
+    this.parts.suspectScheduler?.leave(deliveries);
     this.parts.planner.finalized(deliveries, outcomes);
     for (const { postponement } of results) if (postponement) this.parts.endpoints?.noteWritten(postponement);
     const stored = storedPart(group, unstored);

@@ -5,7 +5,7 @@ import { abandon, abandonRunningWork, hasCommitted, markStatedLimit } from '../.
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
 import { describeErrorInDetail } from '../../support/log-text.js';
-import type { SlotRelease } from '../../support/shared-turns.js';
+import type { SlotRelease } from '../../support/long-run-limiter.js';
 import { waitFor, within } from '../../support/timing.js';
 import {
   delivered,
@@ -22,7 +22,7 @@ import type { CallOutcome, Published } from '../finalize/settle-outcomes.js';
 import type { ClaimedDelivery } from '../queue/delivery-store.js';
 import type { Admission, Postponement } from '../retry/endpoint-gate.js';
 import type { RunOptions, RunParts } from '../run-parts.js';
-import type { CallLimits } from './call-limits.js';
+import type { PublishTimeLimits } from './publish-time-limiter.js';
 
 const NOT_TRIED: CallOutcome = { outcome: held, isUnclassified: false };
 /** This many expired leases mean that the process has crashed even while the delivery was isolated. */
@@ -153,7 +153,7 @@ async function call(
   claim: HeldClaim,
   sendables: readonly Sendable[],
 ): Promise<CallResult> {
-  const { destination, telemetry, random, calls, crashTurns, store, log } = parts;
+  const { destination, telemetry, random, calls, suspectScheduler, store, log } = parts;
   const { transport, name, publishTimeoutMs } = destination;
   const lease = claim.lease.signal;
   const [first] = sendables;
@@ -168,7 +168,7 @@ async function call(
   // Other destinations wait only if the next crash would make a dead letter, or if the crashes go on.
   const isExclusive = isIsolated && (attempts >= destination.maxAttempts || expiries >= EXPIRIES_IN_ISOLATION);
   if (expired !== undefined)
-    await crashTurns?.enter({ destination: name, delivery: expired.delivery, isExclusive }, draining);
+    await suspectScheduler?.enter({ destination: name, delivery: expired.delivery, isExclusive }, draining);
   // The wait for a slot is not part of the publish: the lease is renewed, and no timeout runs.
   const { acquireSlot } = transport.capabilities.batch ? {} : transport;
   const slot = acquireSlot && Promise.resolve(runIsolated(() => acquireSlot.call(transport, name, lease)));
@@ -177,13 +177,13 @@ async function call(
     : slot);
   if (release === 'late') return { callOutcomes: [], slotFreed: slot?.then((unused) => unused?.()) };
   try {
-    if (isExclusive && crashTurns !== undefined && !draining.aborted) {
+    if (isExclusive && suspectScheduler !== undefined && !draining.aborted) {
       // If this write fails, a crash is blamed on no event, and this one is isolated again.
       await log.withAvailability('claim', () => store.markIsolated(claim.lease.claim, id)).catch(() => undefined);
     }
     if (!mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
     const events = sendables.map(({ event }) => event);
-    const limits = parts.limiter.enter(destination, first.delivery, release?.turns, random);
+    const limits = parts.timeLimiter.enter(destination, first.delivery, release?.turns, random);
     if (limits.kind !== 'admitted') return { callOutcomes: sameForAll(events, limits, false) };
     const running = telemetry.publishing(sendables, () => callTransport(parts, events, limits, { lease, cutOff }));
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
@@ -242,7 +242,7 @@ const LAST_WAIT_MS = 100;
 async function callTransport(
   { destination, log }: RunParts,
   events: readonly OutgoingEvent[],
-  { timeout, hardLimit, stated }: CallLimits,
+  { timeout, hardLimit, stated }: PublishTimeLimits,
   { lease, cutOff }: { readonly lease: AbortSignal; readonly cutOff: AbortSignal },
 ): Promise<readonly CallOutcome[]> {
   const call = new AbortController();

@@ -159,7 +159,7 @@ export interface WindowRequest extends ClaimRequest {
   readonly mayNarrow?: boolean;
   /** Whether the claim may take one delivery that is suspected of crashing a process. Undefined disables isolation. */
   readonly mayIsolate?: boolean | undefined;
-  /** Such a delivery may have to wait for its turn, so no crash is blamed on it before `markIsolated`. */
+  /** Such a delivery may have to wait for other suspects, so no crash is blamed on it before `markIsolated`. */
   readonly defersBlame?: boolean;
   /** Shared by all claims: one delivery per `spacingMs`. Unused time accumulates up to `burstMs`. */
   readonly rate?: { readonly spacingMs: number; readonly burstMs: number } | undefined;

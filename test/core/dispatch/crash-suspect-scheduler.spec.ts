@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { CrashTurns } from '../../../libs/outbox/src/core/dispatch/publish/crash-turns.js';
+import { CrashSuspectScheduler } from '../../../libs/outbox/src/core/dispatch/publish/crash-suspect-scheduler.js';
 import type { ClaimedDelivery } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import { sleep } from '../../support/skipping-clock.js';
 
@@ -7,16 +7,16 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Each destination makes its calls one after another. Returns the destinations in the order in which calls ended. */
-async function takeTurns(callsMs: Record<string, number[]>) {
-  const turns = new CrashTurns();
+async function runSuspects(callsMs: Record<string, number[]>) {
+  const scheduler = new CrashSuspectScheduler();
   const ended: string[] = [];
   const runs = Object.entries(callsMs).map(async ([destination, calls]) => {
     for (const ms of calls) {
       const delivery = {} as ClaimedDelivery;
-      await turns.enter({ destination, delivery, isExclusive: true }, new AbortController().signal);
+      await scheduler.enter({ destination, delivery, isExclusive: true }, new AbortController().signal);
       await sleep(ms);
       ended.push(destination);
-      turns.leave([delivery]);
+      scheduler.leave([delivery]);
       await sleep(20);
     }
   });
@@ -25,10 +25,10 @@ async function takeTurns(callsMs: Record<string, number[]>) {
 }
 
 it('the fast calls of a destination wait for only one slow call of another', async () => {
-  const ended = await takeTurns({ report: [8000, 8000], mail: [10, 10, 10] });
+  const ended = await runSuspects({ report: [8000, 8000], mail: [10, 10, 10] });
   expect(ended).toEqual(['report', 'mail', 'mail', 'mail', 'report']);
 });
 
-it('a call that takes more than a minute loses its turn', async () => {
-  expect(await takeTurns({ report: [61_000], mail: [10] })).toEqual(['mail', 'report']);
+it('a call that takes more than a minute loses its reservation', async () => {
+  expect(await runSuspects({ report: [61_000], mail: [10] })).toEqual(['mail', 'report']);
 });

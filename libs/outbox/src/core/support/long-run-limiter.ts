@@ -3,8 +3,11 @@ import { monotonicMs } from './timing.js';
 /** A waiting listener asks again every few seconds, unless its events have gone, as to another process. */
 const KEPT_FOR_MS = 30_000;
 
-/** Frees a listener's slot. It carries the turns, so that they also pass through a transport that wraps another. */
-export type SlotRelease = (() => void) & { readonly turns?: SharedTurns };
+/**
+ * Frees a listener's slot. It carries the limiter, which therefore also passes through a transport that wraps another. The
+ * dispatcher of another copy of this package may read `turns`, so that name is fixed.
+ */
+export type SlotRelease = (() => void) & { readonly turns?: LongRunLimiter };
 
 /**
  * Limits how many listeners make their longest calls at once, so that these cannot fill the slots that they share.
@@ -12,7 +15,7 @@ export type SlotRelease = (() => void) & { readonly turns?: SharedTurns };
  * A listener that gets no turn waits, and asks again later. A free turn is kept for the listener that has waited longest.
  * If that one does not ask for 30 seconds, others may pass it, but it keeps its place.
  */
-export class SharedTurns {
+export class LongRunLimiter {
   private readonly running = new Set<string>();
   /** Oldest first, each with the monotonic time at which another listener was first refused in its favor. */
   private readonly waiting = new Map<string, number | undefined>();

@@ -1,6 +1,6 @@
 import { capabilitiesOf, isListener, type ResolvedDestination } from '../../config/resolve-destination.js';
 import type { StatedLimit } from '../../support/abandonment.js';
-import type { SharedTurns } from '../../support/shared-turns.js';
+import type { LongRunLimiter } from '../../support/long-run-limiter.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
 import { type ClaimedDelivery, TIMEOUT_PHRASE, waitedMs } from '../queue/delivery-store.js';
@@ -20,7 +20,7 @@ interface TimeLimit {
   readonly error: string;
 }
 
-export interface CallLimits {
+export interface PublishTimeLimits {
   readonly kind: 'admitted';
   /** The call's signal aborts. */
   readonly timeout: TimeLimit;
@@ -41,9 +41,9 @@ export interface CallLimits {
  *
  * A listener's calls with the longest limit take turns, so that they hold one connection. The turns end when the call
  * that has the turn succeeds, and begin again with the listener's next timeout. Other successes prove nothing, because
- * only some events may hang. Listeners that share slots also need one of their SharedTurns.
+ * only some events may hang. Listeners that share slots also need a turn from their LongRunLimiter.
  */
-export class CallLimiter {
+export class PublishTimeLimiter {
   /** The listeners that have a call in its turn. */
   private readonly turns = new Set<string>();
   /** The listeners whose turns have ended. */
@@ -52,14 +52,14 @@ export class CallLimiter {
   /**
    * Returns the limits of the delivery's call, or a deferral if it has to wait for its turn.
    *
-   * @param shared the turns of the call's slot, if it has one.
+   * @param longRunLimiter the limiter of the call's slot, if the call has one.
    */
   enter(
     destination: ResolvedDestination,
     delivery: ClaimedDelivery,
-    shared: SharedTurns | undefined,
+    longRunLimiter: LongRunLimiter | undefined,
     random: Random,
-  ): CallLimits | PublishOutcome {
+  ): PublishTimeLimits | PublishOutcome {
     if (destination.timeoutMs !== undefined) return statedLimits(destination, destination.timeoutMs);
     if (!hasGrowingLimit(destination)) return usualLimits(destination);
 
@@ -69,17 +69,21 @@ export class CallLimiter {
     if (limits.hardLimit.ms < LONGEST_LIMIT_MS || this.recovered.has(name) || waitedMs(delivery) >= maxDeferAgeMs) {
       return { ...limits, leave: (outcome) => this.noteTimeout(name, outcome) };
     }
-    if (this.turns.has(name) || shared?.tryEnter(name) === false) {
+    if (this.turns.has(name) || longRunLimiter?.tryEnter(name) === false) {
       const reason = 'events that keep timing out take turns. Set timeoutMs to allow more time from the start';
       return { kind: 'defer', reason, delayMs: halfJitterMs(TURN_DELAY_MS, random) };
     }
     this.turns.add(name);
-    return { ...limits, leave: (outcome) => this.leaveTurn(name, shared, outcome) };
+    return { ...limits, leave: (outcome) => this.leaveTurn(name, longRunLimiter, outcome) };
   }
 
-  private leaveTurn(listener: string, shared: SharedTurns | undefined, outcome: PublishOutcome | undefined): void {
+  private leaveTurn(
+    listener: string,
+    longRunLimiter: LongRunLimiter | undefined,
+    outcome: PublishOutcome | undefined,
+  ): void {
     this.turns.delete(listener);
-    shared?.leave(listener);
+    longRunLimiter?.leave(listener);
     // The listener is not called for a duplicate.
     if (outcome?.kind === 'delivered' && !outcome.duplicate) this.recovered.add(listener);
   }
@@ -89,21 +93,21 @@ export class CallLimiter {
   }
 }
 
-function grownLimits(destination: ResolvedDestination, { timeouts = 0 }: ClaimedDelivery): CallLimits {
+function grownLimits(destination: ResolvedDestination, { timeouts = 0 }: ClaimedDelivery): PublishTimeLimits {
   const usual = usualLimits(destination);
   if (timeouts === 0) return usual;
   const ms = LONGER_LIMITS_MS[timeouts - 1] ?? LONGEST_LIMIT_MS;
   return { ...usual, hardLimit: limitOf(ms, `, the default limit of this retry${ADVICE}`) };
 }
 
-function statedLimits(destination: ResolvedDestination, timeoutMs: number): CallLimits {
+function statedLimits(destination: ResolvedDestination, timeoutMs: number): PublishTimeLimits {
   const timeout = limitOf(timeoutMs, ', which is timeoutMs');
   // A batch gives itself up when its signal aborts. It is awaited, because it then reports which events have committed.
   const hardLimit = capabilitiesOf(destination).batch ? { ...timeout, ms: HARD_LIMIT_FACTOR * timeoutMs } : timeout;
   return { kind: 'admitted', timeout, hardLimit, stated: { idleLimitMs: timeoutMs + destination.leaseMs } };
 }
 
-function usualLimits(destination: ResolvedDestination): CallLimits {
+function usualLimits(destination: ResolvedDestination): PublishTimeLimits {
   const { publishTimeoutMs } = destination;
   const advice = isListener(destination) ? ADVICE : '';
   const origin = hasGrowingLimit(destination)
