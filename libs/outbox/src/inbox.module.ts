@@ -22,10 +22,10 @@ import { rabbitmqAdapter } from './brokers/rabbitmq/consumer/rabbitmq-adapter.js
 import { attachToGolevelup } from './brokers/rabbitmq/golevelup/golevelup-adapter.js';
 import { refuseUnsafeSubscribers } from './brokers/rabbitmq/golevelup/subscriber-settings.js';
 import { type BrokerAdapter, settlingAdapter } from './brokers/shared/broker-message.js';
-import { CrashGuard, CrashGuardModule } from './brokers/shared/crash-guard.js';
 import { refuseUnsafeServers } from './brokers/shared/nest-servers/server-settings.js';
 import { superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
 import { type BrokerServices, FailedMessages } from './brokers/shared/parking/failed-messages.js';
+import { CrashGuardModule, SharedCrashState } from './brokers/shared/shared-crash-state.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { checkIsGlobal, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
@@ -166,7 +166,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         InheritedOptions,
         DATA_SOURCE,
         InboxTelemetry,
-        CrashGuard,
+        SharedCrashState,
         ShutdownOrder,
         ModulesContainer,
         ExternalContextCreator,
@@ -231,7 +231,7 @@ export function createInternals(
   inherited: InheritedOptions,
   dataSource: DataSource,
   telemetry: InboxTelemetry,
-  crashGuard: CrashGuard,
+  crashState: SharedCrashState,
   order: ShutdownOrder,
   modules: ModulesContainer,
   creator: ExternalContextCreator,
@@ -252,7 +252,7 @@ export function createInternals(
   const services: Omit<BrokerServices, 'service'> = {
     options,
     failures,
-    crashGuard,
+    crashState,
     crashMarks: database.failed,
     health,
     shutdown,

@@ -1,7 +1,7 @@
 import type { InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ExternalContextCreator, HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
-import { CrashGuard } from './brokers/shared/crash-guard.js';
+import { SharedCrashState } from './brokers/shared/shared-crash-state.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
 import { LISTENER_HANDLERS } from './core/event/handlers.js';
 import { consumerOf } from './core/inbox/discovery/describe-handler.js';
@@ -138,7 +138,7 @@ function createListenerInbox(
     new InheritedOptions(options, token, modules),
     dataSource,
     new InboxTelemetry(),
-    new CrashGuard(),
+    new SharedCrashState(),
     order,
     modules,
     creator,

@@ -12,8 +12,8 @@ import {
   RetryLaterError,
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { CrashGuard, SharedLock } from '../../../libs/outbox/src/brokers/shared/crash-guard.js';
 import { FailedMessageStore } from '../../../libs/outbox/src/brokers/shared/parking/failed-message-store.js';
+import { SharedCrashState, SharedLock } from '../../../libs/outbox/src/brokers/shared/shared-crash-state.js';
 import { inboxImports } from '../../core/inbox/inbox-app.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { createMigratedDatabase } from '../../support/database.js';
@@ -182,13 +182,13 @@ describe('with a simulated clock', () => {
     expect(granted).toEqual(['exclusive']);
   });
 
-  it('CrashGuard.hasSeenCrash becomes false one minute after a crash', () => {
+  it('SharedCrashState.hasSeenCrash becomes false one minute after a crash', () => {
     useFakeClock();
-    const guard = new CrashGuard();
-    guard.noteCrash();
+    const state = new SharedCrashState();
+    state.noteCrash();
     vi.advanceTimersByTime(59_000);
-    expect(guard.hasSeenCrash).toBe(true);
+    expect(state.hasSeenCrash).toBe(true);
     vi.advanceTimersByTime(1000);
-    expect(guard.hasSeenCrash).toBe(false);
+    expect(state.hasSeenCrash).toBe(false);
   });
 });

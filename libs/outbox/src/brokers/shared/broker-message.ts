@@ -66,7 +66,7 @@ export function readBrokerMessage(
 }
 
 /** Sends an acknowledgement. If that fails, the broker redelivers the message and the inbox deduplicates it. */
-export async function tellBroker({ broker }: BrokerMessage, send: () => void | Promise<void>): Promise<void> {
+export async function trySettle({ broker }: BrokerMessage, send: () => void | Promise<void>): Promise<void> {
   try {
     await send();
   } catch (error) {

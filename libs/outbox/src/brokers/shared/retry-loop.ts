@@ -13,9 +13,9 @@ import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type RawMessage, withExactNumbers } from '../../formats/message.js';
 import { peekMessage } from '../../formats/read-message.js';
-import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from './broker-message.js';
-import { CrashWatch } from './crash-watch.js';
+import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, trySettle } from './broker-message.js';
 import { brokerServicesOf } from './parking/failed-messages.js';
+import { PoisonMessageDetector } from './poison-message-detector.js';
 
 /** Part of `sequence` and of Debezium's `aggregateSequence`. */
 const SEQUENCE_HINT = 'equence';
@@ -29,7 +29,8 @@ export type NoteSkip = (type: string, source: string) => void;
  * Takes one broker message through all of its handlers, and then settles it with the broker. Each round has three steps:
  *
  * 1. Wait until a retry is due and, for an ordered event, until the earlier events of its aggregate have finished.
- * 2. Call the handlers under a CrashWatch. A handler that a guard or interceptor kept from running counts as failed.
+ * 2. Call the handlers under a PoisonMessageDetector. A handler that a guard or interceptor kept from running counts as
+ *    failed.
  * 3. Accept the message if every handler has settled it. Otherwise return it to the broker, or go back to step 1.
  *
  * It goes back to step 1 when a redelivery would do harm: it would reorder an aggregate, or count toward the broker's
@@ -43,7 +44,7 @@ export class RetryLoop implements Sender {
   private readonly inbox: InboxServices;
   /** Aborts when this process should stop working on the message. */
   private readonly stopping: AbortSignal;
-  private readonly crashWatch: CrashWatch;
+  private readonly poisonDetector: PoisonMessageDetector;
   private place: Place | undefined;
   private isInOutage = false;
   private hasBegunAttempt = false;
@@ -62,7 +63,7 @@ export class RetryLoop implements Sender {
     this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
-    this.crashWatch = new CrashWatch(broker, handlers[0]);
+    this.poisonDetector = new PoisonMessageDetector(broker, handlers[0]);
   }
 
   /**
@@ -85,14 +86,14 @@ export class RetryLoop implements Sender {
       if (decision === 'accept') await this.accept();
     } catch (error) {
       // A fault of the inbox itself must not leave the message unsettled.
-      await tellBroker(broker, () => broker.deliverAgain?.(HANDOVER_MS));
+      await trySettle(broker, () => broker.deliverAgain?.(HANDOVER_MS));
       throw error;
     } finally {
       this.place?.leave();
       endWork();
     }
-    if (decision === 'deliver-again') await tellBroker(broker, () => broker.deliverAgain?.(this.longestDelayMs()));
-    if (decision === 'wait') await tellBroker(broker, () => this.handOver());
+    if (decision === 'deliver-again') await trySettle(broker, () => broker.deliverAgain?.(this.longestDelayMs()));
+    if (decision === 'wait') await trySettle(broker, () => this.handOver());
     if (lastCall?.status === 'rejected') throw lastCall.reason;
     return lastCall?.value;
   }
@@ -132,7 +133,7 @@ export class RetryLoop implements Sender {
   async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
     this.hasBegunAttempt = true;
     if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
-      this.turn = this.takeTurn((turn) => this.crashWatch.suspendDuring(() => this.idle(turn)));
+      this.turn = this.takeTurn((turn) => this.poisonDetector.suspendDuring(() => this.idle(turn)));
     }
     const hasTurn = (await this.turn) ?? true;
     const isClosing = this.broker.redelivers && this.inbox.shutdown.signal.aborted;
@@ -221,7 +222,7 @@ export class RetryLoop implements Sender {
    * the call never reaches a handler, the message fails, unless it is a duplicate or has a type that the handler ignores.
    */
   private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
-    const culpritError = await this.crashWatch.begin(this.isInOutage);
+    const culpritError = await this.poisonDetector.begin(this.isInOutage);
     try {
       if (culpritError !== undefined) {
         await Promise.all(this.messages.map((message) => message.abandon(culpritError)));
@@ -233,7 +234,7 @@ export class RetryLoop implements Sender {
       await Promise.all(this.messages.map((message) => message.confirmCommit()));
       return call;
     } finally {
-      await this.crashWatch.end();
+      await this.poisonDetector.end();
     }
   }
 
@@ -247,12 +248,12 @@ export class RetryLoop implements Sender {
   }
 
   private async accept(): Promise<void> {
-    await this.crashWatch.forgetCrashes();
+    await this.poisonDetector.forgetCrashes();
     if (this.messages.every(({ outcome }) => outcome === 'ignored')) {
       this.inbox.health.countIgnored();
       this.noteSkip?.(String(this.messages[0]?.ignoredType), this.broker.raw().source);
     }
-    await tellBroker(this.broker, () => this.broker.accept?.());
+    await trySettle(this.broker, () => this.broker.accept?.());
   }
 
   private handOver(): void | Promise<void> {

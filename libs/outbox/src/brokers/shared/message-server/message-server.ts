@@ -8,7 +8,7 @@ import { ConfigurationError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { untilAborted, waitFor, withDeadline } from '../../../core/support/timing.js';
-import type { NestHandler } from '../nest-servers/route.js';
+import type { NestHandler } from '../nest-servers/message-handler-group.js';
 import { type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
 import { SkippedTypes } from '../routing/skipped-types.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';

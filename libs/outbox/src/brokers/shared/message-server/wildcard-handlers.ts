@@ -1,4 +1,4 @@
-import type { NestHandler } from '../nest-servers/route.js';
+import type { NestHandler } from '../nest-servers/message-handler-group.js';
 import { joinHandlers, UNREADABLE } from '../routing/routing.js';
 
 interface Entry {

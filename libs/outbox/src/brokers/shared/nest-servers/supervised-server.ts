@@ -17,7 +17,7 @@ import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-mess
 import { AggregateQueues } from '../retry-loop.js';
 import { joinHandlers, type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
 import { type RoutedServer, RoutingCheck, type Subscription } from '../routing/routing-check.js';
-import { type NestHandler, Route } from './route.js';
+import { MessageHandlerGroup, type NestHandler } from './message-handler-group.js';
 import { microserviceServers } from './server-registry.js';
 import { adviceForOtherHandlers } from './server-settings.js';
 
@@ -47,7 +47,7 @@ interface Registration extends Subscription {
   readonly members: Member[];
   readonly methods: HandlerMethod[];
   /** Built for the first message, because a hybrid application delivers messages before `onModuleInit`. */
-  route?: Route;
+  group?: MessageHandlerGroup;
 }
 
 /** `Transport.NATS` of `@nestjs/microservices`, which is optional. */
@@ -112,7 +112,7 @@ class SupervisedServer implements RoutedServer {
   private readonly healthChecks = new Map<string, () => ServerState>();
   private readonly check: RoutingCheck;
   /** For messages that match several patterns, by those patterns. */
-  private readonly joinedRoutes = new Map<string, Route>();
+  private readonly joinedGroups = new Map<string, MessageHandlerGroup>();
   /** The contexts of the messages that Nest has dispatched as events. Needed only for `@MessagePattern` handlers. */
   private eventContexts: WeakSet<object> | undefined;
 
@@ -235,10 +235,10 @@ class SupervisedServer implements RoutedServer {
     // If the server is not supported, InboxGuard reports that.
     if (broker === undefined) return runIsolated(() => handler.apply(self, args));
 
-    registration.route ??= this.routeOf(registration.members);
-    const { route } = registration;
+    registration.group ??= this.groupOf(registration.members);
+    const { group } = registration;
     const isEvent = registration.isEvent || this.hasNoCaller(broker, context);
-    return isEvent ? Promise.resolve(route.receiveEvent(broker, args)) : route.reply(broker, handler, args);
+    return isEvent ? Promise.resolve(group.receiveEvent(broker, args)) : group.reply(broker, handler, args);
   }
 
   private hasNoCaller(broker: BrokerMessage, context: unknown): boolean {
@@ -254,9 +254,9 @@ class SupervisedServer implements RoutedServer {
     const key = JSON.stringify(patterns);
     const membersOf = ({ pattern, members }: Registration): Member[] =>
       members.filter(({ methods }) => methods.length > 0 || !this.isServedByNest(pattern));
-    const route = this.joinedRoutes.get(key) ?? this.routeOf(joinHandlers(registrations.map(membersOf)));
-    this.joinedRoutes.set(key, route);
-    return route.receiveEvent(broker, [data, context]);
+    const group = this.joinedGroups.get(key) ?? this.groupOf(joinHandlers(registrations.map(membersOf)));
+    this.joinedGroups.set(key, group);
+    return group.receiveEvent(broker, [data, context]);
   }
 
   /** Nest's NATS server gets the messages of a stream too, so a handler without the inbox would run twice. */
@@ -267,13 +267,13 @@ class SupervisedServer implements RoutedServer {
     );
   }
 
-  private routeOf(members: readonly Member[]): Route {
+  private groupOf(members: readonly Member[]): MessageHandlerGroup {
     const resolved = members.map(({ call, isEvent, methods }) => ({
       call,
       isEvent,
       guarded: methods.map((method) => this.handlers.require(method)),
     }));
-    return new Route(resolved, this.queues, (type, source) => this.check.noteSkip(type, source));
+    return new MessageHandlerGroup(resolved, this.queues, (type, source) => this.check.noteSkip(type, source));
   }
 
   private handlersFor(name: string | undefined): GuardedHandler[] {

@@ -19,7 +19,7 @@ import { describeError, describeErrorInDetail, logLine, storableText } from '../
 import { fullJitterMs, monotonicMs, type Random } from '../../../core/support/timing.js';
 import type { InboxTelemetry } from '../../../core/telemetry/inbox-telemetry.js';
 import { canBeHeld, type RawMessage } from '../../../formats/message.js';
-import type { CrashGuard } from '../crash-guard.js';
+import type { SharedCrashState } from '../shared-crash-state.js';
 import { AcknowledgedMessages } from './acknowledged-messages.js';
 import type { FailedMessageStore, MessageFailure } from './failed-message-store.js';
 
@@ -207,13 +207,13 @@ function storableMessage({ source, contentType, headers, body }: RawMessage): Ra
 /** What InboxModule adds to the services of an inbox for messages from a broker. */
 export interface BrokerServices extends InboxServices {
   readonly failures: FailedMessages;
-  readonly crashGuard: CrashGuard;
+  readonly crashState: SharedCrashState;
   readonly crashMarks: FailedMessageStore;
 }
 
 /** @throws ConfigurationError for the inbox of OutboxTestingModule, which has no broker services. */
 export function brokerServicesOf(inbox: InboxServices | BrokerServices): BrokerServices {
-  if ('crashGuard' in inbox) return inbox;
+  if ('crashState' in inbox) return inbox;
   throw new ConfigurationError(
     'OutboxTestingModule does not consume from brokers. Call the handler directly, or import InboxModule.',
   );

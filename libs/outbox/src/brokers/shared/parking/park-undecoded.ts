@@ -2,7 +2,7 @@ import { declaredType } from '../../../core/event/declared-type.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { peekMessage } from '../../../formats/read-message.js';
-import { type BrokerMessage, type GuardedServer, tellBroker } from '../broker-message.js';
+import { type BrokerMessage, type GuardedServer, trySettle } from '../broker-message.js';
 import { AggregateQueues, RetryLoop } from '../retry-loop.js';
 
 const STAND_IN_BODY = Buffer.from('{}');
@@ -25,7 +25,7 @@ export async function parkUndecoded(
   );
   if (first === undefined) {
     guarded.countSkip(String(type), raw.source);
-    return tellBroker(broker, () => broker.accept?.());
+    return trySettle(broker, () => broker.accept?.());
   }
   const event = takers.some(({ source }) => source) ? undefined : peekMessage({ ...raw, body: STAND_IN_BODY });
   const error = new InboxRefusedError(`${reason} A redrive decodes the message without that limit.`, 413);

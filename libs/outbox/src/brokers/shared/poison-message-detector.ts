@@ -4,9 +4,9 @@ import { NonRetryableError } from '../../core/support/errors.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
 import { peekMessage } from '../../formats/read-message.js';
 import type { BrokerMessage } from './broker-message.js';
-import type { CrashGuard } from './crash-guard.js';
 import type { FailedMessageKey, FailedMessageStore } from './parking/failed-message-store.js';
 import { brokerServicesOf, contentId } from './parking/failed-messages.js';
+import type { SharedCrashState } from './shared-crash-state.js';
 
 /** Crashes after which a message is parked. Another message may cause the first; the message then runs alone. */
 const MAX_MARKS = 2;
@@ -24,8 +24,8 @@ const MARK_TEXT = 'The handler has started. If this row stays, the process ended
  * Each culprit uses up deliveries of the messages behind it. So shortly after a crash, a message that is near the delivery
  * limit is parked without running. While the database is unavailable a message runs unmarked, and fails by itself.
  */
-export class CrashWatch {
-  private readonly guard: CrashGuard;
+export class PoisonMessageDetector {
+  private readonly crashState: SharedCrashState;
   private readonly store: FailedMessageStore;
   /** The key of the message's crash mark. Undefined for a first delivery. */
   private readonly key: FailedMessageKey | undefined;
@@ -41,7 +41,7 @@ export class CrashWatch {
     private readonly broker: BrokerMessage,
     { inbox, consumer }: GuardedHandler,
   ) {
-    this.guard = brokerServicesOf(inbox).crashGuard;
+    this.crashState = brokerServicesOf(inbox).crashState;
     this.store = brokerServicesOf(inbox).crashMarks;
     this.key = broker.mayHaveRunBefore ? { consumer, messageId: `running:${contentId(broker.raw())}` } : undefined;
   }
@@ -52,16 +52,16 @@ export class CrashWatch {
    * @param isInOutage whether the last round found the database unavailable, so that a mark would only cost time.
    */
   async begin(isInOutage = false): Promise<NonRetryableError | undefined> {
-    const { guard } = this;
+    const { crashState } = this;
     const key = isInOutage ? undefined : this.claimKey();
-    await guard.inOrder(key && this.readCrashes(key));
-    const unlock = await guard.lock.acquire(key && this.crashes ? 'exclusive' : 'shared');
+    await crashState.inOrder(key && this.readCrashes(key));
+    const unlock = await crashState.lock.acquire(key && this.crashes ? 'exclusive' : 'shared');
     this.leave = () => {
-      if (key !== undefined) guard.marked.delete(nameOf(key));
+      if (key !== undefined) crashState.marked.delete(nameOf(key));
       unlock();
     };
-    this.marking = key && !guard.isStopping ? this.addMark(key) : undefined;
-    await guard.inOrder(this.marking);
+    this.marking = key && !crashState.isStopping ? this.addMark(key) : undefined;
+    await crashState.inOrder(this.marking);
     return key && this.reasonToPark();
   }
 
@@ -85,9 +85,9 @@ export class CrashWatch {
 
   /** Reserves the mark's key. Undefined for a first delivery, or if a duplicate in this process holds the key. */
   private claimKey(): FailedMessageKey | undefined {
-    const { key, guard } = this;
-    if (key === undefined || guard.marked.has(nameOf(key))) return undefined;
-    guard.marked.set(nameOf(key), () => this.removeMark());
+    const { key, crashState } = this;
+    if (key === undefined || crashState.marked.has(nameOf(key))) return undefined;
+    crashState.marked.set(nameOf(key), () => this.removeMark());
     return key;
   }
 
@@ -95,7 +95,7 @@ export class CrashWatch {
     if (this.crashes !== undefined) return;
     this.crashes = await ignoringOutage(this.store.attemptsOf(key));
     if (!this.crashes) return;
-    this.guard.noteCrash();
+    this.crashState.noteCrash();
     const raw = this.broker.raw();
     const fields = { source: raw.source, message: peekMessage(raw)?.id, times: this.crashes };
     new Logger('Inbox').error(logLine('a process seems to have ended while it handled this message', fields));
@@ -121,7 +121,7 @@ export class CrashWatch {
         'The process ended repeatedly while it handled this message. Fix the cause before you redrive it.',
       );
     }
-    if (this.guard.hasSeenCrash && this.broker.isNearDeliveryLimit) {
+    if (this.crashState.hasSeenCrash && this.broker.isNearDeliveryLimit) {
       return new NonRetryableError(
         "The process has been crashing, and this message is near the broker's delivery limit. It may be sound. Redrive it when the crashes are fixed.",
       );

@@ -23,13 +23,13 @@ import { runIsolated } from '../../../core/support/background.js';
 import { NonRetryableError, RetryLaterError } from '../../../core/support/errors.js';
 import { describeError } from '../../../core/support/log-text.js';
 import { withExactNumbers } from '../../../formats/message.js';
-import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, tellBroker } from '../broker-message.js';
+import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, trySettle } from '../broker-message.js';
 import { type AggregateQueues, type NoteSkip, RetryLoop } from '../retry-loop.js';
 
 /** A handler with its guards, interceptors and filters. Nest links the event handlers of one pattern through `next`. */
 export type NestHandler = ((...args: unknown[]) => Promise<unknown>) & { next?: unknown };
 
-export interface RouteMember {
+export interface GroupMember {
   readonly call: NestHandler;
   /** False for `@MessagePattern`. */
   readonly isEvent: boolean;
@@ -40,17 +40,17 @@ export interface RouteMember {
 type Values = readonly unknown[];
 
 /** For a message with several handlers: the one whose guards, interceptors or method are running. */
-const CALLED_MEMBER = new AsyncLocalStorage<RouteMember>();
+const CALLED_MEMBER = new AsyncLocalStorage<GroupMember>();
 
 /**
  * The handlers of one message, at least one of which uses the inbox. They are called one by one instead of through Nest's
  * chain, so that a handler without the inbox runs once for each delivery, and cannot delay or fail the others.
  */
-export class Route {
+export class MessageHandlerGroup {
   private readonly handlers: readonly [GuardedHandler, ...GuardedHandler[]];
 
   constructor(
-    private readonly members: readonly RouteMember[],
+    private readonly members: readonly GroupMember[],
     private readonly queues: AggregateQueues,
     private readonly noteSkip: NoteSkip,
   ) {
@@ -76,9 +76,9 @@ export class Route {
     const isShared = this.members.length > 1;
     const callers = (): readonly GuardedHandler[] =>
       isShared ? (CALLED_MEMBER.getStore()?.guarded ?? []) : this.handlers;
-    const call = (member: RouteMember, args: Values): Promise<Values> =>
+    const call = (member: GroupMember, args: Values): Promise<Values> =>
       isShared ? CALLED_MEMBER.run(member, callWithEvent, member, loop, args) : callWithEvent(member, loop, args);
-    const callAll = (members: readonly RouteMember[], input: unknown): Promise<Values> =>
+    const callAll = (members: readonly GroupMember[], input: unknown): Promise<Values> =>
       valuesOfAll(members.map((member) => call(member, [input, context, ...others])));
 
     let unguardedValues: Promise<Values> | undefined;
@@ -97,7 +97,7 @@ export class Route {
 }
 
 /** A `@MessagePattern` handler has no BrokerErrorFilter, which would hide errors from callers, so this does its work. */
-async function callWithEvent({ call, isEvent, guarded }: RouteMember, loop: RetryLoop, args: Values): Promise<Values> {
+async function callWithEvent({ call, isEvent, guarded }: GroupMember, loop: RetryLoop, args: Values): Promise<Values> {
   try {
     return await valuesOf(await call(...args));
   } catch (error) {
@@ -205,7 +205,7 @@ class BrokerRequest implements Sender {
   }
 
   private accept(): Promise<void> {
-    this.acknowledgement ??= tellBroker(this.broker, () => this.broker.accept?.());
+    this.acknowledgement ??= trySettle(this.broker, () => this.broker.accept?.());
     return this.acknowledgement;
   }
 }

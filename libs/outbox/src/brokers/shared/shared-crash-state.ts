@@ -4,10 +4,10 @@ import { SHUTDOWN_MODULES, ShutdownOrder } from '../../core/support/shutdown.js'
 /** Brokers redeliver the messages that were in progress during a crash within this time. */
 const REMEMBER_CRASH_MS = 60_000;
 
-/** What the CrashWatches of an application share, across its inboxes. */
-export class CrashGuard {
+/** What the PoisonMessageDetectors of an application share, across its inboxes. */
+export class SharedCrashState {
   readonly lock = new SharedLock();
-  /** For each message that has or is about to get a crash mark (see CrashWatch), the function that removes it. */
+  /** For each message that has or is about to get a crash mark, the function that removes it. */
   readonly marked = new Map<string, () => Promise<void>>();
   isStopping = false;
   private crashTimer: NodeJS.Timeout | undefined;
@@ -93,16 +93,19 @@ export class SharedLock {
   }
 }
 
-function createCrashGuard(order: ShutdownOrder): CrashGuard {
-  const guard = new CrashGuard();
-  order.stopFirst(() => guard.stop());
-  return guard;
+function createCrashState(order: ShutdownOrder): SharedCrashState {
+  const state = new SharedCrashState();
+  order.stopFirst(() => state.stop());
+  return state;
 }
 
-/** Gives all inboxes of an application one CrashGuard, because a crash ends them all. */
+/**
+ * Gives all inboxes of an application one SharedCrashState, because a crash ends them all. Nest logs the module's name at
+ * startup.
+ */
 @Module({
   imports: [...SHUTDOWN_MODULES],
-  providers: [{ provide: CrashGuard, useFactory: createCrashGuard, inject: [ShutdownOrder] }],
-  exports: [CrashGuard],
+  providers: [{ provide: SharedCrashState, useFactory: createCrashState, inject: [ShutdownOrder] }],
+  exports: [SharedCrashState],
 })
 export class CrashGuardModule {}
