@@ -22,7 +22,7 @@ import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../for
 import { encodeBatch, resolveEncoding } from '../../formats/encode-batch.js';
 import { closeClient, errorOutcome, needsNewConnection, openClient } from '../redis-streams/redis-client.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams/redis-streams-transport-options.js';
-import { Link, unanswered } from '../shared/sending/link.js';
+import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 
 /** BullMQ's job options, except those that replace the job id. */
@@ -114,33 +114,33 @@ interface NewJob {
 export class BullmqTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: false, deduplicates: true };
   readonly #options: ResolvedBullmqOptions;
-  readonly #link: Link<Connection>;
+  readonly #lazyConnection: LazyConnection<Connection>;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: BullmqTransportOptions) {
     this.#options = resolveBullmqOptions(options);
-    this.#link = new Link({
+    this.#lazyConnection = new LazyConnection({
       open: () => this.#open(),
       close: ({ client, queue }) => closeClient(client).then(() => queue.close()),
     });
   }
 
   async connect(): Promise<void> {
-    await this.#link.get();
+    await this.#lazyConnection.get();
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#options.encoding(batch, signal, (events) =>
-      this.#link.publish(events, signal, async (connection) => {
+      this.#lazyConnection.publish(events, signal, async (connection) => {
         const outcomes = await untilAborted(this.#addAll(connection, events), signal, () => undefined);
-        if (outcomes === undefined || outcomes.some(needsNewConnection)) this.#link.discard(connection);
+        if (outcomes === undefined || outcomes.some(needsNewConnection)) this.#lazyConnection.discard(connection);
         return outcomes ?? events.map(() => unanswered);
       }),
     );
   }
 
   close(): Promise<void> {
-    return this.#link.close();
+    return this.#lazyConnection.close();
   }
 
   async #open(): Promise<Connection> {
@@ -151,7 +151,7 @@ export class BullmqTransport implements Transport {
       const queue = new Queue(name, { connection: client, prefix, skipMetasUpdate: true });
       queue.on('error', () => undefined); // the affected commands reject as well
       const connection: Connection = { client, queue };
-      client.on('close', () => this.#link.discard(connection));
+      client.on('close', () => this.#lazyConnection.discard(connection));
       await withDeadline('Redis', READY_TIMEOUT_MS, queue.waitUntilReady());
       return connection;
     } catch (error) {
@@ -194,7 +194,7 @@ export class BullmqTransport implements Transport {
       .exec()
       .catch(() => null);
     if (Number(replies?.[1]?.[1]) >= minReplicas) return delivered;
-    this.#link.discard(connection); // the replicas may be following a new primary
+    this.#lazyConnection.discard(connection); // the replicas may be following a new primary
     return { kind: 'unreachable', error: `Redis did not confirm the job on ${minReplicas} replica(s).` };
   }
 }

@@ -25,7 +25,7 @@ import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../for
 import { type Encoding, resolveEncoding } from '../../formats/encode-batch.js';
 import { kafkaFailure } from '../kafka/kafka-failure.js';
 import { rejectInvalidTopic } from '../kafka/kafka-record.js';
-import { Link, unanswered } from '../shared/sending/link.js';
+import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 
 /** The `ClientProxy` methods that the transport uses. */
 export interface EmittingClient {
@@ -74,7 +74,7 @@ export class ClientProxyTransport implements Transport {
   readonly #method: 'emit' | 'send';
   readonly #encoding: Encoding<CustomValue>;
   readonly #source: string;
-  readonly #link: Link<EmittingClient>;
+  readonly #lazyConnection: LazyConnection<EmittingClient>;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: ClientProxyTransportOptions) {
@@ -96,23 +96,23 @@ export class ClientProxyTransport implements Transport {
       toCustomPacket(value, envelope.id, client),
     );
     this.#source = requireSource('ClientProxyTransport', source);
-    this.#link = new Link({ open: () => this.#open(), close: async () => undefined });
+    this.#lazyConnection = new LazyConnection({ open: () => this.#open(), close: async () => undefined });
   }
 
   async connect(): Promise<void> {
-    await this.#link.get();
+    await this.#lazyConnection.get();
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
     return this.#encoding(batch, signal, (events) =>
-      this.#link.publish(events, signal, () =>
+      this.#lazyConnection.publish(events, signal, () =>
         Promise.all(events.map((event) => untilAborted(this.#publishOne(event), signal, () => unanswered))),
       ),
     );
   }
 
   async close(): Promise<void> {
-    await this.#link.close();
+    await this.#lazyConnection.close();
     await this.#replacement?.close();
   }
 
@@ -151,7 +151,7 @@ export class ClientProxyTransport implements Transport {
       if (code === 'NON_RETRYABLE') return withCause({ kind: 'dead', error: describeError(error) }, error);
       if (code === 'RETRY_LATER') return { kind: 'defer', reason: describeError(error), delayMs: Number(delayMs) };
       // The next publish asks the client to connect again, which it does only if it has to.
-      this.#link.drop(this.#client);
+      this.#lazyConnection.drop(this.#client);
       if (isKafkaError(this.#client, this.#method, error)) return kafkaFailure(error, pattern);
       return outcomeOfThrown(unwrapRmqFailure(error), 'the client failed to send the event');
     }

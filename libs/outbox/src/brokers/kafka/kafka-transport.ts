@@ -4,7 +4,7 @@ import { untilAborted } from '../../core/support/timing.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core/transport/transport.js';
 import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encode-batch.js';
-import { Link, unanswered } from '../shared/sending/link.js';
+import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { isAboutTopic, kafkaFailure } from './kafka-failure.js';
 import { bytesOf, type KafkaRecord, toKafkaRecord } from './kafka-record.js';
 import {
@@ -23,7 +23,7 @@ import { ProducerSession } from './producer-session.js';
 export class KafkaTransport implements Transport {
   readonly capabilities: TransportCapabilities;
   readonly #options: ResolvedKafkaOptions;
-  readonly #link: Link<ProducerSession>;
+  readonly #lazyConnection: LazyConnection<ProducerSession>;
   #discarded: ProducerSession | undefined;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
@@ -32,11 +32,11 @@ export class KafkaTransport implements Transport {
     // Kafka accepts or rejects a batch per partition. Only the default topic is sure to keep an aggregate in one
     // partition.
     this.capabilities = { batch: true, keepsOrderPerKey: options.topic === undefined, deduplicates: false };
-    this.#link = new Link({ open: () => this.#open(), close: (session) => session.end() });
+    this.#lazyConnection = new LazyConnection({ open: () => this.#open(), close: (session) => session.end() });
   }
 
   async connect(): Promise<void> {
-    await this.#link.get();
+    await this.#lazyConnection.get();
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
@@ -44,7 +44,7 @@ export class KafkaTransport implements Transport {
   }
 
   #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    return this.#link.publish(batch, signal, async () => {
+    return this.#lazyConnection.publish(batch, signal, async () => {
       const { encoded, outcomes } = encodeBatch(batch, (event) => toKafkaRecord(event, this.#options));
       const sending = this.#sendInOrder(splitBySize(encoded, this.#options.maxMessageBytes), outcomes, signal);
       await untilAborted(sending, signal, () => undefined);
@@ -53,7 +53,7 @@ export class KafkaTransport implements Transport {
   }
 
   close(): Promise<void> {
-    return this.#link.close();
+    return this.#lazyConnection.close();
   }
 
   async #open(): Promise<ProducerSession> {
@@ -90,7 +90,7 @@ export class KafkaTransport implements Transport {
   async #send(request: KafkaRequest, signal: AbortSignal): Promise<PublishOutcome | KafkaRequest[]> {
     let session: ProducerSession;
     try {
-      session = await this.#link.get();
+      session = await this.#lazyConnection.get();
     } catch (error) {
       return withCause({ kind: 'unreachable', error: `Kafka cannot be reached: ${describeError(error)}` }, error);
     }
@@ -108,7 +108,7 @@ export class KafkaTransport implements Transport {
 
   /** After an error or a timeout, the producer's connections, metadata and sequence numbers are all in doubt. */
   #discard(session: ProducerSession): void {
-    this.#link.drop(session);
+    this.#lazyConnection.drop(session);
     this.#discarded = session;
     void session.end();
   }

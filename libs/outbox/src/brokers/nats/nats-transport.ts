@@ -15,7 +15,7 @@ import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core
 import { type CloudEventMessage, isDead, toCloudEventMessage } from '../../formats/cloud-event-message.js';
 import { encodeBatch, isSilent } from '../../formats/encode-batch.js';
 import { percentEncode } from '../../formats/message.js';
-import { Link, unanswered } from '../shared/sending/link.js';
+import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';
 
@@ -26,7 +26,7 @@ interface NatsMessage extends CloudEventMessage {
   readonly subject: string;
 }
 
-interface JetStreamLink {
+interface JetStreamSession {
   readonly connection: NatsConnection;
   readonly client: JetStreamClient;
 }
@@ -41,17 +41,20 @@ export class NatsTransport implements Transport {
   /** Messages can fail independently, so the next event of an aggregate waits for the acknowledgement. */
   readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: false, deduplicates: true };
   readonly #options: ResolvedNatsOptions;
-  readonly #link: Link<JetStreamLink>;
+  readonly #lazyConnection: LazyConnection<JetStreamSession>;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: NatsTransportOptions) {
     this.#options = resolveNatsOptions(options);
     warnAboutVersions('@nats-io/jetstream', '@nats-io/transport-node');
-    this.#link = new Link({ open: () => this.#open(), close: ({ connection }) => connection.close() });
+    this.#lazyConnection = new LazyConnection({
+      open: () => this.#open(),
+      close: ({ connection }) => connection.close(),
+    });
   }
 
   async connect(): Promise<void> {
-    await this.#link.get();
+    await this.#lazyConnection.get();
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
@@ -59,29 +62,29 @@ export class NatsTransport implements Transport {
   }
 
   #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    return this.#link.publish(batch, signal, async (link) => {
+    return this.#lazyConnection.publish(batch, signal, async (session) => {
       const encodedBatch = encodeBatch(batch, (event) => this.#messageOf(event));
       const { encoded, outcomes } = encodedBatch;
       const publishing = encoded.map(async ({ event, message }) => {
-        const outcome = await this.#publishOne(link, event, message);
+        const outcome = await this.#publishOne(session, event, message);
         if (outcome !== undefined) outcomes.set(event, outcome);
       });
       await untilAborted(Promise.all(publishing), signal, () => undefined);
       // Silence may mean a lost network, which the client would notice only minutes later.
-      if (isSilent(encodedBatch)) this.#link.discard(link);
+      if (isSilent(encodedBatch)) this.#lazyConnection.discard(session);
       return batch.map((event) => outcomes.get(event) ?? unanswered);
     });
   }
 
   close(): Promise<void> {
-    return this.#link.close();
+    return this.#lazyConnection.close();
   }
 
-  async #open(): Promise<JetStreamLink> {
+  async #open(): Promise<JetStreamSession> {
     const connection = await this.#options.connect();
-    const link: JetStreamLink = { connection, client: jetstream(connection) };
-    void connection.closed().then(() => this.#link.drop(link));
-    return link;
+    const session: JetStreamSession = { connection, client: jetstream(connection) };
+    void connection.closed().then(() => this.#lazyConnection.drop(session));
+    return session;
   }
 
   #messageOf(event: OutgoingEvent): NatsMessage | Dead {
@@ -93,13 +96,13 @@ export class NatsTransport implements Transport {
 
   /** Undefined when the stream did not respond in time. Never rejects. */
   async #publishOne(
-    link: JetStreamLink,
+    session: JetStreamSession,
     event: OutgoingEvent,
     message: NatsMessage,
   ): Promise<PublishOutcome | undefined> {
     const { subject } = message;
     try {
-      const { stream, seq, duplicate } = await link.client.publish(subject, message.body, {
+      const { stream, seq, duplicate } = await session.client.publish(subject, message.body, {
         msgID: dedupeId(event),
         headers: headersOf(message),
         timeout: this.#options.ackTimeoutMs,
@@ -111,7 +114,7 @@ export class NatsTransport implements Transport {
       return duplicate ? { kind: 'delivered', duplicate } : delivered;
     } catch (error) {
       // Reconnect, because the client subscribes to its reply subject only once per connection.
-      if (deniedOperation(error) === 'subscription') this.#link.discard(link);
+      if (deniedOperation(error) === 'subscription') this.#lazyConnection.discard(session);
       return error instanceof errors.TimeoutError ? undefined : natsFailure(error, subject);
     }
   }

@@ -17,7 +17,7 @@ import {
 } from '../../formats/cloud-event-message.js';
 import { invalidEncoding } from '../../formats/custom-message.js';
 import { encodeBatch, isSilent } from '../../formats/encode-batch.js';
-import { Link, unanswered } from '../shared/sending/link.js';
+import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { type Confirmation, ConfirmingChannel } from './confirming-channel.js';
 import {
   MAX_SHORT_STRING_BYTES,
@@ -46,20 +46,20 @@ export class RabbitmqTransport implements Transport {
   /** Messages can fail independently, so the next event of an aggregate waits for the acknowledgement. */
   readonly capabilities: TransportCapabilities = { batch: true, keepsOrderPerKey: false, deduplicates: false };
   readonly #options: ResolvedRabbitmqOptions;
-  readonly #link: Link<ConfirmingChannel>;
+  readonly #lazyConnection: LazyConnection<ConfirmingChannel>;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RabbitmqTransportOptions) {
     this.#options = resolveRabbitmqOptions(options);
     warnAboutVersions('amqplib');
-    this.#link = new Link({
-      open: () => ConfirmingChannel.open(this.#options, (lost) => this.#link.drop(lost)),
+    this.#lazyConnection = new LazyConnection({
+      open: () => ConfirmingChannel.open(this.#options, (lost) => this.#lazyConnection.drop(lost)),
       close: (channel) => channel.close(),
     });
   }
 
   async connect(): Promise<void> {
-    await this.#link.get();
+    await this.#lazyConnection.get();
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
@@ -67,7 +67,7 @@ export class RabbitmqTransport implements Transport {
   }
 
   #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    return this.#link.publish(batch, signal, async (channel) => {
+    return this.#lazyConnection.publish(batch, signal, async (channel) => {
       const { blockReason } = channel;
       if (blockReason !== undefined) return batch.map(() => blocked(blockReason));
       const encodedBatch = encodeBatch(batch, (event) => this.#messageOf(event));
@@ -80,7 +80,7 @@ export class RabbitmqTransport implements Transport {
       const isBlocked = channel.blockReason !== undefined;
       // Silence may mean a lost network, which the heartbeat would notice only a minute later.
       if (!isBlocked && isSilent(encodedBatch)) {
-        this.#link.drop(channel);
+        this.#lazyConnection.drop(channel);
         void channel.close();
       }
       const unconfirmed = isBlocked ? blocked(`${channel.blockReason}. It may have the event`) : unanswered;
@@ -89,7 +89,7 @@ export class RabbitmqTransport implements Transport {
   }
 
   close(): Promise<void> {
-    return this.#link.close();
+    return this.#lazyConnection.close();
   }
 
   #messageOf(event: OutgoingEvent): RoutedMessage | Dead {

@@ -3,7 +3,7 @@ import { ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { withDeadline } from '../../core/support/timing.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
-import { unanswered } from '../shared/sending/link.js';
+import { unanswered } from '../shared/sending/lazy-connection.js';
 
 /**
  * Waits until a client is ready, then turns off its reconnection: ioredis would resend unanswered and queued commands on

@@ -13,7 +13,7 @@ import {
 } from '../../formats/cloud-event-message.js';
 import { invalidEncoding } from '../../formats/custom-message.js';
 import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encode-batch.js';
-import { Link, unanswered } from '../shared/sending/link.js';
+import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName } from '../shared/sending/message-names.js';
 import { closeClient, errorOutcome, needsNewConnection, openClient, replyOutcome } from './redis-client.js';
 import {
@@ -45,7 +45,7 @@ type StreamClient = (Redis | Cluster) & {
 export class RedisStreamsTransport implements Transport {
   readonly capabilities: TransportCapabilities;
   readonly #options: ResolvedRedisStreamsOptions;
-  readonly #link: Link<StreamClient>;
+  readonly #lazyConnection: LazyConnection<StreamClient>;
   /** Why a connection was discarded. Calls still running on it get the same outcome, and so spend no attempt. */
   readonly #outages = new WeakMap<StreamClient, PublishOutcome>();
   #warned: Promise<void> | undefined;
@@ -56,11 +56,11 @@ export class RedisStreamsTransport implements Transport {
     warnAboutVersions('ioredis');
     // Only the default `stream` function is sure to keep an aggregate in one stream.
     this.capabilities = { batch: true, keepsOrderPerKey: options.stream === undefined, deduplicates: false };
-    this.#link = new Link<StreamClient>({ open: () => this.#open(), close: closeClient });
+    this.#lazyConnection = new LazyConnection<StreamClient>({ open: () => this.#open(), close: closeClient });
   }
 
   async connect(): Promise<void> {
-    await this.#link.get();
+    await this.#lazyConnection.get();
   }
 
   publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
@@ -68,25 +68,25 @@ export class RedisStreamsTransport implements Transport {
   }
 
   #publish(batch: readonly OutgoingEvent[], signal: AbortSignal): Promise<readonly PublishOutcome[]> {
-    return this.#link.publish(batch, signal, async (client) => {
+    return this.#lazyConnection.publish(batch, signal, async (client) => {
       const { encoded, outcomes } = encodeBatch(batch, (event) => this.#messageOf(event));
       const appending = [...groupBy(encoded, ({ message }) => message.stream)].map(([name, entries]) =>
         this.#append(client, name, entries, outcomes),
       );
       // Discard the connection on abort, or its pending commands would be sent after their timeout.
-      await untilAborted(Promise.all(appending), signal, () => this.#link.discard(client));
+      await untilAborted(Promise.all(appending), signal, () => this.#lazyConnection.discard(client));
       return batch.map((event) => outcomes.get(event) ?? unanswered);
     });
   }
 
   close(): Promise<void> {
-    return this.#link.close();
+    return this.#lazyConnection.close();
   }
 
   async #open(): Promise<StreamClient> {
     const client = this.#options.createClient() as StreamClient; // the next line defines the command
     client.defineCommand('appendEvents', { lua: APPEND_EVENTS_LUA, numberOfKeys: 1 });
-    client.on('close', () => this.#link.discard(client));
+    client.on('close', () => this.#lazyConnection.discard(client));
     await openClient(client);
     this.#warned ??= warnAboutLoss(client, this.#options);
     return client;
@@ -142,7 +142,7 @@ export class RedisStreamsTransport implements Transport {
 
   #discard(client: StreamClient, outage: PublishOutcome): void {
     this.#outages.set(client, outage);
-    this.#link.discard(client);
+    this.#lazyConnection.discard(client);
   }
 }
 

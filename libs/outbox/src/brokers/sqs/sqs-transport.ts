@@ -22,7 +22,7 @@ import type { OutgoingEvent, Transport, TransportCapabilities } from '../../core
 import { isDead, STRUCTURED_TYPE, toStructuredCloudEvent } from '../../formats/cloud-event-message.js';
 import { invalidEncoding, type PreparedEvent } from '../../formats/custom-message.js';
 import { type EncodedEvent, encodeBatch } from '../../formats/encode-batch.js';
-import { unanswered } from '../shared/sending/link.js';
+import { unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import {
   OPTION_NAMES,

@@ -24,7 +24,7 @@ import type { ConsumedMessage } from '../../shared/message-server/message-contex
 import { MessageServer, readParts, type WildcardSyntax } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
 import type { Activity } from '../../shared/message-server/server-activities.js';
-import { Link } from '../../shared/sending/link.js';
+import { LazyConnection } from '../../shared/sending/lazy-connection.js';
 import { connector } from '../nats-transport-options.js';
 import { JetStreamLease } from './jetstream-lease.js';
 import { type JetStreamServerOptions, OPTION_NAMES } from './jetstream-server-options.js';
@@ -49,7 +49,7 @@ interface Session {
 export class JetStreamServer extends MessageServer {
   protected override readonly wildcardSyntax: WildcardSyntax = { isUsedIn: hasWildcard, matches: subjectsOverlap };
   private readonly durable: DurableConsumer;
-  private readonly link: Link<Session>;
+  private readonly lazyConnection: LazyConnection<Session>;
   /** The stream sequences of the messages in this process, by reply subject. */
   private readonly unsettled = new Map<string, number>();
   private readonly lease: JetStreamLease | undefined;
@@ -65,7 +65,7 @@ export class JetStreamServer extends MessageServer {
     warnAboutVersions('@nats-io/jetstream', '@nats-io/transport-node');
     this.durable = new DurableConsumer(options, this.logger);
     const connect = connector('JetStreamServer', options.nats);
-    this.link = new Link({
+    this.lazyConnection = new LazyConnection({
       open: async () => this.openSession(await connect()),
       close: ({ connection }) => connection.close(),
     });
@@ -79,11 +79,11 @@ export class JetStreamServer extends MessageServer {
   }
 
   unwrap<T>(): T {
-    return this.link.current?.connection as T;
+    return this.lazyConnection.current?.connection as T;
   }
 
   protected async open(): Promise<readonly Activity[]> {
-    await this.link.get(this.closing);
+    await this.lazyConnection.get(this.closing);
     return [{ name: `receiving from JetStream consumer ${this.durable.name}`, step: () => this.receive() }];
   }
 
@@ -94,7 +94,7 @@ export class JetStreamServer extends MessageServer {
   private async renewMessages(): Promise<void> {
     if (this.unsettled.size === 0) return;
     // Connect first: renewing a message that was settled meanwhile would replace its redelivery delay.
-    const session = await this.link.get();
+    const session = await this.lazyConnection.get();
     await Promise.all([...this.unsettled.keys()].map((reply) => this.respond(session, reply, '+WPI')));
   }
 
@@ -103,7 +103,8 @@ export class JetStreamServer extends MessageServer {
   }
 
   protected override async readsPlace(pattern: string): Promise<boolean | undefined> {
-    this.streamSubjects ??= this.link.current && this.durable.readSubjects(this.link.current.manager);
+    this.streamSubjects ??=
+      this.lazyConnection.current && this.durable.readSubjects(this.lazyConnection.current.manager);
     const subjects = await this.streamSubjects;
     if (subjects !== undefined) return subjects.some((subject) => subjectsOverlap(subject, pattern));
     return hasWildcard(pattern) || pattern.startsWith('outbox.event.') || undefined;
@@ -119,7 +120,7 @@ export class JetStreamServer extends MessageServer {
   protected async disconnect(): Promise<void> {
     await this.releaseWithheld();
     await this.election?.resign();
-    await this.link.close();
+    await this.lazyConnection.close();
   }
 
   private async openSession(connection: NatsConnection): Promise<Session> {
@@ -127,7 +128,7 @@ export class JetStreamServer extends MessageServer {
       const manager = await jetstreamManager(connection, { timeout: this.limits.requestTimeoutMs });
       const session = { connection, manager, consumer: await this.durable.bind(manager) };
       await this.lease?.prepare(manager);
-      void connection.closed().then(() => this.link.drop(session));
+      void connection.closed().then(() => this.lazyConnection.drop(session));
       return session;
     } catch (error) {
       await connection.close();
@@ -189,11 +190,11 @@ export class JetStreamServer extends MessageServer {
 
   /** Runs a request. A failure replaces the connection, which also recreates a deleted consumer or lease stream. */
   private async request<T>(send: (session: Session) => Promise<T>, signal?: AbortSignal): Promise<T> {
-    const session = await this.link.get(signal);
+    const session = await this.lazyConnection.get(signal);
     try {
       return await send(session);
     } catch (error) {
-      if (!this.closing.aborted) this.link.discard(session);
+      if (!this.closing.aborted) this.lazyConnection.discard(session);
       throw error;
     }
   }
@@ -218,7 +219,7 @@ export class JetStreamServer extends MessageServer {
 
   private async settle(message: JsMsg, response: string): Promise<void> {
     this.unsettled.delete(replyOf(message));
-    await this.respond(await this.link.get(), replyOf(message), response);
+    await this.respond(await this.lazyConnection.get(), replyOf(message), response);
   }
 
   /** The message's own `ack()` and `working()` are unconfirmed, and tied to a connection that may have been replaced. */
@@ -226,7 +227,7 @@ export class JetStreamServer extends MessageServer {
     try {
       await session.connection.request(reply, response, { timeout: this.limits.requestTimeoutMs });
     } catch (error) {
-      if (error instanceof errors.TimeoutError) this.link.discard(session);
+      if (error instanceof errors.TimeoutError) this.lazyConnection.discard(session);
       throw error;
     }
   }

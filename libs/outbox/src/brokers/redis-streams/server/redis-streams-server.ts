@@ -8,7 +8,7 @@ import type { ConsumedMessage } from '../../shared/message-server/message-contex
 import { MessageServer, readParts } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
 import type { Activity } from '../../shared/message-server/server-activities.js';
-import { Link } from '../../shared/sending/link.js';
+import { LazyConnection } from '../../shared/sending/lazy-connection.js';
 import { closeClient, openClient } from '../redis-client.js';
 import {
   type RedisStreamsServerOptions,
@@ -197,16 +197,16 @@ interface Claimed {
  * dead or lead to a demoted primary.
  */
 class GroupConnection {
-  private readonly link: Link<Redis | Cluster>;
+  private readonly lazyConnection: LazyConnection<Redis | Cluster>;
 
   constructor(
     private readonly settings: ResolvedRedisStreamsServerOptions,
     private readonly timeoutMs: number,
   ) {
-    this.link = new Link({
+    this.lazyConnection = new LazyConnection({
       open: () => {
         const client = settings.createClient();
-        client.on('close', () => this.link.discard(client));
+        client.on('close', () => this.lazyConnection.discard(client));
         return openClient(client, timeoutMs);
       },
       close: closeClient,
@@ -214,7 +214,7 @@ class GroupConnection {
   }
 
   get client(): Redis | Cluster | undefined {
-    return this.link.current;
+    return this.lazyConnection.current;
   }
 
   /** Returns false if the group already exists. */
@@ -297,7 +297,7 @@ class GroupConnection {
   }
 
   close(): Promise<void> {
-    return this.link.close();
+    return this.lazyConnection.close();
   }
 
   /** Claims an id that no entry can have, because XINFO would need another permission. */
@@ -327,12 +327,12 @@ class GroupConnection {
     signal?: AbortSignal,
     blockMs = 0,
   ): Promise<T> {
-    const client = await this.link.get(signal);
+    const client = await this.lazyConnection.get(signal);
     try {
       return await withDeadline('Redis', blockMs + this.timeoutMs, send(client), signal);
     } catch (error) {
       // At shutdown, running handlers still need the connection. A blocked read must end, or it would receive entries.
-      if (!signal?.aborted || blockMs > 0) this.link.discard(client);
+      if (!signal?.aborted || blockMs > 0) this.lazyConnection.discard(client);
       throw error;
     }
   }

@@ -9,7 +9,7 @@ import type { OutgoingEvent } from '../../../core/transport/transport.js';
 const OPEN_TIMEOUT_MS = 30_000;
 const CLOSE_TIMEOUT_MS = 5000;
 
-export interface LinkActions<T> {
+export interface ConnectionActions<T> {
   open(): Promise<T>;
   close(opened: T): Promise<void>;
 }
@@ -18,12 +18,12 @@ export interface LinkActions<T> {
  * A connection or channel to a broker, opened on demand and again after it is lost. Concurrent callers share one
  * attempt. It has no backoff, because the dispatcher pauses an unreachable destination.
  */
-export class Link<T> {
+export class LazyConnection<T> {
   private opening: Promise<T> | undefined;
   private opened: T | undefined;
   private isClosed = false;
 
-  constructor(private readonly actions: LinkActions<T>) {}
+  constructor(private readonly actions: ConnectionActions<T>) {}
 
   /** The open connection, or undefined if there is none. */
   get current(): T | undefined {
@@ -72,7 +72,7 @@ export class Link<T> {
     return signal.aborted ? batch.map(() => held) : publish(result.opened);
   }
 
-  /** Closes the link permanently, including a connection that is still being opened. */
+  /** Closes the connection permanently, including one that is still being opened. */
   async close(): Promise<void> {
     this.isClosed = true;
     await resolvesWithin(CLOSE_TIMEOUT_MS, this.closeWhenOpen());
