@@ -6,7 +6,7 @@ import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
-import type { CallWatch } from '../transaction/watch/call-watch.js';
+import type { TransactionMisuseDetector } from '../transaction/watch/transaction-misuse-detector.js';
 import type { WatchedCall } from '../transaction/watch/warnings.js';
 import { watchCall } from '../transaction/watch/watched-calls.js';
 import { type Emission, OutboxService } from './outbox.service.js';
@@ -93,9 +93,9 @@ function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapp
   const wrapper: Wrapped = async function (...args) {
     const outbox = requireOutbox(this?.[property], specs);
     return outbox.runEmitting(args.filter(isEntityManager), () =>
-      watchCall(watchedCallOf(specs), async (watch) => {
+      watchCall(watchedCallOf(specs), async (detector) => {
         const result = await method.apply(this, args);
-        return { result, emissions: specs.map((spec) => watchedEmissionOf(spec, result, args, watch)) };
+        return { result, emissions: specs.map((spec) => watchedEmissionOf(spec, result, args, detector)) };
       }),
     );
   };
@@ -223,11 +223,11 @@ function watchedEmissionOf(
   spec: EmitsEventSpec,
   result: unknown,
   args: readonly unknown[],
-  watch: CallWatch | undefined,
+  detector: TransactionMisuseDetector | undefined,
 ): Emission {
   const emission = emissionOf(spec, result, args);
-  if (emission.events.length > 0) watch?.noteEvent(spec.eventClass.name);
-  if (spec.storesResult) watch?.checkPayload(result, spec.eventClass.name, spec);
+  if (emission.events.length > 0) detector?.noteEvent(spec.eventClass.name);
+  if (spec.storesResult) detector?.checkPayload(result, spec.eventClass.name, spec);
   return emission;
 }
 

@@ -24,7 +24,7 @@ import { interruptStatement } from '../transaction/connection/connection-watchdo
 import { explainFailure, withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
-import { isPastRollback } from '../transaction/outer-transaction.js';
+import { isTooLateToRollBack } from '../transaction/outer-transaction.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
 import type { WatchedCall } from '../transaction/watch/warnings.js';
 import { watchCall } from '../transaction/watch/watched-calls.js';
@@ -328,14 +328,14 @@ function untilAbandoned<T>(manager: EntityManager, work: () => Promise<T>, signa
   return unlessAbandoned(
     work,
     () => interruptStatement(manager, interruptionError(manager)),
-    () => isPastRollback(manager),
+    () => isTooLateToRollBack(manager),
     signal,
   );
 }
 
 function interruptionError(manager: EntityManager): ConnectionError {
   return new ConnectionError(
-    isPastRollback(manager)
+    isTooLateToRollBack(manager)
       ? 'the listener exceeded its time limit during its COMMIT, so the outcome is unknown. If it has committed, a retry or a redrive skips the event as a duplicate.'
       : 'the listener exceeded its time limit or the grace period of a shutdown, so its transaction was rolled back.',
   );

@@ -71,7 +71,7 @@ export function callerCheckOf({ queryRunner }: EntityManager): () => boolean {
 }
 
 /** True once the commit of the manager's transaction has begun, or its connection is released. */
-export function isPastRollback({ queryRunner }: EntityManager): boolean {
+export function isTooLateToRollBack({ queryRunner }: EntityManager): boolean {
   return (
     queryRunner !== undefined && (queryRunner.isReleased || scopeOn(queryRunner)?.transaction.hasTriedCommit === true)
   );

@@ -23,7 +23,7 @@ export function hasHooks(target: object): boolean {
 }
 
 /** Marks the object as hooked. Returns true only the first time, when the caller must install the hooks. */
-export function needsHooks(target: object): boolean {
+export function markHookedOnce(target: object): boolean {
   if (hooked.has(target)) return false;
   hooked.add(target);
   return true;

@@ -55,7 +55,7 @@ interface OwnPool extends PgPool {
 
 const reserves = new WeakMap<PgPool, Reserve>();
 const reserveClients = new WeakSet<PgClient>();
-const racingPools = new WeakSet<PgPool>();
+const reserveBackedPools = new WeakSet<PgPool>();
 
 /** True if a request would have to wait until a connection is released. False for a pool that has no options. */
 export function isExhausted(pool: PgPool): boolean {
@@ -63,8 +63,8 @@ export function isExhausted(pool: PgPool): boolean {
 }
 
 /** True for a result of `Reserve.poolFor()`. */
-export function isRacing(pool: PgPool): boolean {
-  return racingPools.has(pool);
+export function isReserveBackedPool(pool: PgPool): boolean {
+  return reserveBackedPools.has(pool);
 }
 
 /** True if an event of the application's pool is about a connection of its reserve. */
@@ -136,9 +136,9 @@ export class Reserve {
       connection.then(([client, release]) => callback(undefined, client, release), callback);
       return undefined;
     };
-    const racing: PgPool = Object.create(this.pool, { connect: { value: connect } });
-    racingPools.add(racing);
-    return racing;
+    const backedPool: PgPool = Object.create(this.pool, { connect: { value: connect } });
+    reserveBackedPools.add(backedPool);
+    return backedPool;
   }
 
   /**
@@ -148,12 +148,12 @@ export class Reserve {
   during<T>(driver: object, borrower: Borrower, request: () => T): T {
     // An accessor or an inherited pool could not be put back as it was.
     if (Object.getOwnPropertyDescriptor(driver, 'master')?.writable !== true) return request();
-    const racing = this.poolFor(borrower);
-    Reflect.set(driver, 'master', racing);
+    const backedPool = this.poolFor(borrower);
+    Reflect.set(driver, 'master', backedPool);
     try {
       return request();
     } finally {
-      if (Reflect.get(driver, 'master') === racing) Reflect.set(driver, 'master', this.pool);
+      if (Reflect.get(driver, 'master') === backedPool) Reflect.set(driver, 'master', this.pool);
     }
   }
 

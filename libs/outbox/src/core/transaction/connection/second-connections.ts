@@ -12,7 +12,7 @@ import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
 import { clientOf, dataSourceOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
 import type { Connection } from './pool-connector.js';
 import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
-import { isRacing, Reserve } from './reserve-pool.js';
+import { isReserveBackedPool, Reserve } from './reserve-pool.js';
 
 const QUERY_CANCELED = '57014';
 
@@ -38,7 +38,7 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
       const request = (): ConnectionRequest => obtain.apply(driver, args) as ConnectionRequest; // as PostgresDriver declares it
       const pool = ambient.getStore() && poolOf(dataSource);
       // A copy of the driver may have a pool of its own, and checkOut() may have asked the reserve already.
-      const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool && !isRacing(pool);
+      const isOfPool = pool !== undefined && Reflect.get(driver, 'master') === pool && !isReserveBackedPool(pool);
       return isOfPool ? requestConnection(dataSource, pool, driver, request) : request();
     }),
     hook(dataSource.driver, 'createQueryRunner', (create, driver, args) => {

@@ -4,7 +4,7 @@ import { ConfigurationError } from '../../support/errors.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { ambient, contextOutside } from '../ambient-context.js';
 import { dataSourceOf } from '../connection/pg-client.js';
-import { enlisted, needsHooks } from '../process-state.js';
+import { enlisted, markHookedOnce } from '../process-state.js';
 import { ambientScope } from '../scope/scope.js';
 import { isOfLeftTransaction } from '../typeorm/plain-transaction.js';
 
@@ -25,7 +25,7 @@ export function connectNestjsCls(modules: ModulesContainer): void {
     for (const { metatype } of providers.values()) {
       const prototype: Partial<TransactionHost> | undefined =
         metatype?.name === 'TransactionHost' ? metatype.prototype : undefined;
-      if (isHost(prototype) && needsHooks(prototype)) hookHost(prototype);
+      if (isHost(prototype) && markHookedOnce(prototype)) hookHost(prototype);
     }
   }
 }

@@ -6,7 +6,7 @@ import { Logger } from '@nestjs/common';
 import type { DataSource, EntityManager } from 'typeorm';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { type AmbientContext, ambient, contextOutside, contextWith, outsideTransaction } from '../ambient-context.js';
-import { enlisted, needsHooks } from '../process-state.js';
+import { enlisted, markHookedOnce } from '../process-state.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
 import { isOfLeftTransaction } from '../typeorm/plain-transaction.js';
 
@@ -39,7 +39,7 @@ export function connectTypeormTransactional(dataSource: DataSource): void {
     new Logger('Outbox').warn(
       'typeorm-transactional is in use, but is bundled or is not version 0.5. Inside @EmitsEvent and inbox handlers, its REQUIRES_NEW, NOT_SUPPORTED and hooks do not work. Call such methods in outsideTransaction().',
     );
-  } else if (needsHooks(found.storage)) new StorageHooks(found).install();
+  } else if (markHookedOnce(found.storage)) new StorageHooks(found).install();
 }
 
 /**

@@ -4,7 +4,7 @@ import { whenSettled } from '../../support/timing.js';
 import { currentContext, runWith } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { commitInOperationError, overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
-import type { CallWatch } from '../watch/call-watch.js';
+import type { TransactionMisuseDetector } from '../watch/transaction-misuse-detector.js';
 import type { Savepoint } from './savepoint-stack.js';
 import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 
@@ -50,8 +50,8 @@ export class Scope {
   private readonly failures: { readonly error: unknown; readonly savepoint: Savepoint }[] = [];
   /** True for a nested `dataSource.transaction()`, which without the library would have its own settings. */
   hasOwnSettings = false;
-  /** Observes the application's function that runs in this scope. */
-  watch: CallWatch | undefined;
+  /** Observes the application's function that runs in this scope. Other copies of this package use this name. */
+  watch: TransactionMisuseDetector | undefined;
   /** The newest call inside this scope, until it ends. The next call waits for it. */
   private lastCall: { readonly mayStart: Promise<unknown>; readonly ended: Promise<void> } | undefined;
   private resolveEnded: () => void = () => undefined;

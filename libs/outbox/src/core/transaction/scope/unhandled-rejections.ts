@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import { TransactionEndedError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import { enclosingEntries } from '../ambient-context.js';
-import { hasHooks, needsHooks, processWide } from '../process-state.js';
+import { hasHooks, markHookedOnce, processWide } from '../process-state.js';
 
 /** Returns false to let Node report the rejection. */
 type Handler = () => boolean;
@@ -26,7 +26,7 @@ export function onUnhandled(error: unknown, handler: Handler): void {
   process.emit = function (this: NodeJS.Process, ...args: unknown[]) {
     return isHandled(args) || Reflect.apply(emit, this, args);
   } as typeof emit; // the arguments of all overloads pass through unchanged
-  needsHooks(process.emit);
+  markHookedOnce(process.emit);
 }
 
 function isHandled([event, reason, origin]: readonly unknown[]): boolean {

@@ -7,7 +7,7 @@ import { hasSingleConnection } from '../connection/check-out.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { secondConnectionHooks } from '../connection/second-connections.js';
 import { connectTypeormTransactional, hasTypeormTransactional } from '../libraries/typeorm-transactional.js';
-import { enlisted, hasHooks, isEnlistedByEarlierRelease, needsHooks } from '../process-state.js';
+import { enlisted, hasHooks, isEnlistedByEarlierRelease, markHookedOnce } from '../process-state.js';
 import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
@@ -67,7 +67,7 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   requireWorkingAccessor(dataSource, prototype, OWN_RUNNER);
   for (const { install } of hooks) install();
   // Keeps a copy of version 0.3.0 or 0.4.0 from adding its own hooks.
-  for (const target of [prototype, dataSource, ...builders]) needsHooks(target);
+  for (const target of [prototype, dataSource, ...builders]) markHookedOnce(target);
   enlisted.add(dataSource);
   return prepare;
 }
@@ -88,7 +88,7 @@ function defineRunnerAccessor(prototype: EntityManager, previous: (() => QueryRu
     // As in TypeORM, the manager then lists the property among its own keys.
     Object.defineProperty(this, 'queryRunner', { get, set, configurable: true, enumerable: true });
   }
-  needsHooks(get);
+  markHookedOnce(get);
   Object.defineProperty(prototype, 'queryRunner', { get, set, configurable: true });
 }
 

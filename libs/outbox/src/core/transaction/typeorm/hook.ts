@@ -1,5 +1,5 @@
 import { type Around, wrapMethod } from '../../support/wrap-method.js';
-import { hasHooks, needsHooks } from '../process-state.js';
+import { hasHooks, markHookedOnce } from '../process-state.js';
 
 /**
  * A wrapper around a method of an object that outlives the module. A test that has spied on the method before the module
@@ -16,7 +16,7 @@ export function hook<Self extends object>(target: Self, name: string, around: Ar
   const members = target as Record<string, unknown>; // restore() runs for each transaction, and Reflect.get() is slower
   function install(): void {
     const method = members[name];
-    if (typeof method === 'function' && !hasHooks(method)) needsHooks(wrapMethod(target, name, around));
+    if (typeof method === 'function' && !hasHooks(method)) markHookedOnce(wrapMethod(target, name, around));
   }
   function restore(): void {
     if (members[name] === Object.getPrototypeOf(target)[name]) install();

@@ -4,25 +4,32 @@ import { isSameRunner } from '../connection/pg-client.js';
 import { currentScopes, type Scope } from '../scope/scope.js';
 import { enclosingPlainTransaction } from '../typeorm/plain-transaction.js';
 import { commandsIn, tableWrittenBy } from '../typeorm/transaction-commands.js';
-import { CallWatch } from './call-watch.js';
+import { TransactionMisuseDetector } from './transaction-misuse-detector.js';
 import type { Removal, WatchedCall } from './warnings.js';
 
-// Passes what the hooks see to the CallWatch of the running code. Code in `outsideTransaction()`, or in a transaction that
-// another library has suspended, has no scope and therefore no watch.
+// Passes what the hooks see to the TransactionMisuseDetector of the running code. Code in `outsideTransaction()`, or in a
+// transaction that another library has suspended, has no scope and therefore no detector.
 
-/** Watches `work`, which must be the function of the innermost call. In a unit test, there is no watch. */
-export async function watchCall<T>(call: WatchedCall, work: (watch: CallWatch | undefined) => Promise<T>): Promise<T> {
+/** Watches `work`, which must be the function of the innermost call. In a unit test, there is no detector. */
+export async function watchCall<T>(
+  call: WatchedCall,
+  work: (detector: TransactionMisuseDetector | undefined) => Promise<T>,
+): Promise<T> {
   const [scope] = currentScopes();
   if (scope === undefined || scope.watch !== undefined) return work(undefined);
-  const watch = new CallWatch(call, scope.transaction, call.kind !== 'handler' && isBesideCaller(scope));
-  scope.watch = watch;
+  const detector = new TransactionMisuseDetector(
+    call,
+    scope.transaction,
+    call.kind !== 'handler' && isBesideCaller(scope),
+  );
+  scope.watch = detector;
   let outcome: 'returned' | 'threw' = 'threw';
   try {
-    const result = await work(watch);
+    const result = await work(detector);
     outcome = 'returned';
     return result;
   } finally {
-    watch.end(outcome, watchOf(scope.parent));
+    detector.end(outcome, detectorOf(scope.parent));
   }
 }
 
@@ -37,9 +44,9 @@ export function noteStatement(source: DataSource, runner: QueryRunner, sql: stri
   const table = tableWrittenBy(sql);
   if (table !== undefined) noteWrite(source, runner, table);
   else if (sql === 'START TRANSACTION') {
-    for (const watch of enclosingWatches()) watch.noteStart(runner);
+    for (const detector of enclosingDetectors()) detector.noteStart(runner);
   } else if (commandsIn(sql).some(({ kind }) => kind === 'rollback')) {
-    for (const scope of currentScopes()) watchOf(scope)?.noteRollback(runner);
+    for (const scope of currentScopes()) detectorOf(scope)?.noteRollback(runner);
   }
 }
 
@@ -49,31 +56,32 @@ export function noteWrite(source: DataSource, runner: QueryRunner | undefined, t
   const scopes = currentScopes();
   const isInnermost = (scope: Scope): boolean => scope === scopes.find((one) => one.dataSource === scope.dataSource);
   for (const scope of scopes.filter(isInnermost)) {
-    if (!isSameRunner(scope.transaction.runner, runner)) watchOf(scope)?.noteWrite(source, runner, table);
+    if (!isSameRunner(scope.transaction.runner, runner)) detectorOf(scope)?.noteWrite(source, runner, table);
   }
 }
 
 export function noteEvent(runner: QueryRunner, event: string): void {
-  for (const watch of enclosingWatches()) watch.noteEvent(event, runner);
+  for (const detector of enclosingDetectors()) detector.noteEvent(event, runner);
 }
 
 export function noteRemoval(runner: QueryRunner | undefined, method: Removal): void {
-  for (const watch of enclosingWatches()) watch.noteRemoval(method, runner);
+  for (const detector of enclosingDetectors()) detector.noteRemoval(method, runner);
 }
 
 export function noteSaved(scope: Scope, args: readonly unknown[]): void {
   for (let inner: Scope | undefined = scope; inner; inner = inner.parent) inner.watch?.noteSaved(args);
 }
 
-function enclosingWatches(): CallWatch[] {
-  const watches: CallWatch[] = [];
+function enclosingDetectors(): TransactionMisuseDetector[] {
+  const detectors: TransactionMisuseDetector[] = [];
   for (const scope of currentScopes()) {
-    for (let inner: Scope | undefined = scope; inner; inner = inner.parent) if (inner.watch) watches.push(inner.watch);
+    for (let inner: Scope | undefined = scope; inner; inner = inner.parent)
+      if (inner.watch) detectors.push(inner.watch);
   }
-  return watches;
+  return detectors;
 }
 
-/** The watch of the innermost call that is still running. */
-function watchOf(scope: Scope | undefined): CallWatch | undefined {
-  return scope?.watch?.isOver === false ? scope.watch : scope && watchOf(scope.parent);
+/** The detector of the innermost call that is still running. */
+function detectorOf(scope: Scope | undefined): TransactionMisuseDetector | undefined {
+  return scope?.watch?.isOver === false ? scope.watch : scope && detectorOf(scope.parent);
 }

@@ -19,7 +19,7 @@ const MAX_CONNECTIONS = 100;
 /** For each DataSource, what has had its warning. */
 const warned = new WeakMap<DataSource, Set<object | string>>();
 
-/** What a watch needs to know of the call's transaction. */
+/** What a detector needs to know of the call's transaction. */
 interface Transaction {
   readonly dataSource: DataSource;
   readonly runner: QueryRunner;
@@ -30,10 +30,10 @@ interface Transaction {
  * Observes one call, and warns when it ends if the call has done something that defeats its purpose. It sends no statement
  * and changes no result. The hooks report to it through watched-calls.ts.
  */
-export class CallWatch {
+export class TransactionMisuseDetector {
   /** The first write of each connection beside the call's. A repository of another DataSource has no runner yet. */
   private separateWrites: Map<QueryRunner | DataSource, SeparateWrite> | undefined;
-  /** Weak, because a timer that the call has started reports to this watch for as long as it runs. */
+  /** Weak, because a timer that the call has started reports to this detector for as long as it runs. */
   private emittingRunners: WeakSet<object> | undefined;
   /** The runners whose transaction has begun during the call. */
   private startedRunners: WeakSet<object> | undefined;
@@ -105,7 +105,7 @@ export class CallWatch {
   }
 
   /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */
-  end(outcome: 'returned' | 'threw', enclosing: CallWatch | undefined): void {
+  end(outcome: 'returned' | 'threw', enclosing: TransactionMisuseDetector | undefined): void {
     this.outcome = outcome;
     if (this.separateWrites !== undefined) this.checkWrites(this.separateWrites, enclosing);
     this.checkTransaction();
@@ -126,7 +126,7 @@ export class CallWatch {
 
   private checkWrites(
     writes: ReadonlyMap<QueryRunner | DataSource, SeparateWrite>,
-    enclosing: CallWatch | undefined,
+    enclosing: TransactionMisuseDetector | undefined,
   ): void {
     const { call, event, outcome } = this;
     const unpaired = [...writes].filter(([key]) => !this.emittingRunners?.has(key));
