@@ -1,10 +1,10 @@
-import { warnAboutAbsentMarks } from '../event/absent-marks.js';
 import {
   type EventClass,
   type EventDefinition,
   findEventDefinition,
   requireEventDefinition,
 } from '../event/definition.js';
+import { warnAboutUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { Transport } from '../transport/transport.js';
 import type {
@@ -277,7 +277,7 @@ function addDefinition(definitions: Map<string, EventDefinition[]>, definition: 
       `event type "${definition.type}" is declared by two classes, ${other.eventClass.name} and ${definition.eventClass.name}. Give each its own type, or different versions and the same "onDead".`,
     );
   }
-  warnAboutAbsentMarks(definition);
+  warnAboutUnknownSensitivePaths(definition);
   definitions.set(definition.type, [...versions, definition]);
   return definition.type;
 }

@@ -1,6 +1,6 @@
 import type { Logger } from '@nestjs/common';
-import { quotableValues } from '../event/quotable-values.js';
 import { maskText } from '../event/sensitive.js';
+import { valuesToMask } from '../event/values-to-mask.js';
 import { describeError, logLine, shellWord } from '../support/log-text.js';
 import { LogThrottle } from '../support/log-throttle.js';
 import { monotonicMs } from '../support/timing.js';
@@ -156,5 +156,5 @@ function blockAdvice(blockedMs: number): string {
 function aggregateOf(envelope: ClaimedDelivery['envelope']): Record<string, string> {
   if (envelope === undefined) return {};
   const { aggregateType, aggregateId, payload } = envelope;
-  return { aggregateType, aggregateId: maskText(aggregateId, quotableValues(payload)) };
+  return { aggregateType, aggregateId: maskText(aggregateId, valuesToMask(payload)) };
 }

@@ -21,8 +21,8 @@ import {
 import { runForEvent } from '../event/event-context.js';
 import { warnAboutExcludedFields } from '../event/excluded-properties.js';
 import { isObject } from '../event/json.js';
-import { warnAboutMissedMarks } from '../event/missed-marks.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
+import { warnAboutRenamedSensitiveFields } from '../event/renamed-sensitive-fields.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
@@ -228,7 +228,7 @@ async function prepareEvent(
     const headers = headersJson(event, emit, options, trace);
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = sensitivePaths(event, received);
-    warnAboutMissedMarks(definition, event, content.payload, marks);
+    warnAboutRenamedSensitiveFields(definition, event, content.payload, marks);
     const storable = {
       ...content,
       headers: withMarks(headers, marks, currentOrigin(headers)),

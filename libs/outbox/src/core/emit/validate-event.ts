@@ -1,11 +1,11 @@
 import { Logger } from '@nestjs/common';
-import { warnAboutAbsentMarks } from '../event/absent-marks.js';
 import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
 import type { StandardSchema } from '../event/event-schema.js';
 import { type Instantiated, instantiate } from '../event/instantiate.js';
 import { isComposite } from '../event/json.js';
 import { withDeclaredDates } from '../event/schema-dates.js';
+import { warnAboutUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
@@ -38,7 +38,7 @@ export async function validateEvent(event: object, type: string): Promise<void> 
 export function readAsReceived(event: object, json: string, definition: EventDefinition): AsReceived {
   const { schema, parsed } = definition;
   // Startup has not seen a class that is routed by the name of its type.
-  warnAboutAbsentMarks(definition);
+  warnAboutUnknownSensitivePaths(definition);
   if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition);
   if (schema !== undefined) checkParsedKeys(schema, json, definition);
   if (!mayChange(event)) return {};

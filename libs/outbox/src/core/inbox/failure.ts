@@ -4,8 +4,8 @@ import type { EventClass, EventDefinition } from '../event/definition.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import { instantiate } from '../event/instantiate.js';
 import { isObject } from '../event/json.js';
-import { quotableValues } from '../event/quotable-values.js';
 import { type FieldPath, marksOf, maskText, sensitivePaths, sensitiveValues } from '../event/sensitive.js';
+import { valuesToMask } from '../event/values-to-mask.js';
 import {
   DestinationUnavailableError,
   InboxConflictError,
@@ -87,7 +87,7 @@ export function maskReceived(
   ...events: readonly (ReceivedEvent | undefined)[]
 ): string {
   const values = events.flatMap((event) =>
-    event ? [...sensitiveValues(event.payload, receivedPaths(handler, event)), ...quotableValues(event.payload)] : [],
+    event ? [...sensitiveValues(event.payload, receivedPaths(handler, event)), ...valuesToMask(event.payload)] : [],
   );
   return maskText(text, values);
 }

@@ -6,7 +6,7 @@ import { runForEvent } from '../event/event-context.js';
 import type { BatchDelivery, BatchOutcome } from '../event/handlers.js';
 import { copyJson, isPlainObject } from '../event/json.js';
 import { copyHeaders } from '../event/origin.js';
-import { trackCopy } from '../event/quotable-values.js';
+import { trackCopy } from '../event/values-to-mask.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { runAround, runInEventContext } from '../inbox/handler-context.js';
 import { positionOf } from '../inbox/stale-events.js';

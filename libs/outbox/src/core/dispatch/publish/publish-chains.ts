@@ -1,6 +1,6 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
-import { addQuotableValues, quotableValues } from '../../event/quotable-values.js';
 import { maskText, sensitiveValues } from '../../event/sensitive.js';
+import { addValuesToMask, valuesToMask } from '../../event/values-to-mask.js';
 import { abandon, abandonRunningWork, hasCommitted, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
@@ -78,7 +78,7 @@ export async function publishChains(
     // An error may quote any event of the call.
     const values = given.every(({ outcome }) => outcome.kind === 'delivered')
       ? []
-      : [...stored, ...sendables.flatMap(({ event }) => quotableValues(event.envelope.payload))];
+      : [...stored, ...sendables.flatMap(({ event }) => valuesToMask(event.envelope.payload))];
     const callOutcomes = values.length === 0 ? given : given.map((callOutcome) => maskOutcome(callOutcome, values));
     const results = takeResults(chains, sendables, callOutcomes);
     if (entry !== undefined && entry.kind !== 'unlocated') noteEndpoint(results, entry);
@@ -218,7 +218,7 @@ function unreadable({ envelope, problem = 'the event cannot be read' }: ClaimedD
 function keepSensitiveValues({ envelope, sensitivePaths }: ClaimedDelivery): string[] {
   if (sensitivePaths === undefined) return [];
   const values = sensitiveValues(envelope?.payload, sensitivePaths);
-  addQuotableValues(envelope?.payload, () => values);
+  addValuesToMask(envelope?.payload, () => values);
   return values;
 }
 

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type InjectionToken, Logger } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
-import { warnAboutAbsentMarks } from '../../event/absent-marks.js';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/definition.js';
+import { warnAboutUnknownSensitivePaths } from '../../event/unknown-sensitive-paths.js';
 import { ConfigurationError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
@@ -45,7 +45,7 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
   }
   const named = declaration.events?.flatMap((event) => findEventDefinition(event) ?? []) ?? [];
   const knownClasses = [...new Set([...[...classes.values()].flat(), ...named])];
-  for (const known of knownClasses) warnAboutAbsentMarks(known);
+  for (const known of knownClasses) warnAboutUnknownSensitivePaths(known);
   const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
   return {
     inbox,

@@ -9,25 +9,25 @@ type ReadValues = () => readonly string[];
 const READERS = new WeakMap<object, readonly ReadValues[]>();
 
 /** @param read is called only if the event fails. */
-export function addQuotableValues(payload: unknown, read: ReadValues): void {
+export function addValuesToMask(payload: unknown, read: ReadValues): void {
   if (isObject(payload)) READERS.set(payload, [...(READERS.get(payload) ?? []), read]);
 }
 
 /** The sensitive values that have been added for this payload. */
-export function quotableValues(payload: unknown): string[] {
+export function valuesToMask(payload: unknown): string[] {
   return (isObject(payload) && READERS.get(payload)?.flatMap((read) => read())) || [];
 }
 
 /** Returns the copy, whose values then also count for the payload that it was made from. */
 export function trackCopy<Copy>(payload: unknown, copy: Copy): Copy {
-  addQuotableValues(payload, () => quotableValues(copy));
+  addValuesToMask(payload, () => valuesToMask(copy));
   return copy;
 }
 
 /** Returns the handler's instance, whose sensitive values then count for the payload that it was built from. */
 export function trackInstance(payload: unknown, instance: object): object {
   const beforeHandler = sensitiveValues(instance, marksOf(instance));
-  addQuotableValues(payload, () => [...beforeHandler, ...currentValues(payload, instance)]);
+  addValuesToMask(payload, () => [...beforeHandler, ...currentValues(payload, instance)]);
   return instance;
 }
 

@@ -15,7 +15,7 @@ const SEARCHES = new WeakMap<EventDefinition, number>();
  * Warns once about each unmarked key of the stored payload whose name resembles a mark, such as the field behind a getter. It
  * compares no values and calls no getter, which may change the event or load a lazy relation.
  */
-export function warnAboutMissedMarks(
+export function warnAboutRenamedSensitiveFields(
   definition: EventDefinition,
   event: object,
   json: string,
@@ -28,12 +28,12 @@ export function warnAboutMissedMarks(
   SEARCHES.set(definition, searches + 1);
   const payload: unknown = JSON.parse(json);
   const declared = marksOf(event).map((mark) => mark.join());
-  const missed = indirect.flatMap((mark) =>
+  const renamed = indirect.flatMap((mark) =>
     similarPaths(payload, mark)
       .filter((path) => !marks.some((other) => overlaps(other, path)))
       .map((path) => (declared.includes(mark.join()) ? path : withoutDataKeys(path, marks)).join('.')),
   );
-  OTHER_KEY.logOnce(definition, [...new Set(missed)]);
+  OTHER_KEY.logOnce(definition, [...new Set(renamed)]);
 }
 
 /** Whether the path leads through a getter, a hidden property or an object with `toJSON()`. */

@@ -4,19 +4,19 @@ import { mayHavePath } from './schema-shape.js';
 import { PropertyWarning } from './schema-warnings.js';
 import { marksOf } from './sensitive.js';
 
-const ABSENT_KEY = new PropertyWarning(
+const UNKNOWN_PATH = new PropertyWarning(
   '"sensitive" names a key that emitted payloads never have, so it masks nothing in them. Compare it with the schema',
 );
 const CHECKED = new WeakSet<EventDefinition>();
 
 /** Warns once about the sensitive paths that neither the schema nor the class declares, such as misspelled ones. */
-export function warnAboutAbsentMarks(definition: EventDefinition): void {
+export function warnAboutUnknownSensitivePaths(definition: EventDefinition): void {
   const { eventClass, schema, parsed } = definition;
   if (schema === undefined || CHECKED.has(definition)) return;
   CHECKED.add(definition);
-  const absent = marksOf(eventClass.prototype)
+  const unknownPaths = marksOf(eventClass.prototype)
     .filter((path) => !mayHavePath(schema, path, parsed ? 'output' : 'input'))
     .filter(([key = '']) => !declaresField(eventClass, key))
     .map((path) => path.join('.'));
-  ABSENT_KEY.logOnce(definition, absent);
+  UNKNOWN_PATH.logOnce(definition, unknownPaths);
 }
