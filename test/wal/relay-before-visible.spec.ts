@@ -2,7 +2,7 @@ import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-
 import { RelayService } from 'nestjs-transactional-outbox';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
+import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -53,9 +53,9 @@ describe('the WAL reader', () => {
 
   it('does not queue an event while its commit waits for a synchronous standby, and queues it once afterwards', async () => {
     const asked: string[] = [];
-    const original = PostgresReadingStore.prototype.queue;
-    vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
-      this: PostgresReadingStore,
+    const original = PostgresReaderStore.prototype.queue;
+    vi.spyOn(PostgresReaderStore.prototype, 'queue').mockImplementation(async function (
+      this: PostgresReaderStore,
       ...args
     ) {
       const answer = await original.apply(this, args);

@@ -2,7 +2,7 @@ import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
-import { takeReadingSql } from '../../libs/outbox/src/wal/reader/take-reading.sql.js';
+import { takeReaderLeaseSql } from '../../libs/outbox/src/wal/reader/reader-lease.sql.js';
 import { quotedIn } from '../cli/database-with-past.js';
 import { shellWords } from '../cli/shell.js';
 import { clientProgramsOf, dumpInto, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
@@ -70,7 +70,7 @@ describe.each(MODES)('a staging copy of a database in %s mode', (mode) => {
 describe('a staging copy', () => {
   it("gives no process the lease to read production's slot", async () => {
     const staging = await copy(await createWithSlot('wal'));
-    expect(await staging.query(takeReadingSql(tableNames), ['staging', 30_000, 5000])).toEqual([]);
+    expect(await staging.query(takeReaderLeaseSql(tableNames), ['staging', 30_000, 5000])).toEqual([]);
   });
 
   it("does not print the advice that production's reader has stored", async () => {
@@ -157,7 +157,7 @@ describe('a restore beside the renamed original', () => {
     expect(await slotsOf(restored)).toHaveLength(1);
   });
 
-  it.each(MODES)('lets a process of 0.5.0 emit and take over the reading in %s mode', async (mode) => {
+  it.each(MODES)('lets a process of 0.5.0 emit and take over the lease in %s mode', async (mode) => {
     const restored = await createWithSlot(mode);
     const original = await replaceWithCopy(restored);
     await startReader(original);

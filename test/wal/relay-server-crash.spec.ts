@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
+import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
 import { type QueuedStep, queuedSteps, startWalApp } from '../support/wal-app.js';
@@ -46,9 +46,9 @@ describe('when PostgreSQL crashes while its WAL is read', { timeout: 120_000 }, 
         await postgres.start();
         return queuedSteps(reading);
       };
-      const original = PostgresReadingStore.prototype.queue;
-      vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
-        this: PostgresReadingStore,
+      const original = PostgresReaderStore.prototype.queue;
+      vi.spyOn(PostgresReaderStore.prototype, 'queue').mockImplementation(async function (
+        this: PostgresReaderStore,
         ...args
       ) {
         await survivors; // whatever is committed until then would bring the queued event to the disk

@@ -1,7 +1,7 @@
 import { RelayNotChangedError, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { PostgresRelayControl } from '../../libs/outbox/src/wal/control/postgres-relay-control.js';
-import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
+import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
@@ -78,7 +78,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
   });
 
   it('a switch to polling queues the events that a stalled reader has not read, once each and in order', async () => {
-    vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
+    vi.spyOn(PostgresReaderStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await app.dataSource.transaction((manager) => app.outbox.emit(manager, [step('a', 1), step('a', 2)]));
     const report = await relay.switchTo('poll', CHANGE, { catchUpMs: 100 });
     expect(report).toMatchObject({ to: 'poll', queued: 2 });
@@ -87,7 +87,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
 
   it('a switch to polling reads the remaining WAL and keeps the slot while unrelated tables are written', async () => {
     // After an event, an idle reader stores its position twice. From then on it only renews its lease.
-    const queue = vi.spyOn(PostgresReadingStore.prototype, 'queue');
+    const queue = vi.spyOn(PostgresReaderStore.prototype, 'queue');
     await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('a', 1)));
     await hasQueued(app, 1);
     const positionUpdates = (): number => {
@@ -104,7 +104,7 @@ describe('a switch of the relay, while events are emitted', { timeout: 90_000 },
   });
 
   it('reading resumes immediately if a switch to polling fails after it stopped waiting for a stalled reader', async () => {
-    const hanging = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
+    const hanging = vi.spyOn(PostgresReaderStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     const runner = app.dataSource.createQueryRunner();
     await runner.startTransaction();
     await app.outbox.emit(runner.manager, step('a', 1));
@@ -206,10 +206,10 @@ describe('a switch to the WAL', { timeout: 90_000 }, () => {
     const failure = await relay.switchTo('wal', CHANGE, { readerWithinMs: 300 }).catch((error) => error);
     expect.soft(failure.message).toContain('then repeat the switch');
     // A reader asks for the lease after it has decided whether to activate the relay.
-    const begin = vi.spyOn(PostgresReadingStore.prototype, 'begin');
+    const takeLease = vi.spyOn(PostgresReaderStore.prototype, 'takeLease');
     const reader = await startOutboxApp({ database: app.database, outbox: { relay: 'wal' } });
-    await eventually(() => expect(begin).toHaveBeenCalled());
-    begin.mockRestore();
+    await eventually(() => expect(takeLease).toHaveBeenCalled());
+    takeLease.mockRestore();
     expect.soft(await relay.switchTo('wal', CHANGE)).toMatchObject({ from: 'poll', to: 'wal', pausedMs: 0 });
     await reader.module.close();
     await closeWalApp(app);

@@ -11,7 +11,7 @@ const RELAY = process.env.OUTBOX_TEST_RELAY === 'wal-only' ? 'wal-only' : 'wal';
 const READS = { RELAY, LEASE_MS: 1000, RELAY_LEASE_MS: 3000, BATCH_SIZE: 20 } as const;
 const AGGREGATES = ['a', 'b', 'c'];
 
-/** Records which session advanced or released a reading, or queued an event, and who owned the reading at that time. */
+/** Records which session advanced or released the lease, or queued an event, and who owned the lease at that time. */
 const RECORD_WRITES = `create table relay_writes (writer text, owner text);
 create function record_write() returns trigger language plpgsql as $$ begin
   insert into relay_writes select current_setting('application_name'), owner from outbox_delivery_relay;
@@ -51,7 +51,7 @@ describe('the process that reads the WAL', () => {
     return reader;
   }
 
-  /** The distinct owners of the reading at the times when this process wrote. */
+  /** The distinct owners of the lease at the times when this process wrote. */
   async function ownersDuringWritesOf(reader: ChildProgram): Promise<(string | null)[]> {
     const rows = await app.database.query<{ owner: string | null }>(
       'select distinct owner from relay_writes where writer = $1',

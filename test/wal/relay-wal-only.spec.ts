@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { RelayService, ReplayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { RelaySlots } from '../../libs/outbox/src/wal/control/relay-slots.js';
-import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
+import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { serverVersion } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
@@ -114,9 +114,9 @@ describe('events in wal-only mode', () => {
 
   it('are stored once each, even if the reader stops in the middle of a transaction with 2,000 events', async () => {
     let batches = 0;
-    const original = PostgresReadingStore.prototype.queue;
-    vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
-      this: PostgresReadingStore,
+    const original = PostgresReaderStore.prototype.queue;
+    vi.spyOn(PostgresReaderStore.prototype, 'queue').mockImplementation(async function (
+      this: PostgresReaderStore,
       ...args
     ) {
       const answer = await original.apply(this, args);
@@ -201,7 +201,7 @@ describe('events in wal-only mode', () => {
   });
 
   it('a switch to polling is rejected while the reader hangs, and no event is lost', async () => {
-    vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
+    vi.spyOn(PostgresReaderStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(step('a', 1));
     await expect(relay.switchTo('poll', CHANGE, { catchUpMs: 50 })).rejects.toThrow('did not reach the end of the WAL');
     vi.restoreAllMocks();

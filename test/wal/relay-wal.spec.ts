@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { RetentionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Signal } from '../../libs/outbox/src/core/support/background.js';
-import { PostgresReadingStore } from '../../libs/outbox/src/wal/reader/postgres-reading-store.js';
+import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, step } from '../support/outbox-app.js';
 import { closeWalApp, hasQueued, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';
@@ -42,7 +42,7 @@ describe('events that are read from the WAL', () => {
 
   it('cause no wake-up until the reader has queued them', async () => {
     const waking = vi.spyOn(Signal.prototype, 'announce');
-    const reading = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
+    const reading = vi.spyOn(PostgresReaderStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(noted(randomUUID()), step('one', 1));
     await eventually(() => expect(reading.mock.calls.some(([, { events }]) => events.length > 0)).toBe(true));
     expect(waking).not.toHaveBeenCalled();
@@ -90,9 +90,9 @@ describe('events that are read from the WAL', () => {
 
   it('are queued once each, even if the reader stops in the middle of a transaction with 2,000 events', async () => {
     let batches = 0;
-    const original = PostgresReadingStore.prototype.queue;
-    const broken = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockImplementation(async function (
-      this: PostgresReadingStore,
+    const original = PostgresReaderStore.prototype.queue;
+    const broken = vi.spyOn(PostgresReaderStore.prototype, 'queue').mockImplementation(async function (
+      this: PostgresReaderStore,
       ...args
     ) {
       const answer = await original.apply(this, args);
@@ -111,7 +111,7 @@ describe('events that are read from the WAL', () => {
   });
 
   it('are not pruned from the event log while they are unread, whatever their age', async () => {
-    const held = vi.spyOn(PostgresReadingStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
+    const held = vi.spyOn(PostgresReaderStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(noted(randomUUID()));
     expect(await pruneAll()).toBe(0);
     expect(

@@ -17,7 +17,7 @@ import { checkSchemaVersion } from '../operations/doctor/examine.js';
 import { readVitalSigns, type VitalSigns } from '../operations/health/vital-signs.js';
 import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
 import { outboxTables, TableRecovery } from '../operations/recovery/table-recovery.js';
-import { RestoredEvents } from '../wal/reader/postgres-reading-store.js';
+import { RestoredEvents } from '../wal/reader/postgres-reader-store.js';
 import { type ConnectionOptions, connectionFlags } from './command-line.js';
 import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
 import type { LoadedConfig } from './configuration/outbox-config.js';

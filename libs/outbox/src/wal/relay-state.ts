@@ -3,7 +3,7 @@ import type { SqlClient, SqlRow } from '../core/database/sql.js';
 import { relayOfMode } from '../core/database/sql-fragments.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { findRelayRowSql, readRelayModeSql, readRelaySql, restoreRelayRowSql } from './read-relay.sql.js';
-import { SWITCH_TO_POLLING } from './reader/take-reading.sql.js';
+import { SWITCH_TO_POLLING } from './reader/reader-lease.sql.js';
 
 /** The relay mode and the state of the WAL reader. Sizes are in bytes, and times in ms. */
 export interface RelayState {

@@ -15,8 +15,8 @@ import {
   type QueuedBySwitch,
   queueUnread,
   queueUnreadSoFar,
-} from '../reader/postgres-reading-store.js';
-import { giveReadingBackSql, seizeReadingSql } from '../reader/take-reading.sql.js';
+} from '../reader/postgres-reader-store.js';
+import { releaseReaderLeaseSql, seizeReaderLeaseSql } from '../reader/reader-lease.sql.js';
 import { lsnText, parseLsn, type RelayState, readRelay, readRelayForChange } from '../relay-state.js';
 import { type Flush, RelayCatchUp } from './relay-catch-up.js';
 import type { DestinationTally, LostEvents, RelayChange, SwitchTimeouts } from './relay-change.js';
@@ -165,7 +165,7 @@ export class PostgresRelayControl {
   async abandonSwitchToPoll(): Promise<void> {
     this.queuedToPoll = NOTHING_QUEUED;
     // The epoch keeps this from releasing the lease of another process's switch.
-    if (this.seizedEpoch !== undefined) await this.client.query(giveReadingBackSql(this.names), [this.seizedEpoch]);
+    if (this.seizedEpoch !== undefined) await this.client.query(releaseReaderLeaseSql(this.names), [this.seizedEpoch]);
   }
 
   async replaceLostSlot(change: ManualChange): Promise<RelayChange> {
@@ -268,7 +268,7 @@ export class PostgresRelayControl {
 
   private async dropSlotAndQueueUnread(): Promise<QueuedBySwitch> {
     const seize = async (): Promise<void> => {
-      const { rows } = await this.client.query(seizeReadingSql(this.names), [SEIZED_MS]);
+      const { rows } = await this.client.query(seizeReaderLeaseSql(this.names), [SEIZED_MS]);
       this.seizedEpoch = String(rows[0]?.epoch);
     };
     const attempt = await this.lock.take(LOCK_TIMEOUT_MS, async (client) => {

@@ -4,13 +4,13 @@ import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type EventMessage, readEventMessage } from '../event-message.js';
 import type { Lsn } from '../relay-state.js';
 import type {
-  PostgresReadingStore,
+  PostgresReaderStore,
   QueueResult,
   ReadEvent,
-  Reading,
+  ReaderLease,
   ReadPart,
   ReadProgress,
-} from './postgres-reading-store.js';
+} from './postgres-reader-store.js';
 import type { WalChange } from './wal-stream.js';
 
 export interface WalReaderEvents {
@@ -70,15 +70,15 @@ export class WalReader {
   private hasFailed = false;
 
   constructor(
-    private readonly reading: Reading,
-    private readonly store: PostgresReadingStore,
+    private readonly lease: ReaderLease,
+    private readonly store: PostgresReaderStore,
     private readonly prefixes: WalPrefixes,
     private readonly events: WalReaderEvents,
     private readonly stopped: AbortSignal,
   ) {
-    this.position = reading.position;
-    this.confirmed = reading.position;
-    this.part = reading.part;
+    this.position = lease.position;
+    this.confirmed = lease.position;
+    this.part = lease.part;
   }
 
   /**
@@ -232,7 +232,7 @@ export class WalReader {
   ): Promise<Extract<QueueResult, { kind: 'queued' }> | undefined> {
     let waitMs = FIRST_VISIBILITY_WAIT_MS;
     while (!this.stopped.aborted) {
-      const result = await this.store.queue(this.reading, progress);
+      const result = await this.store.queue(this.lease, progress);
       if (result.kind === 'queued') return result;
       if (result.kind === 'fenced off') throw new FencedOffError('another process has taken over as the WAL reader');
       if (result.kind === 'publication changed') {

@@ -16,7 +16,7 @@ import type { RelayChange } from '../control/relay-change.js';
 import { foreignSlotAdvice } from '../control/slot-identity.js';
 import { eventPrefixOf } from '../event-message.js';
 import { lsnText, type RelayState } from '../relay-state.js';
-import { PostgresReadingStore, type Reading, RestoredEvents } from './postgres-reading-store.js';
+import { PostgresReaderStore, type ReaderLease, RestoredEvents } from './postgres-reader-store.js';
 import { FencedOffError, type WalPrefixes, WalReader } from './wal-reader.js';
 import { WalStream } from './wal-stream.js';
 
@@ -43,7 +43,7 @@ const RETRY_CAP_MS = 10_000;
  */
 export class WalRelay {
   private readonly stopped = new AbortController();
-  private readonly store: PostgresReadingStore;
+  private readonly store: PostgresReaderStore;
   private readonly control: PostgresRelayControl;
   private readonly upkeep: RelayUpkeep;
   private running: Promise<void> = Promise.resolve();
@@ -53,7 +53,7 @@ export class WalRelay {
 
   constructor(private readonly parts: WalRelayParts) {
     const { dataSource, names, options, client, logger } = parts;
-    this.store = new PostgresReadingStore(client, names, options.wal.leaseMs);
+    this.store = new PostgresReaderStore(client, names, options.wal.leaseMs);
     this.control = new PostgresRelayControl(dataSource, names);
     const restored = new RestoredEvents(new DataSourceClient(dataSource), names);
     this.upkeep = new RelayUpkeep(dataSource, this.control, restored, options, logger, parts.onQueued);
@@ -74,9 +74,9 @@ export class WalRelay {
     while (!signal.aborted) {
       try {
         await this.upkeep.checkSlot();
-        const reading = await this.store.begin(this.parts.options.dispatcher.instanceName);
-        if (reading === undefined) await waitFor(CHECK_EVERY_MS, signal);
-        else await this.read(reading);
+        const lease = await this.store.takeLease(this.parts.options.dispatcher.instanceName);
+        if (lease === undefined) await waitFor(CHECK_EVERY_MS, signal);
+        else await this.read(lease);
       } catch (error) {
         this.report(error);
         this.failures += 1;
@@ -85,14 +85,14 @@ export class WalRelay {
     }
   }
 
-  private async read(reading: Reading): Promise<void> {
+  private async read(lease: ReaderLease): Promise<void> {
     const { dataSource, names, options, logger, onQueued } = this.parts;
     try {
       const state = await this.control.read();
       this.mode = state.relay;
       // A previous reader that hung until its lease expired may still be connected to the slot.
       if (state.senderPid !== undefined) await this.control.slots.endSender(state.senderPid);
-      await new WalReading(reading, {
+      await new ReplicationSession(lease, {
         dataSource,
         store: this.store,
         connection: options.wal.connection,
@@ -105,15 +105,15 @@ export class WalRelay {
       }).run(this.stopped.signal);
     } catch (error) {
       // A relay switch closes the reader's connection, so ignore the error if this reader has been fenced off.
-      if (await this.isStillOurs(reading, error)) throw error;
+      if (await this.isStillOurs(lease, error)) throw error;
     } finally {
-      await this.store.giveBack(reading).catch(() => undefined); // the lease ends by itself
+      await this.store.releaseLease(lease).catch(() => undefined); // the lease ends by itself
     }
   }
 
-  private async isStillOurs(reading: Reading, error: unknown): Promise<boolean> {
+  private async isStillOurs(lease: ReaderLease, error: unknown): Promise<boolean> {
     try {
-      return await this.store.noteError(reading, storableText(describeError(error)));
+      return await this.store.noteError(lease, storableText(describeError(error)));
     } catch {
       return true; // the database is unavailable, so report the original error
     }
@@ -134,9 +134,9 @@ export class WalRelay {
   }
 }
 
-export interface WalReadingParts {
+export interface ReplicationSessionParts {
   readonly dataSource: DataSource;
-  readonly store: PostgresReadingStore;
+  readonly store: PostgresReaderStore;
   readonly connection: string | undefined;
   readonly leaseMs: number;
   readonly prefixes: WalPrefixes;
@@ -154,30 +154,30 @@ const QUIET_MS = 500;
  * Position writes after the last event. Marking events as read takes two: the first takes a snapshot, and the second
  * passes that snapshot's WAL position (see `fencedProgress`).
  */
-const NOTES_WHEN_QUIET = 2;
+const IDLE_POSITION_WRITES = 2;
 const CHECK_SLOT_EVERY_MS = 10_000;
 
 /** Streams the slot under one lease, until the connection ends, another process takes over, or the relay stops. */
-class WalReading {
+class ReplicationSession {
   private readonly ended = new AbortController();
   private readonly reader: WalReader;
   private stream: WalStream | undefined;
   /** Serializes the handling of WAL changes with the periodic writes of the position. */
-  private turn: Promise<void> = Promise.resolve();
+  private lastWork: Promise<void> = Promise.resolve();
   private failure: unknown;
-  private notesLeft = NOTES_WHEN_QUIET;
+  private idleWritesLeft = IDLE_POSITION_WRITES;
 
   constructor(
-    private readonly reading: Reading,
-    private readonly parts: WalReadingParts,
+    private readonly lease: ReaderLease,
+    private readonly parts: ReplicationSessionParts,
   ) {
     this.reader = new WalReader(
-      reading,
+      lease,
       parts.store,
       parts.prefixes,
       {
         onQueued: (destinations, events) => {
-          if (events > 0) this.notesLeft = NOTES_WHEN_QUIET;
+          if (events > 0) this.idleWritesLeft = IDLE_POSITION_WRITES;
           if (destinations.length > 0) parts.onQueued(destinations);
         },
         onGone: (ids) =>
@@ -205,12 +205,12 @@ class WalReading {
     if (stop.aborted) end();
     const unregister = onDestroy(this.parts.dataSource, end);
     try {
-      const { slot, position } = this.reading;
+      const { slot, position } = this.lease;
       this.stream = await WalStream.open(
         this.parts.dataSource,
         { slot, position, connection: this.parts.connection, timeoutMs: this.parts.leaseMs },
         {
-          onChange: (change, state) => this.inTurn(() => this.reader.read(change, state)),
+          onChange: (change, state) => this.runSerially(() => this.reader.read(change, state)),
           onIdle: (lsn) => {
             this.reader.advanceTo(lsn);
             this.parts.onRead();
@@ -223,7 +223,7 @@ class WalReading {
       stop.removeEventListener('abort', end);
       unregister();
       this.ended.abort();
-      await this.turn;
+      await this.lastWork;
       await this.reader.settled;
       await this.stream?.close();
     }
@@ -235,11 +235,11 @@ class WalReading {
     let checkedMsAgo = CHECK_SLOT_EVERY_MS; // check early: the initial switch to wal-only may be pending
     while (!this.ended.signal.aborted) {
       await waitFor(QUIET_MS, this.ended.signal);
-      await this.inTurn(async () => {
-        const isQuiet = this.reader.hasMoved && this.reader.notedMsAgo >= QUIET_MS && this.notesLeft > 0;
+      await this.runSerially(async () => {
+        const isQuiet = this.reader.hasMoved && this.reader.notedMsAgo >= QUIET_MS && this.idleWritesLeft > 0;
         if (!isQuiet && this.reader.notedMsAgo < this.parts.leaseMs / 3) return;
         await this.reader.queue();
-        this.notesLeft -= 1;
+        this.idleWritesLeft -= 1;
       });
       checkedMsAgo += QUIET_MS;
       if (checkedMsAgo < CHECK_SLOT_EVERY_MS) continue;
@@ -248,9 +248,9 @@ class WalReading {
     }
   }
 
-  /** Never rejects. A failure ends the reading, and later work is skipped. */
-  private inTurn(work: () => Promise<void>): Promise<void> {
-    this.turn = this.turn.then(async () => {
+  /** Never rejects. A failure ends the session, and later work is skipped. */
+  private runSerially(work: () => Promise<void>): Promise<void> {
+    this.lastWork = this.lastWork.then(async () => {
       if (this.ended.signal.aborted) return;
       try {
         await work();
@@ -258,7 +258,7 @@ class WalReading {
         this.fail(error);
       }
     });
-    return this.turn;
+    return this.lastWork;
   }
 
   private fail(reason: unknown): void {

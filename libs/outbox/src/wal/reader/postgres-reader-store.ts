@@ -10,10 +10,10 @@ import type { EventMessage } from '../event-message.js';
 import { type Lsn, lsnText, parseLsn } from '../relay-state.js';
 import * as sql from './queue-events.sql.js';
 import * as unreadSql from './queue-unread-events.sql.js';
-import { giveReadingBackSql, noteReadingErrorSql, takeReadingSql } from './take-reading.sql.js';
+import { noteReaderErrorSql, releaseReaderLeaseSql, takeReaderLeaseSql } from './reader-lease.sql.js';
 
 /** A lease on reading the WAL, with the position at which to continue. */
-export interface Reading {
+export interface ReaderLease {
   /** The fencing token. Each new reader gets a higher one. */
   readonly epoch: string;
   readonly slot: string;
@@ -85,7 +85,7 @@ interface ProgressFacts {
  * Stores the progress of the WAL reader. Only the newest epoch can write. Events are queued in the same commit that
  * advances the position, so each is queued once, even after a crash.
  */
-export class PostgresReadingStore {
+export class PostgresReaderStore {
   private readonly queueingRead: Statement;
   private readonly queueingSent: Statement;
   /** The time of the last ordered event that was stored from a message. */
@@ -101,9 +101,9 @@ export class PostgresReadingStore {
   }
 
   /** Takes the lease. Returns undefined if another process holds it, or if there is no slot. */
-  async begin(owner: string): Promise<Reading | undefined> {
+  async takeLease(owner: string): Promise<ReaderLease | undefined> {
     const values = [owner, this.leaseMs, Math.min(LONGEST_UNCONNECTED_MS, this.leaseMs)];
-    const { rows } = await this.client.query(takeReadingSql(this.names), values);
+    const { rows } = await this.client.query(takeReaderLeaseSql(this.names), values);
     const [row] = rows;
     if (row === undefined) return undefined;
     return {
@@ -117,8 +117,8 @@ export class PostgresReadingStore {
     };
   }
 
-  async queue(reading: Reading, progress: ReadProgress): Promise<QueueResult> {
-    if (progress.messages.length > 0) return this.queueSent(reading, progress);
+  async queue(lease: ReaderLease, progress: ReadProgress): Promise<QueueResult> {
+    if (progress.messages.length > 0) return this.queueSent(lease, progress);
     const rows = progress.events.map(({ id, xid, orderingKey }, place) => ({
       place,
       id,
@@ -126,19 +126,19 @@ export class PostgresReadingStore {
       ordering_key: orderingKey,
     }));
     const values = sql.QUEUE_READ_EVENTS.values({
-      ...this.progressValues(reading, progress),
+      ...this.progressValues(lease, progress),
       events: JSON.stringify(rows),
     });
     return toQueueResult(await this.execute(this.queueingRead, values), []);
   }
 
-  private async queueSent(reading: Reading, progress: ReadProgress): Promise<QueueResult> {
+  private async queueSent(lease: ReaderLease, progress: ReadProgress): Promise<QueueResult> {
     const { messages } = progress;
     const sent = messages.flatMap((message) => (message.kind === 'sent' ? [message.text] : []));
     const unreadable = messages.flatMap((message) => (message.kind === 'unreadable' ? [message] : []));
     try {
       const values = sql.QUEUE_SENT_EVENTS.values({
-        ...this.progressValues(reading, progress),
+        ...this.progressValues(lease, progress),
         events: `[${sent.join(',')}]`,
         unreadable: JSON.stringify(
           unreadable.map(({ problem, content }) => ({ problem, content: Buffer.from(content).toString('base64') })),
@@ -153,7 +153,7 @@ export class PostgresReadingStore {
       if (!isDataError(error)) throw error;
       const checked = await Promise.all(messages.map((message) => this.check(message)));
       if (checked.every((message, place) => message === messages[place])) throw error;
-      return this.queueSent(reading, { ...progress, messages: checked });
+      return this.queueSent(lease, { ...progress, messages: checked });
     }
   }
 
@@ -168,7 +168,7 @@ export class PostgresReadingStore {
     }
   }
 
-  private progressValues({ epoch }: Reading, { position, part, isDurable }: ReadProgress) {
+  private progressValues({ epoch }: ReaderLease, { position, part, isDurable }: ReadProgress) {
     return {
       epoch,
       position: position === undefined ? null : lsnText(position),
@@ -185,13 +185,13 @@ export class PostgresReadingStore {
   }
 
   /** Records why reading failed, until the next progress. Returns false if this reader has been fenced off. */
-  async noteError({ epoch }: Reading, error: string): Promise<boolean> {
-    const { rows } = await this.client.query(noteReadingErrorSql(this.names), [epoch, error]);
+  async noteError({ epoch }: ReaderLease, error: string): Promise<boolean> {
+    const { rows } = await this.client.query(noteReaderErrorSql(this.names), [epoch, error]);
     return rows.length > 0;
   }
 
-  async giveBack({ epoch }: Reading): Promise<void> {
-    await this.client.query(giveReadingBackSql(this.names), [epoch]);
+  async releaseLease({ epoch }: ReaderLease): Promise<void> {
+    await this.client.query(releaseReaderLeaseSql(this.names), [epoch]);
   }
 }
 
