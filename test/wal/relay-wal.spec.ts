@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { RetentionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Signal } from '../../libs/outbox/src/core/support/background.js';
+import { LocalNotifier } from '../../libs/outbox/src/core/support/background.js';
 import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { eventually } from '../support/eventually.js';
 import { noted, type OutboxApp, step } from '../support/outbox-app.js';
@@ -41,7 +41,7 @@ describe('events that are read from the WAL', () => {
   });
 
   it('cause no wake-up until the reader has queued them', async () => {
-    const waking = vi.spyOn(Signal.prototype, 'announce');
+    const waking = vi.spyOn(LocalNotifier.prototype, 'announce');
     const reading = vi.spyOn(PostgresReaderStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
     await emit(noted(randomUUID()), step('one', 1));
     await eventually(() => expect(reading.mock.calls.some(([, { events }]) => events.length > 0)).toBe(true));

@@ -58,7 +58,7 @@ import {
 import { InProcessTransport } from './core/listeners/transport/in-process-transport.js';
 import { outboxComponent } from './core/schema/outbox-schema.js';
 import { type ExpectedTables, OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
-import { Signal } from './core/support/background.js';
+import { LocalNotifier } from './core/support/background.js';
 import { describeError, logLine } from './core/support/log-text.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
 import { OutboxTelemetry } from './core/telemetry/outbox-telemetry.js';
@@ -120,7 +120,7 @@ function operatingProviders(
         source: DataSource,
         names: OutboxNames,
         { destinations, dispatcher }: ResolvedOptions,
-        emitted: Signal<string>,
+        emitted: LocalNotifier<string>,
         partitions: PartitionService,
       ) =>
         createOutboxOperations(
@@ -302,8 +302,8 @@ function createInternals(
   const telemetry = new OutboxTelemetry(name);
   const onFault = (error: unknown): void =>
     new Logger('OutboxWakeUp').error(logLine('wake-up failed, continuing', { error: describeError(error) }));
-  const emitted = new Signal<string>(onFault);
-  const polled = new Signal<void>(onFault);
+  const emitted = new LocalNotifier<string>(onFault);
+  const polled = new LocalNotifier<void>(onFault);
   const relay = new WalEventRelay(dataSource, names, options, emitted);
 
   connectNestjsCls(modules);

@@ -9,7 +9,7 @@ import { InProcessTransport } from '../core/listeners/transport/in-process-trans
 import type { SchemaComponent } from '../core/schema/component.js';
 import { readVersion } from '../core/schema/migrate.js';
 import { outboxComponent } from '../core/schema/outbox-schema.js';
-import { Signal } from '../core/support/background.js';
+import { LocalNotifier } from '../core/support/background.js';
 import { describeError } from '../core/support/log-text.js';
 import { type InboxDatabase, inboxDatabaseOf } from '../operations/choose-inbox-database.js';
 import { DatabaseInspection } from '../operations/doctor/database-inspection.js';
@@ -248,7 +248,7 @@ function outboxServices(
 ): OutboxServices {
   const client = new DataSourceClient(dataSource);
   const announced = new Set<string>();
-  const emitted = new Signal<string>((error) => log(describeError(error)));
+  const emitted = new LocalNotifier<string>((error) => log(describeError(error)));
   emitted.subscribe((destination) => announced.add(destination));
   return {
     ...createOutboxOperations({ dataSource, names, destinations: [...(options?.destinations.keys() ?? [])], emitted }),

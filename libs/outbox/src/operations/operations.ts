@@ -2,7 +2,7 @@ import type { DataSource } from 'typeorm';
 import { DataSourceClient, SeparateConnectionClient } from '../core/database/application-clients.js';
 import { MaintenanceLock } from '../core/database/maintenance-lock.js';
 import type { OutboxNames } from '../core/database/table-names.js';
-import type { Signal } from '../core/support/background.js';
+import type { LocalNotifier } from '../core/support/background.js';
 import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
 import { RelayService } from '../wal/relay.service.js';
 import { OperationLogService } from './audit/operation-log.service.js';
@@ -54,7 +54,7 @@ export interface ObservedOutbox {
 
 interface OperatedOutbox extends ObservedOutbox {
   /** Raised with the name of a destination that has new work. */
-  readonly emitted: Signal<string>;
+  readonly emitted: LocalNotifier<string>;
 }
 
 /**

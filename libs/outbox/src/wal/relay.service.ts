@@ -1,6 +1,6 @@
 import type { Relay } from '../core/config/module-options.js';
 import { checkChange, type ManualChange } from '../core/manual-changes/manual-change.js';
-import type { Signal } from '../core/support/background.js';
+import type { LocalNotifier } from '../core/support/background.js';
 import { RelayNotChangedError } from '../core/support/errors.js';
 import { monotonicMs, pause, wallClockMs } from '../core/support/timing.js';
 import type { PostgresRelayControl } from './control/postgres-relay-control.js';
@@ -56,7 +56,7 @@ export class RelayService {
     private readonly control: PostgresRelayControl,
 
     /** Announces each destination that has new deliveries. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {}
 
   /** Returns the relay mode, the WAL reader, its lag and the state of the replication slot. */

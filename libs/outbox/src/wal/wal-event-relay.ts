@@ -8,7 +8,7 @@ import { type ApplicationStatement, statementOf } from '../core/database/stateme
 import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.js';
 import type { EventRelay, PendingEmit, RunningRelay } from '../core/emit/store/event-relay.js';
-import type { Signal } from '../core/support/background.js';
+import type { LocalNotifier } from '../core/support/background.js';
 import { logLine, suggestedCommand } from '../core/support/log-text.js';
 import { WalRelay } from './reader/wal-relay.js';
 import { readRelayMode } from './relay-state.js';
@@ -29,7 +29,7 @@ export class WalEventRelay implements EventRelay {
     private readonly names: OutboxNames,
     private readonly options: ResolvedOptions,
     /** Receives the name of each destination that has new deliveries. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {
     this.writer = new WalOnlyWriter(names, options);
   }

@@ -1,5 +1,5 @@
 import type { ScheduledEvents } from '../scheduled/scheduled-events.js';
-import type { Signal } from '../support/background.js';
+import type { LocalNotifier } from '../support/background.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import type { DispatcherEngine } from './dispatcher-engine.js';
 
@@ -24,7 +24,7 @@ export class Drain {
   constructor(
     private readonly engine: DispatcherEngine,
     private readonly scheduled: ScheduledEvents | undefined,
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {}
 
   /** @param followUpMs for how long step 2 starts calls. */

@@ -8,7 +8,7 @@ import type { TableOwnership } from '../database/table-ownership.js';
 import type { EventRelay, RunningRelay } from '../emit/store/event-relay.js';
 import { SCHEDULED_WAKE_UP } from '../emit/store/event-store.js';
 import { PostgresScheduledStore, presenceOf, ScheduledEvents } from '../scheduled/scheduled-events.js';
-import { runDetached, runIsolated, type Signal, UnfinishedWork } from '../support/background.js';
+import { type LocalNotifier, runDetached, runIsolated, UnfinishedWork } from '../support/background.js';
 import { ConfigurationError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 import type { ShutdownOrder } from '../support/shutdown.js';
@@ -29,9 +29,9 @@ export interface OutboxDispatcherParts {
   readonly dataSource: DataSource;
   readonly names: OutboxNames;
   readonly options: ResolvedOptions;
-  readonly emitted: Signal<string>;
+  readonly emitted: LocalNotifier<string>;
   /** Raised at each poll of the loop, and at each tick of a cron schedule. */
-  readonly polled: Signal<void>;
+  readonly polled: LocalNotifier<void>;
   readonly relay: EventRelay;
   readonly moduleRef: ModuleRef;
   readonly telemetry: OutboxTelemetry;

@@ -10,7 +10,7 @@ import {
   type EventErasure,
   type EventOrigin,
 } from '../manual-changes/erasure.js';
-import type { Signal } from '../support/background.js';
+import type { LocalNotifier } from '../support/background.js';
 import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
 import { UnknownOptions } from '../support/options.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
@@ -63,7 +63,7 @@ export class OutboxService {
     private readonly erasure: EventErasure,
     private readonly options: ResolvedOptions,
     /** Announces each destination that has new events, after their COMMIT. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
     private readonly detector: SilentChangeDetector | undefined,
     private readonly telemetry: OutboxTelemetry,
   ) {}

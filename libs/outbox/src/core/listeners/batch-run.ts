@@ -154,7 +154,7 @@ export class BatchRun {
         return isSeparate
           ? runInSeparateContexts(
               fresh,
-              { around, manager, sharing: this.listener.sharing, eventWork: this.eventWork },
+              { around, manager, eligibility: this.listener.eligibility, eventWork: this.eventWork },
               work,
             )
           : runInBatchContext(fresh, around, work);

@@ -18,7 +18,7 @@ type Chain = readonly BatchDelivery[];
 /**
  * Takes the events of one claim through a listener with `batch.isolate`, in two steps:
  *
- * 1. Together: the events that have not failed before share one call, if CallSharing allows it. It is rolled back if it
+ * 1. Together: the events that have not failed before share one call, if BatchEligibility allows it. It is rolled back if it
  *    fails or an event is slow.
  * 2. Alone: each remaining event gets its own call. These run concurrently, as far as there are free slots, so one that
  *    hangs delays only the later events of its aggregate.
@@ -58,7 +58,7 @@ export class IsolatingBatchRun {
   }
 
   private mayShare({ event, attempt }: BatchDelivery): boolean {
-    if (!this.listener.sharing.allows(event)) return false;
+    if (!this.listener.eligibility.allows(event)) return false;
     return attempt <= 1 && !this.smallerSizes.has(event.id) && this.listener.takes(event);
   }
 
@@ -70,7 +70,7 @@ export class IsolatingBatchRun {
       const awaited = this.runs.flatMap(({ eventWork }) => eventWork);
       if (awaited.length > 0) waitedMs += SAMPLE_MS;
       if (waitedMs < SHARED_WAIT_MS) return;
-      for (const event of awaited) this.listener.sharing.noteSlow(event);
+      for (const event of awaited) this.listener.eligibility.noteSlow(event);
       limit.abort(new DeliveryError(`the batch has waited ${waitedMs} ms for single events, so each runs alone.`));
     }, SAMPLE_MS);
     await this.call(deliveries, limit);

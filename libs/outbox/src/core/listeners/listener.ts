@@ -13,7 +13,7 @@ import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from
 import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
 import { commitCheckOf } from '../transaction/outer-transaction.js';
-import { CallSharing } from './call-sharing.js';
+import { BatchEligibility } from './batch-eligibility.js';
 import { IdleTransactionWatch } from './idle-transaction-watch.js';
 import { ListenerFailureLog } from './listener-failure-log.js';
 import { REQUEST_SCOPE_RECIPE } from './request-scoped.js';
@@ -22,7 +22,7 @@ const UNFINISHED_AFTER_COMMIT = 'listener committed, but a callback of afterComm
 
 /** One method that the dispatcher calls. The dispatcher gets every failure and decides about a retry, so nothing is parked. */
 export class Listener {
-  readonly sharing: CallSharing;
+  readonly eligibility: BatchEligibility;
   private readonly failures = new ListenerFailureLog();
   private readonly idleWatch = new IdleTransactionWatch();
 
@@ -33,7 +33,7 @@ export class Listener {
     private readonly callHandler: HandlerCall | undefined,
     private readonly enhancers: GlobalEnhancerWatch,
   ) {
-    this.sharing = new CallSharing(handler.where, callHandler?.hasEnhancers === true);
+    this.eligibility = new BatchEligibility(handler.where, callHandler?.hasEnhancers === true);
   }
 
   takes({ type }: ReceivedEvent): boolean {

@@ -10,12 +10,12 @@ import { ConfigurationError } from '../support/errors.js';
 import { inTraceOf } from '../telemetry/inbox-telemetry.js';
 import { ambient, currentContext } from '../transaction/ambient-context.js';
 import { statementActivityOf } from '../transaction/outer-transaction.js';
-import type { CallSharing } from './call-sharing.js';
+import type { BatchEligibility } from './batch-eligibility.js';
 
 interface SharedCall {
   readonly around: AroundHandler | undefined;
   readonly manager: EntityManager;
-  readonly sharing: CallSharing;
+  readonly eligibility: BatchEligibility;
   /** The event of each unfinished call of `runForEvent()`. */
   readonly eventWork: ReceivedEvent[];
 }
@@ -30,7 +30,7 @@ interface SharedCall {
  */
 export async function runInSeparateContexts<T>(
   events: readonly ReceivedEvent[],
-  { around, manager, sharing, eventWork }: SharedCall,
+  { around, manager, eligibility, eventWork }: SharedCall,
   handler: () => Promise<T>,
 ): Promise<T> {
   const hooks: Promise<unknown>[] = [];
@@ -44,7 +44,7 @@ export async function runInSeparateContexts<T>(
     const result = await work().finally(() => {
       eventWork.splice(eventWork.indexOf(event), 1);
       if (activity?.sent === sent) return;
-      sharing.ruleOutType(event);
+      eligibility.ruleOutType(event);
       violation ??= notSharedError(
         `the work for an event of the type "${event.type}" uses the transaction, so each of them`,
       );
@@ -76,7 +76,7 @@ export async function runInSeparateContexts<T>(
   // Starts in a later microtask, because `next` refers to it.
   const handled: Promise<T> = Promise.resolve().then(async () => {
     if (!(await entersWithoutIo()) && around !== undefined) {
-      sharing.ruleOut();
+      eligibility.ruleOut();
       throw notSharedError('"aroundHandler" waits or uses the transaction before next(), so each event');
     }
     const result = await runCausedByBatch(handler);
@@ -89,7 +89,7 @@ export async function runInSeparateContexts<T>(
   await handled.finally(() => Promise.allSettled(hooks));
   await Promise.all(hooks);
   if (around !== undefined && activity?.sent !== sentByHandlerEnd) {
-    sharing.ruleOut();
+    eligibility.ruleOut();
     throw notSharedError('"aroundHandler" uses the transaction after next(), so each event');
   }
   return handled;

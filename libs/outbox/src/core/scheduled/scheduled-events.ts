@@ -7,7 +7,7 @@ import type { OutboxNames } from '../database/table-names.js';
 import type { EventRelay } from '../emit/store/event-relay.js';
 import type { StorableEvent } from '../emit/store/event-store.js';
 import { PostgresEventStore } from '../emit/store/postgres-event-store.js';
-import { runDetached, type Signal } from '../support/background.js';
+import { type LocalNotifier, runDetached } from '../support/background.js';
 import { ConfigurationError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
 import { resolvesWithin } from '../support/timing.js';
@@ -63,7 +63,7 @@ export class PostgresScheduledStore {
    * @returns `dueInMs` is infinite if nothing is scheduled.
    * @throws ConfigurationError if the tables are in use and this role has no grant on them.
    */
-  async next(): Promise<{ dueInMs: number; hasExpiredKeys: boolean; hasMarks: boolean }> {
+  async next(): Promise<{ dueInMs: number; hasExpiredKeys: boolean; isRenewalDue: boolean }> {
     const { destinations, lastsMs } = this.presence;
     const hasAccess = this.isGranted || (await this.hasAccess());
     this.isGranted = false; // stays so if the query fails, because the grant may have been revoked
@@ -74,14 +74,14 @@ export class PostgresScheduledStore {
     return {
       dueInMs: Number(row?.due_in_ms ?? Number.POSITIVE_INFINITY),
       hasExpiredKeys: row?.has_expired_keys === true,
-      hasMarks: row?.has_marks === true,
+      isRenewalDue: row?.has_marks === true,
     };
   }
 
   /** Records that this dispatcher still serves destinations that another dispatcher has marked as unconfigured. */
-  async postponeMarks(): Promise<void> {
+  async renewPresence(): Promise<void> {
     const { destinations, lastsMs } = this.presence;
-    await this.pool.query(sql.postponeMarksSql(this.names), [destinations, lastsMs]);
+    await this.pool.query(sql.renewPresenceSql(this.names), [destinations, lastsMs]);
   }
 
   /** Moves one batch of due events to the log in one transaction, and reports the aggregates that it had to skip. */
@@ -182,12 +182,12 @@ export class ScheduledEvents {
   private isWoken = false;
   private isStopped = false;
   private isFailing = false;
-  private areMarksFailing = false;
+  private isRenewalFailing = false;
   private hasEvents = false;
 
   constructor(
     private readonly store: PostgresScheduledStore,
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
     private readonly logger: Logger,
   ) {}
 
@@ -245,11 +245,11 @@ export class ScheduledEvents {
   private async pass(): Promise<Pass> {
     if (this.isStopped) return { promoted: 0, waitMs: Number.POSITIVE_INFINITY };
     try {
-      const { dueInMs, hasExpiredKeys, hasMarks } = await this.store.next();
+      const { dueInMs, hasExpiredKeys, isRenewalDue } = await this.store.next();
       this.hasEvents = Number.isFinite(dueInMs);
       const promoted = dueInMs > 0 ? 0 : await this.promote();
       const pruned = hasExpiredKeys ? await this.store.pruneKeys() : 0;
-      if (hasMarks) await this.postponeMarks();
+      if (isRenewalDue) await this.renewPresence();
       this.isFailing = false;
       if (promoted + pruned > 0) return { promoted, waitMs: 0 };
       return { promoted, waitMs: dueInMs > 0 ? Math.ceil(dueInMs) : LOCKED_RETRY_MS };
@@ -260,13 +260,13 @@ export class ScheduledEvents {
   }
 
   /** Only reports read `unconfigured_at`, so a failed update is just logged. The next pass tries again. */
-  private async postponeMarks(): Promise<void> {
+  private async renewPresence(): Promise<void> {
     try {
-      await this.store.postponeMarks();
-      this.areMarksFailing = false;
+      await this.store.renewPresence();
+      this.isRenewalFailing = false;
     } catch (error) {
-      if (this.areMarksFailing) return;
-      this.areMarksFailing = true;
+      if (this.isRenewalFailing) return;
+      this.isRenewalFailing = true;
       const phrase = 'could not record the destinations of this dispatcher, so health may report them as unconfigured';
       this.logger.warn(logLine(phrase, { error: describeError(error) }));
     }

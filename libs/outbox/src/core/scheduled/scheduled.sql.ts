@@ -17,14 +17,14 @@ function markedSoon(names: OutboxNames): string {
 }
 
 /** Keeps the marked destinations among $1 from counting as unconfigured for $2 ms. Skips locked rows. Returns no rows. */
-export function postponeMarksSql(names: OutboxNames): string {
+export function renewPresenceSql(names: OutboxNames): string {
   return `update ${names.destination} set unconfigured_at = now() + ${milliseconds('$2::float8')}
 where destination = any(array(${markedSoon(names)} for update skip locked))`;
 }
 
 /**
  * Reads the first entry of two indexes and the destinations $1, and locks no row. `due_in_ms` is null if nothing is
- * scheduled. `has_marks` is true if postponeMarksSql, with the same parameters, has work.
+ * scheduled. `has_marks` is true if renewPresenceSql, with the same parameters, has work.
  */
 export function readNextDueSql(names: OutboxNames): string {
   return `select (extract(epoch from (select min(due_at) from ${names.scheduled}) - clock_timestamp()) * 1000)::float8 as due_in_ms,

@@ -61,7 +61,7 @@ function createEmptyContext(): AsyncResource {
  * Tells listeners in this process that something happened. A hint only: nothing may depend on its arrival. Listeners do not
  * see the async context of the caller.
  */
-export class Signal<T> {
+export class LocalNotifier<T> {
   private readonly listeners = new Set<(value: T) => void>();
 
   /** @param onFault receives a listener's error, which must affect neither the caller nor other listeners. */

@@ -1,6 +1,6 @@
 import { checkFilter } from '../../core/manual-changes/filters.js';
 import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
-import type { Signal } from '../../core/support/background.js';
+import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { requireDestination } from '../destinations/known-destinations.js';
@@ -95,7 +95,7 @@ export class BackfillService {
     /** The destinations that this application configures. */
     private readonly configured: readonly string[],
     /** Raised with the name of a destination that has new work. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {}
 
   /**

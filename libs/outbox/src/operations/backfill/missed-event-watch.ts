@@ -3,7 +3,7 @@ import type { DataSource } from 'typeorm';
 import { isListener } from '../../core/config/resolve-destination.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { Recurrence, type Signal } from '../../core/support/background.js';
+import { type LocalNotifier, Recurrence } from '../../core/support/background.js';
 import { logLine } from '../../core/support/log-text.js';
 import type { ShutdownOrder } from '../../core/support/shutdown.js';
 import { systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
@@ -19,7 +19,7 @@ interface Parts {
   readonly dataSource: DataSource;
   readonly names: OutboxNames;
   readonly options: ResolvedOptions;
-  readonly polled: Signal<void>;
+  readonly polled: LocalNotifier<void>;
 }
 
 interface Sampled {

@@ -3,7 +3,7 @@ import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { BLOCKED_KEY_FILTER, checkFilter } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
-import type { Signal } from '../../core/support/background.js';
+import type { LocalNotifier } from '../../core/support/background.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
@@ -44,7 +44,7 @@ export class BlockedKeyService {
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
     /** Raised with the name of a destination that has new work. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {}
 
   /**

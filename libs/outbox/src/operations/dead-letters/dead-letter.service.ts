@@ -10,7 +10,7 @@ import {
   checkChange,
   type ManualChange,
 } from '../../core/manual-changes/manual-change.js';
-import type { Signal } from '../../core/support/background.js';
+import type { LocalNotifier } from '../../core/support/background.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
@@ -198,7 +198,7 @@ export class DeadLetterService {
   constructor(
     private readonly store: PostgresDeadLetterStore,
     /** Raised with the name of a destination that has new work. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {}
 
   /**

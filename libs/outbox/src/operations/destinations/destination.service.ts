@@ -1,7 +1,7 @@
 import { SqlClient } from '../../core/database/sql.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
-import type { Signal } from '../../core/support/background.js';
+import type { LocalNotifier } from '../../core/support/background.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
@@ -54,7 +54,7 @@ export class DestinationService {
     /** The destinations that this application configures. */
     private readonly configured: readonly string[],
     /** Raised with the name of a destination that has new work. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {}
 
   /** Lists every destination that has been served by a dispatcher or paused. */

@@ -3,7 +3,7 @@ import { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/envelope.js';
 import { checkFilter, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
-import type { Signal } from '../../core/support/background.js';
+import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
@@ -82,7 +82,7 @@ export class ReplayService {
     /** Runs a statement while no erasure is open. */
     private readonly betweenErasures: SqlClient,
     /** Raised with the name of a destination that has new work. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {}
 
   /**

@@ -9,7 +9,7 @@ import { maskStoredEvent } from '../../core/event/sensitive.js';
 import { checkEventIds, checkFilter, PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
-import type { Signal } from '../../core/support/background.js';
+import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
@@ -79,7 +79,7 @@ export class EventLogService {
     private readonly names: OutboxNames,
     private readonly index: SearchIndex,
     /** Raised with the name of a destination that has new work. */
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
   ) {
     this.table = names.event;
     this.statements = new DataSourceClient(dataSource);

@@ -4,7 +4,7 @@ import { resolveOptions } from '../../core/config/resolved-options.js';
 import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
 import type { EmitOptions } from '../../core/emit/prepare-event.js';
-import { Signal } from '../../core/support/background.js';
+import { LocalNotifier } from '../../core/support/background.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
 import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
 import type { EmittedEvent } from '../test-store.js';
@@ -49,7 +49,7 @@ export class RecordingOutbox extends OutboxService {
       log,
       log,
       { ...options, routes },
-      new Signal(() => undefined),
+      new LocalNotifier(() => undefined),
       undefined,
       new OutboxTelemetry(),
     );

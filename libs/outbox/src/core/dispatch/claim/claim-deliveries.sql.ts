@@ -5,6 +5,7 @@ import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-exp
 import { TIMEOUT_PHRASE } from '../queue/delivery-store.js';
 import {
   type ClaimVariant,
+  chainCandidates,
   chargeGate,
   dueOrdered,
   dueUnordered,
@@ -19,8 +20,7 @@ import {
   MOST_SEEN,
   p,
   pacing,
-  seen,
-  sized,
+  runningBytes,
   TAKEN,
 } from './claim-steps.js';
 
@@ -61,13 +61,13 @@ gate as materialized (${gate(names)}),
 -- 2. What is due?
 due_unordered as (${dueUnordered(names)}),
 due_ordered as (${dueOrdered(names)}),
-seen as materialized (${seen(names, variant)}),
+seen as materialized (${chainCandidates(names, variant)}),
 
 -- 3. Which of it forms chains and fits?
 heads as materialized (${HEADS}),
 follower_room as materialized (${followerRoom(variant)}),
 followers as (${followers(names, variant)}),
-sized as (${sized(variant)}),
+sized as (${runningBytes(variant)}),
 taken as materialized (${TAKEN}),
 
 -- 4. Take it.

@@ -162,7 +162,7 @@ function lockOldest(names: OutboxNames, kind: string): string {
 }
 
 /** The locked deliveries, with whether each can start a chain, and how many others of its aggregate were seen. */
-export function seen(names: OutboxNames, variant: ClaimVariant): string {
+export function chainCandidates(names: OutboxNames, variant: ClaimVariant): string {
   const unordered = 'select u.*, true as is_head, 0::bigint as behind from due_unordered u';
   if (variant === 'unordered') return unordered;
   return `${unordered}
@@ -204,7 +204,7 @@ export function followers(names: OutboxNames, variant: ClaimVariant): string {
 }
 
 /** Heads and followers with a running total of bytes. Followers sort last, by id, so limits leave no gap in a chain. */
-export function sized(variant: ClaimVariant): string {
+export function runningBytes(variant: ClaimVariant): string {
   const heads = 'select id, ordering_key, payload_bytes, available_at from heads';
   return `select id, available_at,
     sum(payload_bytes) over (partition by ordering_key is null order by available_at, id rows unbounded preceding)

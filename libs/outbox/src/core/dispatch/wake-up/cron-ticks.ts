@@ -1,6 +1,6 @@
 import type { Logger } from '@nestjs/common';
 import type { ScheduledEvents } from '../../scheduled/scheduled-events.js';
-import type { Signal } from '../../support/background.js';
+import type { LocalNotifier } from '../../support/background.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { DispatcherEngine } from '../dispatcher-engine.js';
 import { FOLLOW_UP_MS, MOST_FOLLOW_UP_ROUNDS } from '../drain.js';
@@ -31,7 +31,7 @@ export class CronTicks {
   constructor(
     private readonly engine: DispatcherEngine,
     private readonly scheduled: ScheduledEvents,
-    private readonly emitted: Signal<string>,
+    private readonly emitted: LocalNotifier<string>,
     private readonly logger: Logger,
   ) {
     this.ending = engine.ending;

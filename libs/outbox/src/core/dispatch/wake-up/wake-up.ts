@@ -5,7 +5,7 @@ import { ApplicationPool } from '../../database/application-clients.js';
 import type { SqlClient } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../../database/wake-up-channel.js';
-import { Signal } from '../../support/background.js';
+import { LocalNotifier } from '../../support/background.js';
 import { describeError, logLine } from '../../support/log-text.js';
 import { resolvesWithin, waitFor } from '../../support/timing.js';
 import { WakeUpListener } from './wake-up-listener.js';
@@ -14,7 +14,7 @@ export interface WakeUpParts {
   readonly dataSource: DataSource;
   readonly names: OutboxNames;
   /** Announces the destinations of events that were committed in this process. */
-  readonly emitted: Signal<string>;
+  readonly emitted: LocalNotifier<string>;
   readonly destinations: ReadonlySet<string>;
   readonly logger: Logger;
   readonly betweenProcesses: boolean;
@@ -48,7 +48,7 @@ export class WakeUp {
   start(loop: WokenLoop | undefined): void {
     const { emitted, destinations, logger, betweenProcesses } = this.parts;
     if (loop !== undefined) {
-      const wakeUps = new Signal<string>((error) =>
+      const wakeUps = new LocalNotifier<string>((error) =>
         logger.error(logLine('wake-up failed, continuing', { error: describeError(error) })),
       );
       wakeUps.subscribe((destination) => loop.wake(destination));

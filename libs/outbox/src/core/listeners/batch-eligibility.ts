@@ -12,7 +12,7 @@ const SLOW_FOR_MS = 60_000;
  * - Guards and interceptors. They run once for a call, so all of its events would get the context that they create.
  * - Statements for a single event. Any of them can change a setting of the transaction, for example in a stored function.
  */
-export class CallSharing {
+export class BatchEligibility {
   private isRuledOut = false;
   /** By event type, in monotonic time. */
   private readonly aloneUntilMs = new Map<string, number>();
