@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InexactJsonError, memberText, parseExactJson, peekJson } from '../../../core/event/json.js';
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { bodyOf, headerTexts, type RawMessage } from '../../../formats/message.js';
 import type { BrokerAdapter, BrokerMessage } from '../../shared/broker-message.js';
@@ -76,11 +76,11 @@ function keepPacketTexts(server: ParsingServer): void {
       return parse(...args);
     };
   // The Redis server has `parseMessage`, and the TCP server has `getSocketInstance`.
-  if (server.parseMessage) wrapMethod(server, 'parseMessage', noting);
+  if (server.parseMessage) wrapRequiredMethod(server, 'parseMessage', noting);
   if (server.getSocketInstance) {
-    wrapMethod(server, 'getSocketInstance', (getSocketInstance) => (...args) => {
+    wrapRequiredMethod(server, 'getSocketInstance', (getSocketInstance) => (...args) => {
       const socket = getSocketInstance(...args);
-      wrapMethod(socket, 'emitMessage', noting);
+      wrapRequiredMethod(socket, 'emitMessage', noting);
       return socket;
     });
   }

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
@@ -59,14 +59,14 @@ function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
     yieldsTo: (pattern, topic) => pattern instanceof RegExp && matchesTopic(pattern, topic),
   });
 
-  wrapMethod(server, 'bindEvents', (bindEvents) => (...args) => {
+  wrapRequiredMethod(server, 'bindEvents', (bindEvents) => (...args) => {
     const [consumer] = args;
     const consume = (): Promise<void> => subscription.subscribe(consumer, () => bindEvents(...args));
     watch = new ConsumerWatch(server, consumer, consume);
     return consume();
   });
 
-  wrapMethod(server, 'handleMessage', (handleMessage) => async (...args) => {
+  wrapRequiredMethod(server, 'handleMessage', (handleMessage) => async (...args) => {
     const [delivery] = args;
     await confirmMembership(delivery, failedCommitOf(server.consumer));
     // KafkaJS sends heartbeats only between messages, so a slow handler would be expelled from its group. An error, such as
@@ -83,7 +83,7 @@ function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
     }
   });
 
-  wrapMethod(server, 'close', (close) => (...args) => {
+  wrapRequiredMethod(server, 'close', (close) => (...args) => {
     watch?.stop();
     watch = undefined;
     return close(...args);
@@ -157,7 +157,7 @@ class KafkaSubscription {
   async subscribe(consumer: KafkaConsumer, bindEvents: () => Promise<void>): Promise<void> {
     const original = Object.getOwnPropertyDescriptor(consumer, 'subscribe');
     let isBinding = true;
-    wrapMethod(consumer, 'subscribe', (subscribe) => (...args) => {
+    wrapRequiredMethod(consumer, 'subscribe', (subscribe) => (...args) => {
       return isBinding ? this.subscribeFromBeginning(subscribe, args) : subscribe(...args);
     });
     const wrapper = consumer.subscribe;

@@ -1,4 +1,4 @@
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { bodyOf, headerTexts, SECOND_ID_HEADER, withoutCopies } from '../../../formats/message.js';
 
 export interface KafkaPosition {
@@ -79,7 +79,7 @@ export function parseErrorOf(record: KafkaRecord): unknown {
 
 /** Keeps unparsed records: Nest parses JSON values and headers, which rounds numbers and replaces invalid UTF-8. */
 export function keepOriginalRecords(parser: KafkaParser): void {
-  wrapMethod(parser, 'parse', (parse) => (...args) => {
+  wrapRequiredMethod(parser, 'parse', (parse) => (...args) => {
     const [original] = args;
     try {
       const parsed = parse(...args);

@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import { declaredType } from '../../../core/event/declared-type.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
@@ -65,7 +65,7 @@ function routeEveryMessage(server: RabbitmqServer, guarded: GuardedServer): void
   const { deserializer } = server;
   server.deserializer = withDeserialize(deserializer, (...args) => deserialize(server, deserializer, args));
 
-  wrapMethod(server, 'handleEvent', (handleEvent) => (...args) => {
+  wrapRequiredMethod(server, 'handleEvent', (handleEvent) => (...args) => {
     const [pattern, packet, context] = args;
     const { wildcards } = server.options;
     const hasHandler = Boolean(server.getHandlerByPattern(pattern));
@@ -90,7 +90,7 @@ function preventDiscards(server: RabbitmqServer, guarded: GuardedServer): void {
     Boolean(server.getHandlerByPattern(pattern)) && guarded.handlersFor(pattern).length === 0;
 
   if (typeof server.isPatternOfRoutingKey === 'function') {
-    wrapMethod(server, 'isPatternOfRoutingKey', (isPatternOfRoutingKey) => (...args) => {
+    wrapRequiredMethod(server, 'isPatternOfRoutingKey', (isPatternOfRoutingKey) => (...args) => {
       if (isPatternOfRoutingKey(...args)) return true;
       const [pattern, fields] = args;
       MISMATCHED.add(fields);
@@ -99,7 +99,7 @@ function preventDiscards(server: RabbitmqServer, guarded: GuardedServer): void {
   }
 
   if (typeof server.skipOversizedMessage === 'function') {
-    wrapMethod(server, 'skipOversizedMessage', (skip) => async (...args) => {
+    wrapRequiredMethod(server, 'skipOversizedMessage', (skip) => async (...args) => {
       const [message, channel] = args;
       const handlers = await handlersOfOversized(server, guarded, message);
       if (handlers.length === 0) return skip(...args);
@@ -110,7 +110,7 @@ function preventDiscards(server: RabbitmqServer, guarded: GuardedServer): void {
   }
 
   if (typeof server.nackOnInternalError === 'function') {
-    wrapMethod(server, 'nackOnInternalError', (addNack) => (...args) => {
+    wrapRequiredMethod(server, 'nackOnInternalError', (addNack) => (...args) => {
       const [handler, context] = args;
       const withNack = addNack(...args);
       return withNack === handler || isOrdinary(context.getPattern()) ? withNack : handler;

@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
 
@@ -99,7 +99,7 @@ export function prepareChannel(channel: Channel): AbortSignal {
 function settleOnce(channel: Channel): void {
   const settled = new WeakSet<object>();
   for (const method of ['ack', 'nack', 'reject'] as const) {
-    wrapMethod(channel, method, (settle) => (message, ...flags) => {
+    wrapRequiredMethod(channel, method, (settle) => (message, ...flags) => {
       const reservation = RESERVED.get(message);
       // With `allUpTo`, the handler's earlier messages depend on this call.
       const [allUpTo] = flags;

@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
@@ -25,7 +25,7 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   let hasSubscribed = false;
   guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
 
-  wrapMethod(server, 'setupChannel', (setUp) => async (...args) => {
+  wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
     const closed = prepareChannel(channel);
     const connection = server.server?.connection;

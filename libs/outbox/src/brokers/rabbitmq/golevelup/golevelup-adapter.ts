@@ -5,7 +5,7 @@ import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers
 import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import { attachMessages } from '../../../core/inbox/inbound-message.js';
 import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { DeliveryError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
@@ -35,7 +35,7 @@ export function attachToGolevelup(
   const queuesOf = new Map<string, AggregateQueues>();
   const subscribers = new Set<unknown>();
 
-  wrapMethod(creator, 'create', (create) => (...args) => {
+  wrapRequiredMethod(creator, 'create', (create) => (...args) => {
     const callHandler = create(...args);
     const [instance, , name] = args;
     if (args[CONTEXT_TYPE_ARGUMENT] !== CONTEXT_TYPE) return callHandler;

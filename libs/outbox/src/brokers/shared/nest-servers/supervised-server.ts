@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
-import { typesOf } from '../../../core/inbox/discovery/handler-check.js';
+import { handledTypesOf } from '../../../core/inbox/discovery/handler-check.js';
 import {
   type HandlerMethod,
   isInjectedController,
@@ -11,7 +11,7 @@ import {
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { quoteTypes } from '../../../core/inbox/discovery/lost-declarations.js';
 import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
-import { wrapMethod } from '../../../core/inbox/nest/wrap-method.js';
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { runDetached, runIsolated } from '../../../core/support/background.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
 import { AggregateQueues } from '../retry-loop.js';
@@ -86,7 +86,9 @@ function describeProviders({ guardedMethods, methods }: InboxHandlers): string[]
     .filter(({ subscription, golevelup, isInProcess }) => subscription && !golevelup && !isInProcess)
     .filter(({ method }) => !methods.some((other) => other.isOfController && other.method === method))
     .filter((method) => !isInjectedController(method, methods))
-    .map((method) => `${method.where} will not get ${quoteTypes(typesOf(method))}, because it is in a provider.`);
+    .map(
+      (method) => `${method.where} will not get ${quoteTypes(handledTypesOf(method))}, because it is in a provider.`,
+    );
 }
 
 function reportProviders(handlers: InboxHandlers, server: MicroserviceServer): void {
@@ -136,7 +138,7 @@ class SupervisedServer implements RoutedServer {
   }
 
   wrapHandlers(): void {
-    wrapMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, ...rest) => {
+    wrapRequiredMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, ...rest) => {
       const [isEventHandler, extras] = rest;
       const isEvent = isEventHandler === true;
       const own: Registration = { pattern, isEvent, members: [], methods: [] };
@@ -176,14 +178,14 @@ class SupervisedServer implements RoutedServer {
     if (this.eventContexts !== undefined || this.server.handleEvent === undefined) return;
     const contexts = new WeakSet<object>();
     this.eventContexts = contexts;
-    wrapMethod(this.server, 'handleEvent', (handleEvent) => (...args) => {
+    wrapRequiredMethod(this.server, 'handleEvent', (handleEvent) => (...args) => {
       const [, , context] = args;
       contexts.add(Object(context));
       return handleEvent(...args);
     });
     // Over TCP, Nest 12.6 dispatches an event like a request, and discards the reply.
     if (!('getSocketInstance' in this.server) || this.server.dispatchMessage === undefined) return;
-    wrapMethod(this.server, 'dispatchMessage', (dispatchMessage) => (...args) => {
+    wrapRequiredMethod(this.server, 'dispatchMessage', (dispatchMessage) => (...args) => {
       const [, packet, , context] = args;
       if (packet?.id === undefined) contexts.add(Object(context));
       return dispatchMessage(...args);
@@ -201,7 +203,7 @@ class SupervisedServer implements RoutedServer {
 
   private attachAdapter(first: HandlerMethod): void {
     // Listen detached, so that the connection and its messages do not inherit the async context of the startup.
-    wrapMethod(this.server, 'listen', (listen) => (...args) => {
+    wrapRequiredMethod(this.server, 'listen', (listen) => (...args) => {
       for (const advice of adviceForOtherHandlers(this.server, this.handlers, this.adapters))
         new Logger('Inbox').log(advice);
       const listening = runDetached(() => listen(...args));

@@ -62,7 +62,7 @@ export class HandlerCheck {
     if (isMock(own) || hasInboxInterceptor(own) || this.reportedAsReplaced.has(method)) return;
     this.reportedAsReplaced.add(method);
     new Logger('Inbox').error(
-      `${where} would get ${quoteTypes(typesOf(method))} without verification or deduplication, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`,
+      `${where} would get ${quoteTypes(handledTypesOf(method))} without verification or deduplication, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`,
     );
   }
 
@@ -97,7 +97,8 @@ export class HandlerCheck {
         other.controller === controller &&
         (declaration.decorator === '@Inbox' ? isCalled(other) : other.isInProcess) &&
         consumerOf(other)?.consumer === declaration.consumer &&
-        (typesOf(other).length === 0 || (types.length > 0 && types.every((type) => typesOf(other).includes(type)))) &&
+        (handledTypesOf(other).length === 0 ||
+          (types.length > 0 && types.every((type) => handledTypesOf(other).includes(type)))) &&
         String(other.method).includes(`this.${name}(`),
     );
   }
@@ -123,7 +124,7 @@ export class HandlerCheck {
     return namesakes.some((other) =>
       declaration.decorator === '@Inbox'
         ? other.name === name && Object.prototype.isPrototypeOf.call(other.controller, controller)
-        : other.isInProcess && types.every((type) => typesOf(other).includes(type)),
+        : other.isInProcess && types.every((type) => handledTypesOf(other).includes(type)),
     );
   }
 
@@ -132,7 +133,7 @@ export class HandlerCheck {
     const { controller, where, isRoute, isInProcess, isOfController } = method;
     const wrapper = this.wrappers.find(({ metatype }) => metatype === controller);
     const isDispatched = isInProcess || (isRoute && Boolean(consumerOf(method)?.background));
-    const events = quoteTypes(typesOf(method));
+    const events = quoteTypes(handledTypesOf(method));
     if ((isDispatched || isOfController) && wrapper?.isTransient && wrapper.isDependencyTreeStatic()) {
       return `${where} would get ${events} on an object whose constructor has not run, because its class is transient. Remove Scope.TRANSIENT, or move the method to a singleton.`;
     }
@@ -164,13 +165,13 @@ function problemOfGenerator(method: HandlerMethod): string | undefined {
   // Do not call a getter, such as that of a decorator that binds the method.
   const own: unknown = Object.getOwnPropertyDescriptor(controller.prototype, name)?.value;
   if (!isGeneratorFunction(own ?? method.method)) return undefined;
-  return `${controller.name}.${name} will not get ${quoteTypes(typesOf(method))}, because it is a generator, which nothing iterates. The events would still count as processed. Use an ordinary async method.`;
+  return `${controller.name}.${name} will not get ${quoteTypes(handledTypesOf(method))}, because it is a generator, which nothing iterates. The events would still count as processed. Use an ordinary async method.`;
 }
 
 function classOfInstance({ instance }: ProviderWrapper): unknown {
   return Object.getPrototypeOf(instance ?? {})?.constructor;
 }
 
-export function typesOf(method: HandlerMethod): string[] {
+export function handledTypesOf(method: HandlerMethod): string[] {
   return typeNamesOf(consumerOf(method)?.events ?? inboxParametersOf(method.controller.prototype, method.name) ?? []);
 }

@@ -125,11 +125,11 @@ function cannotShareName(one: HandlerMethod, other: HandlerMethod): boolean {
 
 function sharesEvents(one: HandlerMethod, other: HandlerMethod): boolean {
   if (consumerOf(one)?.consumer !== consumerOf(other)?.consumer) return false;
-  const [types, otherTypes] = [typesOf(one), typesOf(other)];
+  const [types, otherTypes] = [declaredTypesOf(one), declaredTypesOf(other)];
   return types === undefined || otherTypes === undefined || types.some((type) => otherTypes.includes(type));
 }
 
-function typesOf(method: HandlerMethod): unknown[] | undefined {
+function declaredTypesOf(method: HandlerMethod): unknown[] | undefined {
   return consumerOf(method)?.events?.map((event) =>
     typeof event === 'string' ? event : findEventDefinition(event)?.type,
   );

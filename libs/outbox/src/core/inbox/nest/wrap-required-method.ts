@@ -1,5 +1,5 @@
 import { ConfigurationError } from '../../support/errors.js';
-import { type Method, wrapMethod as wrapAnyMethod } from '../../support/wrap-method.js';
+import { type Method, wrapMethod } from '../../support/wrap-method.js';
 
 /**
  * Replaces a method of one object of another library. Every adapter wraps through this function, so a version that lacks
@@ -8,7 +8,7 @@ import { type Method, wrapMethod as wrapAnyMethod } from '../../support/wrap-met
  * @param wrap runs for each call. It receives the method that the caller would have reached, bound to the caller's `this`.
  * @throws ConfigurationError if the object has no such method.
  */
-export function wrapMethod<Target extends object, Name extends keyof Target & string>(
+export function wrapRequiredMethod<Target extends object, Name extends keyof Target & string>(
   target: Target,
   name: Name,
   wrap: (original: NonNullable<Target[Name]>) => Target[Name],
@@ -18,7 +18,7 @@ export function wrapMethod<Target extends object, Name extends keyof Target & st
       `The inbox needs the method ${target.constructor.name}.${name}(), which the installed version does not have. Use a version that the page "Compatibility" lists.`,
     );
   }
-  wrapAnyMethod(target, name, (original, self, args) => {
+  wrapMethod(target, name, (original, self, args) => {
     // Both functions have the signature of the method, which was checked above.
     const replacement = wrap(original.bind(self) as NonNullable<Target[Name]>) as Method<Target>;
     return replacement.apply(self, args);
