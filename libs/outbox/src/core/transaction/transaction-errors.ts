@@ -34,7 +34,7 @@ export function endedError(): TransactionEndedError {
 
 export function unfinishedWorkError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a nested transaction or call was still open when the outer one was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction(). If a subscriber commits the transaction, move its work to afterCommit() or a listener.',
+    'a nested transaction was still open when the outer one was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction(). If a subscriber commits the transaction, move its work to afterCommit() or a listener.',
   );
 }
 
@@ -46,7 +46,7 @@ export function commitInOperationError(): TransactionNotCommittedError {
 
 export function lostWorkError(cause: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a part of the transaction failed and could not be rolled back separately, so nothing was committed. Do not run other statements of the transaction concurrently with a call whose failure you catch.',
+    'a part of the transaction failed and could not be rolled back separately, so nothing was committed. Do not run other statements of the transaction concurrently with a nested transaction whose failure you catch.',
     cause,
   );
 }
@@ -68,7 +68,7 @@ export function notCommittedError(cause: unknown): TransactionNotCommittedError 
 export function abortedError(cause: unknown): TransactionNotCommittedError {
   return asRefusal(
     new TransactionNotCommittedError(
-      'the statement was not run, because another statement of its transaction had failed. After an SQL error, PostgreSQL rejects all statements of a call until the failed part is rolled back. Catch the error around a nested transaction, and do not run other statements concurrently with it. To skip a duplicate row, insert it with orIgnore().',
+      'the statement was not run, because another statement of its transaction had failed. After an SQL error, PostgreSQL rejects all statements of a managed transaction until the failed part is rolled back. Catch the error around a nested transaction, and do not run other statements concurrently with it. To skip a duplicate row, insert it with orIgnore().',
       cause,
     ),
   );
@@ -76,20 +76,20 @@ export function abortedError(cause: unknown): TransactionNotCommittedError {
 
 export function partialWriteError(cause: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'save() or a similar operation failed after it had started to write, and the error was swallowed, so the call was rolled back. Let the error propagate, or catch it around a nested transaction. To skip a duplicate row, insert it with orIgnore().',
+    'save() or a similar operation failed after it had started to write, and the error was swallowed, so the managed transaction was rolled back. Let the error propagate, or catch it around a nested transaction. To skip a duplicate row, insert it with orIgnore().',
     cause,
   );
 }
 
 export function overlapError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a nested transaction or call made no progress for databaseTimeoutMs (5 minutes if unset), so the next one ran at the same time. They share one connection, where locks and settings cannot keep them apart, so they were rolled back. Await one before you start the other, or start them in outsideTransaction().',
+    'a nested transaction made no progress for databaseTimeoutMs (5 minutes if unset), so the next one ran at the same time. They share one connection, where locks and settings cannot keep them apart, so they were rolled back. Await one before you start the other, or start them in outsideTransaction().',
   );
 }
 
 export function replacedSettingError(name: string): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    `a statement was sent while a concurrent nested transaction had replaced the setting "${name}", so the call was rolled back. Await the nested transaction first.`,
+    `a statement was sent while a concurrent nested transaction had replaced the setting "${name}", so the statement's managed transaction was rolled back. Await the nested transaction first.`,
   );
 }
 
@@ -107,7 +107,7 @@ export function secondConnectionError(waitedMs: number | undefined): DatabaseUnr
       : `waited ${waitedMs} ms for a second one, and the pool provided none`;
   return asRefusal(
     new DatabaseUnreachableError(
-      `a transaction that holds a connection ${what}. Concurrent calls that use outsideTransaction() or their own query runner can hold the whole pool if the reserve cannot serve them. Do that work after the call has ended, or on a separate DataSource.`,
+      `a transaction that holds a connection ${what}. Concurrent managed transactions that use outsideTransaction() or their own query runner can hold the whole pool if the reserve cannot serve them. Do that work after the managed transaction has ended, or on a separate DataSource.`,
     ),
   );
 }

@@ -155,9 +155,8 @@ export class Scope {
     const call = new Scope(this.transaction, this.transaction.savepoints.create(savepoint), this);
     const previous = this.lastCall;
     const mayStart: Promise<unknown> =
-      previous?.mayStart.then(() =>
-        this.transaction.stallsBefore(previous.ended, 'an earlier nested transaction or call'),
-      ) ?? Promise.resolve();
+      previous?.mayStart.then(() => this.transaction.stallsBefore(previous.ended, 'an earlier nested transaction')) ??
+      Promise.resolve();
     this.lastCall = { mayStart, ended: call.ended };
     const result = mayStart.then(() => {
       this.runningCalls.add(call);

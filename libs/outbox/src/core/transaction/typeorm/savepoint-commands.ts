@@ -9,7 +9,7 @@ import type { TransactionCommand } from './transaction-commands.js';
 
 const NO_ACTIVE_TRANSACTION = '25P01';
 const WRAPPER_REMOVED =
-  "other code has removed the library's wrapper of the query runner's query(), so the writes of a failed call are unknown.";
+  "other code has removed the library's wrapper of the query runner's query(), so the writes of a failed nested transaction are unknown.";
 
 /**
  * Sends the savepoint commands of one transaction and keeps its stack up to date. A savepoint is on the stack from
