@@ -34,7 +34,7 @@ export function endedError(): TransactionEndedError {
 
 export function unfinishedWorkError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a nested transaction was still open when the outer one was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction(). If a subscriber commits the transaction, move its work to afterCommit() or a listener.',
+    'a nested transaction or other work was still open when the outer transaction was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction(). If a subscriber commits the transaction, move its work to afterCommit() or a listener.',
   );
 }
 
@@ -76,7 +76,7 @@ export function abortedError(cause: unknown): TransactionNotCommittedError {
 
 export function partialWriteError(cause: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'save() or a similar operation failed after it had started to write, and the error was swallowed, so the managed transaction was rolled back. Let the error propagate, or catch it around a nested transaction. To skip a duplicate row, insert it with orIgnore().',
+    'save() or a similar operation failed after it had started to write, and the error was swallowed, so the managed or nested transaction that ran it was rolled back. Let the error propagate, or catch it around a nested transaction. To skip a duplicate row, insert it with orIgnore().',
     cause,
   );
 }
@@ -89,7 +89,7 @@ export function overlapError(): TransactionNotCommittedError {
 
 export function replacedSettingError(name: string): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    `a statement was sent while a concurrent nested transaction had replaced the setting "${name}", so the statement's managed transaction was rolled back. Await the nested transaction first.`,
+    `a statement was sent while a concurrent nested transaction had replaced the setting "${name}", so the transaction or nested transaction that sent it was rolled back. Await the nested transaction first.`,
   );
 }
 
@@ -107,7 +107,7 @@ export function secondConnectionError(waitedMs: number | undefined): DatabaseUnr
       : `waited ${waitedMs} ms for a second one, and the pool provided none`;
   return asRefusal(
     new DatabaseUnreachableError(
-      `a transaction that holds a connection ${what}. Concurrent managed transactions that use outsideTransaction() or their own query runner can hold the whole pool if the reserve cannot serve them. Do that work after the managed transaction has ended, or on a separate DataSource.`,
+      `a transaction that holds a connection ${what}. Concurrent transactions that use outsideTransaction() or their own query runner can hold the whole pool if the reserve cannot serve them. Do that work after the transaction has ended, or on a separate DataSource.`,
     ),
   );
 }
