@@ -34,7 +34,7 @@ export function endedError(): TransactionEndedError {
 
 export function unfinishedWorkError(): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'a nested transaction or other work was still open when the outer transaction was about to commit, so everything was rolled back. Await it, or start it in outsideTransaction(). If a subscriber commits the transaction, move its work to afterCommit() or a listener.',
+    'a nested transaction or other work was still open when the transaction around it was about to end, so both were rolled back. Await the work, or start it in outsideTransaction(). If a subscriber commits the transaction, move its work to afterCommit() or a listener.',
   );
 }
 
@@ -89,7 +89,7 @@ export function overlapError(): TransactionNotCommittedError {
 
 export function replacedSettingError(name: string): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    `a statement was sent while a concurrent nested transaction had replaced the setting "${name}", so the transaction or nested transaction that sent it was rolled back. Await the nested transaction first.`,
+    `a statement was refused, because a concurrent nested transaction had replaced the setting "${name}". The statement's own transaction cannot commit. Await the nested transaction first.`,
   );
 }
 
