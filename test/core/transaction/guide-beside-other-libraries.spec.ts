@@ -4,7 +4,7 @@ import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import { ClsPluginTransactional } from '@nestjs-cls/transactional';
 import { TransactionalAdapterTypeOrm } from '@nestjs-cls/transactional-adapter-typeorm';
 import { ClsModule } from 'nestjs-cls';
-import { afterCommit, createEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { afterCommit, createEvent, OutboxModule, OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
@@ -140,6 +140,19 @@ it('a decorated method that changes nothing emits nothing', async () => {
 
 it('a failed login is counted although the method throws', async () => {
   await expect(app.get(Accounts).rejectLogin(await createUser())).rejects.toThrow(UnauthorizedException);
+  expect(await database.query('select failures from users')).toEqual([{ failures: 1 }]);
+  expect(await stored()).toEqual({ users: 1, events: 1 });
+});
+
+it("inside a caller's managed transaction, a failed login is counted only in outsideTransaction()", async () => {
+  const userId = await createUser();
+  const reject = () => app.get(Accounts).rejectLogin(userId);
+  const outbox = app.get(OutboxService);
+
+  await expect(outbox.transaction(reject)).rejects.toThrow(UnauthorizedException);
+  expect(await database.query('select failures from users')).toEqual([{ failures: 0 }]);
+
+  await expect(outbox.transaction(() => outsideTransaction(reject))).rejects.toThrow(UnauthorizedException);
   expect(await database.query('select failures from users')).toEqual([{ failures: 1 }]);
   expect(await stored()).toEqual({ users: 1, events: 1 });
 });
