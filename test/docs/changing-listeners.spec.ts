@@ -219,6 +219,8 @@ describe('the page on changing listeners', () => {
     await production.app.close();
     await database.query('update outbox_destination set paused_at = null');
 
+    const status = await outboxHere(['status', '--url', database.url]);
+    for (const name of ['receipts', 'customer-webhooks']) expect(status.out).toMatch(new RegExp(`^${name} `, 'm'));
     if (webhooks === 0) await runCommands('Copy production to staging', database);
     await database.query('update outbox_event_scheduled set due_at = now()');
     const staging = await start();
