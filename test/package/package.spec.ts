@@ -58,7 +58,7 @@ describe('the published package', { timeout: 120_000 }, () => {
     const named = [
       library.main,
       library.types,
-      library.bin.outbox,
+      `./${library.bin.outbox}`,
       ...entries.flatMap(({ code, types }) => [code, types]),
     ];
     expect(named.filter((path) => !paths.includes(path.slice(2)))).toEqual([]);

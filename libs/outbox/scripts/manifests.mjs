@@ -56,7 +56,7 @@ if (outdated.length > 0) {
 function pathFields(prefix) {
   const dist = `./${prefix}dist`;
   return {
-    bin: { outbox: `./${prefix}bin/outbox.js` },
+    bin: { outbox: `${prefix}bin/outbox.js` },
     files: [
       `${prefix}bin`,
       `${prefix}dist`,
