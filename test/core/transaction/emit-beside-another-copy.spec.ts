@@ -3,8 +3,9 @@ import { Test, type TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource, type EntityManager } from 'typeorm';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { importRelease } from '../../release/import-release.js';
+import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 
 type Library = typeof import('nestjs-transactional-outbox');
 type Transactions = InstanceType<Library['OutboxService']>;
@@ -91,6 +92,37 @@ describe('two copies of the library in one process', () => {
     expect(await rows()).toEqual({ orders: 0, events: 0 });
     await transactions.first.transaction(place);
     expect(await rows()).toEqual({ orders: 1, events: 1 });
+  });
+
+  it('cancel() and erase() take part in a transaction of version 0.8.0', async () => {
+    const released = await importRelease('0.8.0');
+    const earlier = await Test.createTestingModule({
+      imports: [
+        {
+          module: class Shared {},
+          global: true,
+          providers: [{ provide: DataSource, useValue: first.dataSource }],
+          exports: [DataSource],
+        },
+        released.OutboxModule.forRoot({
+          destinations: { memory: { transport: new MemoryTransport() } },
+          routes: [{ events: ['order.copied'], to: ['memory'] }],
+          dispatcher: { enabled: false },
+        }),
+      ],
+    }).compile();
+    await earlier.init();
+    onTestFinished(() => earlier.close());
+    const { outbox } = first;
+    await outbox.transaction(async () => {
+      await outbox.emit(noted('reminded'), { delayMs: 60_000, cancelKey: 'reminder' });
+      await outbox.emit(noted('erased'));
+    });
+    await earlier.get(released.OutboxService).transaction(async () => {
+      expect(await outbox.cancel({ key: 'reminder' })).toBe(true);
+      await outbox.erase({ aggregateType: 'order', aggregateId: 'erased', by: 'operator', reason: 'request' });
+    });
+    expect(await first.database.query(`select from outbox_event where aggregateid = 'erased'`)).toEqual([]);
   });
 
   it('a copy that uses a separate DataSource does not join the transactions of the other copy', async () => {

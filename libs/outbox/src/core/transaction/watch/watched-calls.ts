@@ -65,7 +65,8 @@ export function noteEvent(runner: QueryRunner, event: string): void {
 }
 
 export function noteRemoval(runner: QueryRunner | undefined, method: Removal): void {
-  for (const detector of enclosingDetectors()) detector.noteRemoval(method, runner);
+  // The detector may belong to an earlier version of the library, which lacks this method.
+  for (const detector of enclosingDetectors()) detector.noteRemoval?.(method, runner);
 }
 
 export function noteSaved(scope: Scope, args: readonly unknown[]): void {
