@@ -1,6 +1,6 @@
 import { Test } from '@nestjs/testing';
 import { Transform, Type } from 'class-transformer';
-import { IsInt, ValidateNested } from 'class-validator';
+import { IsInt, IsString, ValidateNested } from 'class-validator';
 import { AggregateId, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
 import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
 import ts from 'typescript';
@@ -113,6 +113,57 @@ it.each([
   ],
 ])('%s is stored without a warning', async (_, event) => {
   expect(await warningsOf(event)).toEqual([]);
+});
+
+it("a getter that throws on the handler's instance causes a warning, and no error", async () => {
+  class Account {
+    get balance() {
+      throw new TypeError('not loaded');
+    }
+  }
+  class AccountView {
+    balance = '1.00';
+
+    toJSON() {
+      return { ...this };
+    }
+  }
+  expect(await warningsOf(eventWith(new AccountView(), [Type(() => Account)]))).toHaveLength(1);
+});
+
+it("a field that toJSON() omits is not validated if the handler's instance has its keys in another order", async () => {
+  class Card {
+    brand = 'visa';
+    @IsString() token?: string;
+
+    toJSON() {
+      return { ...this, token: undefined };
+    }
+  }
+  class Payment {
+    @ValidateNested() @Type(() => Card) card!: Card;
+    @ValidateNested() @Type(() => Money) amount!: Money;
+  }
+  const card = Object.assign(Object.create(Card.prototype), { last4: '4242', brand: 'visa', token: 'secret' });
+  const payment = Object.assign(new Payment(), { card, amount: { cents: 1 } });
+  expect(await warningsOf(eventWith(payment, [ValidateNested(), Type(() => Payment)]))).toHaveLength(1);
+});
+
+it('an emit does not construct an event that has toJSON() and only primitive fields', async () => {
+  let constructed = 0;
+  @OutboxEvent('counted', { aggregate: 'order' })
+  class Counted {
+    @AggregateId() id = '1';
+    number = ++constructed;
+
+    toJSON() {
+      return { ...this };
+    }
+  }
+  expect(await warningsOf(new Counted())).toEqual([]);
+  const before = constructed;
+  await warningsOf(new Counted());
+  expect(constructed).toBe(before + 1);
 });
 
 it.each(['ES2021', 'ES2022'] as const)('a private field is compared if the target is %s', async (target) => {

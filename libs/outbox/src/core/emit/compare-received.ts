@@ -21,13 +21,12 @@ const RETURNS_PRIVATE_FIELD = /^[^{]*\{\s*return (this\.#[\w$]+|[\w$.]*private\w
 
 const GETTERS = new WeakMap<object, readonly Getter[]>();
 
-/** False for an event that has only primitive fields, which JSON keeps. */
-export function mayChange(event: object): boolean {
-  return (
-    Object.values(event).some(isComposite) ||
-    'toJSON' in event ||
-    gettersOf(event).some(({ isSafeToCall }) => isSafeToCall)
-  );
+/** The paths that change in an event whose fields are all primitive. It calls no constructor, which may have effects. */
+export function findFlatChanges(event: object, json: string): readonly string[] {
+  if (!('toJSON' in event) && !gettersOf(event).some(({ isSafeToCall }) => isSafeToCall)) return [];
+  const received: object = Object.setPrototypeOf(Object(JSON.parse(json)), Object.getPrototypeOf(event));
+  const { changed, indirect } = compareReceived(event, received);
+  return [...changed, ...indirect];
 }
 
 export function compareReceived(event: object, received: object): Differences {
@@ -44,8 +43,12 @@ function compare(sent: unknown, received: unknown, path: string, differences: Di
   else if (typeof sent.toJSON === 'function') {
     const json = jsonOf(() => sent);
     const receivedJson = jsonOf(() => received);
-    if (isPlainObject(received) || !isDeepStrictEqual(json, receivedJson)) changed.add(path);
-    if (isObject(json)) compareFields(sent, received, path, { ...differences, changed: indirect }, stored ?? json);
+    if (isPlainObject(received) || JSON.stringify(json) !== JSON.stringify(receivedJson)) changed.add(path);
+    try {
+      if (isObject(json)) compareFields(sent, received, path, { ...differences, changed: indirect }, stored ?? json);
+    } catch {
+      indirect.add(path); // A getter has thrown.
+    }
   } else {
     differences.hasNewInstances ||= isPlainObject(sent) && !isPlainObject(received);
     compareFields(sent, received, path, differences, stored);

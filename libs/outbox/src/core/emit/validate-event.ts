@@ -9,7 +9,7 @@ import { warnAboutUnknownSensitivePaths } from '../event/unknown-sensitive-paths
 import { findViolations, type Violation } from '../event/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
-import { compareReceived, mayChange } from './compare-received.js';
+import { compareReceived, findFlatChanges } from './compare-received.js';
 import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
 const REPORTED = new WeakSet<EventDefinition>();
@@ -32,7 +32,7 @@ export async function validateEvent(event: object, type: string): Promise<void> 
  * Reads the payload back as a handler of the same class would. A value that arrives in another form is logged, not
  * rejected, because the receiver may use another class or language.
  *
- * @returns the handler's instance, if the event may change and can be read back, and a function that rejects with
+ * @returns the handler's instance, if the event has nested values and can be read back, and a function that rejects with
  *   InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
  */
 export function readAsReceived(event: object, json: string, definition: EventDefinition): AsReceived {
@@ -41,7 +41,10 @@ export function readAsReceived(event: object, json: string, definition: EventDef
   warnAboutUnknownSensitivePaths(definition);
   if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition);
   if (schema !== undefined) checkParsedKeys(schema, json, definition);
-  if (!mayChange(event)) return {};
+  if (!Object.values(event).some(isComposite)) {
+    const paths = findFlatChanges(event, json);
+    return paths.length === 0 ? {} : { validate: async () => warnAboutChange(definition, paths) };
+  }
   const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
   if (received === undefined) return { validate: async () => warnAboutUnreadable(definition, json) };
   const { changed, indirect, hasNewInstances } = compareReceived(event, received);
