@@ -89,12 +89,43 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
       `\uFEFF${JSON.stringify(event('other'))}`,
       (json) => json.type ?? 'order.placed',
     ],
+    [
+      'prefers a name in an omitted array to the type',
+      { type: 'photo.added', items: [{ name: 'order.placed', text }] },
+      (json) => json.items[0]?.name ?? json.type,
+    ],
     ['throws', { text }, (json) => JSON.parse(json.text).type],
     ['reads a body that is not JSON', `{${text}`, (json) => (json[0] === '{' ? 'order.placed' : 'photo.added')],
   ])('is parked for the handlers that name types if the deserializer %s', async (_, body, patternOf) => {
     const { send, parked } = await start(reading(patternOf), { events: ['order.placed'] });
     send(body);
+    await expect.poll(() => parked.list({ consumer: 'shipping' })).toHaveLength(1);
+  });
+
+  it.each<[string, unknown, (json: Json) => unknown]>([
+    ['the body is an array', [{ type: 'order.placed', text }], (json) => json[0]?.type],
+    [
+      'the deserializer checks the large part',
+      { meta: { type: 'order.placed' }, items: [text] },
+      (json) => (json.items.length > 0 ? json.meta.type : JSON.parse('')),
+    ],
+  ])('is parked for the handler of a nested type if %s', async (_, body, patternOf) => {
+    const { send, parked, committed } = await start(reading(patternOf));
+    send(body);
     await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
+    await parked.redrive();
+    expect(await committed()).toEqual(['shipping']);
+  });
+
+  it.each<[string, (json: Json) => unknown]>([
+    ['passes its text on', (json) => ({ pattern: json.type, data: json.text })],
+    ['copies its members', ({ type, ...rest }) => ({ pattern: type, data: rest })],
+    ['logs it', (json) => ({ pattern: json.type, data: json, logged: JSON.stringify(json) })],
+  ])('is left to Nest if its type is for another handler, and the deserializer %s', async (_, deserialize) => {
+    const { send, parked, logged } = await start({ deserialize }, { events: ['order.placed'] });
+    for (const type of ['photo.added', 'order.refunded']) send({ type, text });
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'refunds' }]);
+    expect(logged(/Message skipped/)).toHaveLength(1);
   });
 
   it.each(['type', 'pattern'])('is parked for the handler of its %s if its data cannot be decoded', async (name) => {

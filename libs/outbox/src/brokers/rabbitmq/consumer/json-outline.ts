@@ -22,14 +22,16 @@ type Member = readonly [name: string, json: Buffer];
 
 /** Reads one JSON body, with an empty string, array or object in place of each value that is too large to parse. */
 export class JsonOutline {
-  /** Whether code may have used an omitted value. Passing on an array or an object does not count. */
-  isOmissionRead = false;
+  /** Whether code has got an omitted string, which it may only have passed on. */
+  isTextRead = false;
+  /** Whether code has looked inside an omitted array or object. */
+  isStructureRead = false;
   private freeMembers = MAX_MEMBERS;
 
   async read(body: Buffer): Promise<unknown> {
     // Nest passes a body that is not JSON as text.
     const { value } = await this.parse(body, 0).catch(() => ({ value: undefined }));
-    return value ?? this.noteRead('');
+    return value ?? this.readText();
   }
 
   /** The value is undefined for omitted text. It is wrapped, because a promise would read its member `then`. */
@@ -54,13 +56,18 @@ export class JsonOutline {
     for (const [name, json] of members) entries.push([name, (await this.parse(json, depth + 1)).value]);
     const object = Object.fromEntries(entries);
     for (const name of Object.keys(object).filter((one) => object[one] === undefined)) {
-      Object.defineProperty(object, name, { get: () => this.noteRead(''), set: () => undefined });
+      Object.defineProperty(object, name, { get: () => this.readText(), set: () => undefined });
     }
     return object;
   }
 
+  private readText(): string {
+    this.isTextRead = true;
+    return '';
+  }
+
   private noteRead<T>(result: T): T {
-    this.isOmissionRead = true;
+    this.isStructureRead = true;
     return result;
   }
 }

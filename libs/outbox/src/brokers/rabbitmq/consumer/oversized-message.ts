@@ -42,9 +42,12 @@ export async function handlersOfOversized(
   const selected = guarded.handlersFor(pattern);
   // A deserializer that also returns the sender's pattern without any data does not need the omitted values for it.
   const withoutData = packetPattern === undefined ? {} : { pattern: packetPattern, data: {} };
+  const bodyType = memberAt(value, 'type');
+  const isHandledType = pattern === bodyType && Boolean(server.getHandlerByPattern(pattern));
+  const mayNeedOmitted = outline.isStructureRead || (outline.isTextRead && !isHandledType);
   const isCertain =
     pattern !== UNREADABLE &&
-    (!outline.isOmissionRead || (pattern === sent && patternText((await deserialize(withoutData)).pattern) === sent));
+    (!mayNeedOmitted || (pattern === sent && patternText((await deserialize(withoutData)).pattern) === sent));
   const isEvent = packet.id === undefined && pattern !== UNREADABLE && selected.length > 0;
   if (message.properties.replyTo && headerType === undefined && !isEvent) return [];
 
@@ -55,8 +58,11 @@ export async function handlersOfOversized(
     return takers;
   }
   // A redrive selects by type, and ignores patterns. So a handler that names no types needs a hint.
-  const hints = [pattern, sent ?? memberAt(value, 'type'), message.fields.routingKey];
-  const hinted = hints.flatMap((hint) => (typeof hint === 'string' ? guarded.handlersFor(hint) : []));
+  const handlersOf = (hints: readonly unknown[]): GuardedHandler[] =>
+    hints.flatMap((hint) => (typeof hint === 'string' ? guarded.handlersFor(hint) : []));
+  const isInBody = (type: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${type}"`));
+  const named = handlersOf([pattern, sent ?? bodyType, message.fields.routingKey]);
+  const hinted = named.length > 0 ? named : handlersOf([...guarded.patterns].map(patternText).filter(isInBody));
   const possible = guarded.handlersFor().filter((handler) => mayTake(handler, headerType));
   const likely = possible.filter((handler) => handler.types !== undefined || hinted.includes(handler));
   return likely.length > 0 ? likely : [possible[0] ?? guarded.firstHandler()];
