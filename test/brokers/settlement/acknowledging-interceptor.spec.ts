@@ -2,7 +2,18 @@ import { type CallHandler, type ExecutionContext, UseGuards, UseInterceptors } f
 import { APP_INTERCEPTOR } from '@nestjs/core';
 import { MessagePattern, type RmqContext } from '@nestjs/microservices';
 import { InboxService, RetryLaterError } from 'nestjs-transactional-outbox';
-import { defer, finalize, ignoreElements, lastValueFrom, merge, NEVER, type Observable, takeUntil, tap } from 'rxjs';
+import {
+  defer,
+  finalize,
+  ignoreElements,
+  lastValueFrom,
+  merge,
+  NEVER,
+  type Observable,
+  of,
+  takeUntil,
+  tap,
+} from 'rxjs';
 import { describe, expect, it, vi } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
@@ -160,6 +171,30 @@ describe.skipIf(rabbitmq.mayLack)('an interceptor around the inbox', () => {
     end.open();
   });
 });
+
+it.skipIf(rabbitmq.mayLack).each(['guard', 'interceptor'])(
+  'a message that its %s stops is discarded by an acknowledgement that comes later',
+  async (kind) => {
+    const queue = await openRabbitmq();
+    const stopped = vi.fn((host: ExecutionContext) => host.switchToRpc().getContext());
+    const stop =
+      kind === 'guard'
+        ? UseGuards({ canActivate: (host: ExecutionContext) => !stopped(host) })
+        : UseInterceptors({ intercept: (host: ExecutionContext) => of(stopped(host)) });
+    const shipping = inboxController('shipping', on('order.placed'));
+    stop(shipping);
+    const { logged, close } = await startConsumer(queue.consumer(), [shipping], {
+      redeliveryBaseMs: 3_600_000,
+      redeliveryCapMs: 3_600_000,
+      parkAfter: 100,
+    });
+    await publish(queue, UNORDERED);
+    await expect.poll(() => logged(/handler failed/)).not.toEqual([]);
+    await acknowledge(stopped.mock.results.at(-1)?.value);
+    await close();
+    await expect.poll(queue.remaining).toBe(0);
+  },
+);
 
 const reject = (context: RmqContext) => context.getChannelRef().nack(context.getMessage(), false, false);
 
