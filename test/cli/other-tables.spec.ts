@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inboxSchemaSql, type OutboxSchemaOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { emitSteps, startOutboxApp } from '../support/outbox-app.js';
@@ -42,10 +43,11 @@ async function expectQuiet(flags = '', url = database.url): Promise<void> {
   }
 }
 
+// Without any default table, the outbox may be another application's, so the commands go on with the inbox.
 describe.each([
-  ['all tables', RENAMED],
-  ['only the event log', { event: 'ev' }],
-])('an outbox that has renamed %s', (_, tables) => {
+  ['all tables', RENAMED, 0],
+  ['only the event log', { event: 'ev' }, 1],
+])('an outbox that has renamed %s', (_, tables, code) => {
   beforeEach(() => emitTo({ tables }));
 
   it('makes erase fail after its inbox part, until it gets the configuration', async () => {
@@ -59,12 +61,18 @@ describe.each([
     expect(await database.query('select from ev')).toEqual([]);
   });
 
-  it.each(['status', 'doctor', 'failures', 'operations', 'repair --yes'])(
-    'makes %s ask for --config',
+  it.each(['status', 'doctor'])('makes %s ask for --config', async (command) => {
+    const { code, out, err } = await cli(command);
+    expect([code, out + err]).toEqual([1, expect.stringMatching(/other table names.*--config/s)]);
+    expect(out + err).not.toContain('outbox migrate');
+  });
+
+  it.each(['failures', 'operations', 'repair --yes'])(
+    'makes %s ask for --config, with its usual exit code',
     async (command) => {
-      const { code, out, err } = await cli(command);
-      expect([code, out + err]).toEqual([1, expect.stringMatching(/other table names.*--config/s)]);
-      expect(out + err).not.toContain('outbox migrate');
+      const result = await cli(`${command} --json`);
+      expect(result).toMatchObject({ code, err: expect.stringMatching(/other table names.*--config/s) });
+      if (code === 0) expect(JSON.parse(result.out)).toBeTypeOf('object');
     },
   );
 
@@ -88,6 +96,17 @@ describe('an outbox in another schema, which may belong to another application',
     expect((await cli(`${ERASE} ${both}`)).out).toMatch(/erased 1 event.*Inbox: erased/s);
   });
 
+  it('does not make a command wait while its tables are locked', async () => {
+    const restore = new pg.Client(database.url);
+    await restore.connect();
+    try {
+      await restore.query('begin; lock messaging.outbox_schema_version');
+      expect(await cli('failures')).toMatchObject({ code: 0 });
+    } finally {
+      await restore.end();
+    }
+  });
+
   it('is ignored if the schema is explicit, or the role cannot read it', async () => {
     await expectQuiet('--schema public');
     await withRestrictedRole(
@@ -102,6 +121,11 @@ it('warns that it leaves out an inbox with another table name', async () => {
   await database.query(outboxSchemaSql({ schema: 'shop' }) + inboxSchemaSql({ schema: 'shop', table: 'seen' }));
   const err = expect.stringMatching(/inbox with other table names.*both "outbox" and "inbox"/);
   expect(await cli(`${ERASE} --schema shop`)).toMatchObject({ code: 0, err });
+});
+
+it("ignores an application's table that has the name of the version table", async () => {
+  await database.query('create schema shop; create table shop.outbox_schema_version (component int)');
+  await expectQuiet();
 });
 
 it('needs no configuration for a database with only an inbox', () => expectQuiet());

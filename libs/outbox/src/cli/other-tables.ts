@@ -32,10 +32,7 @@ export async function findOtherTables(
   const schemas: string[] = [];
   const tables: { schema: string; name: string }[] = await dataSource.query(VERSION_TABLES_SQL, [chosenSchema ?? null]);
   for (const table of tables) {
-    const rows: { component: string }[] = await dataSource.query(
-      `select component from ${table.name} where split_part(component, ' ', 1) = $1`,
-      [expected.name],
-    );
+    const rows = await readComponents(dataSource, table.name, expected.name);
     const schema = quoteIdentifier(table.schema);
     if (schema === expected.schema && rows.some(({ component }) => component === expected.key)) return undefined;
     if (rows.length > 0) schemas.push(schema);
@@ -54,4 +51,14 @@ export async function findOtherTables(
     advice:
       "If it is this application's, select it with --schema. Otherwise run `outbox migrate`, or the migrations of the DataSource.",
   };
+}
+
+/** Empty if the table cannot be read within a second. It may be another application's, which must not stop a command. */
+function readComponents(dataSource: DataSource, table: string, name: string): Promise<{ component: string }[]> {
+  return dataSource
+    .transaction(async (manager) => {
+      await manager.query("set local lock_timeout = '1s'");
+      return manager.query(`select component from ${table} where split_part(component, ' ', 1) = $1`, [name]);
+    })
+    .catch(() => []);
 }

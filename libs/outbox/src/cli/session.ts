@@ -209,10 +209,7 @@ async function requireTables(
   if (status === 'problem') throw new Failure(`${found}. ${advice} Select another schema with --schema.`);
 }
 
-/**
- * Looks for the tables if they are not configured. Assumes an outbox if none exist or if it has other table names, so
- * that `Session.outbox()` reports it.
- */
+/** Looks for the tables if they are not configured. Assumes an outbox if none exist, so it is reported missing. */
 export async function findComponents(session: Session): Promise<{ hasOutbox: boolean; hasInbox: boolean }> {
   const { outbox, inbox } = session.config ?? {};
   if (inbox !== undefined) return { hasOutbox: outbox !== undefined, hasInbox: true };
@@ -220,9 +217,7 @@ export async function findComponents(session: Session): Promise<{ hasOutbox: boo
   const hasInbox = (await readVersion(dataSource, (await session.inboxDatabase()).component)).version > 0;
   if (!hasInbox) session.warnOfSkipped(await session.otherTables('inbox'));
   if (!hasInbox || outbox !== undefined) return { hasOutbox: true, hasInbox };
-  const other = await session.otherTables('outbox');
-  if (other?.isRenamed) return { hasOutbox: true, hasInbox };
-  session.warnOfSkipped(other);
+  session.warnOfSkipped(await session.otherTables('outbox'));
   const hasOutbox =
     dataSource.options.type === 'postgres' &&
     (await readVersion(dataSource, outboxComponent(session.outboxNames))).version > 0;

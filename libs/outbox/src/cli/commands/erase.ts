@@ -52,9 +52,10 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   const request = checkErasure({ aggregateType, aggregateId, includeCaused, ...manualChangeOf(options) });
   const { hasOutbox: expectsOutbox, hasInbox } = await findComponents(session);
   // An outbox with unknown table names fails the command, but does not prevent the erasure from the inbox.
-  const renamed = expectsOutbox && hasInbox ? await session.otherTables('outbox') : undefined;
-  if (renamed) terminal.log(`The outbox's events cannot be erased: ${renamed.found}. ${renamed.advice}`);
-  const hasOutbox = expectsOutbox && renamed === undefined;
+  const missesEvents = hasInbox && (await session.otherTables('outbox'))?.isRenamed === true;
+  if (missesEvents)
+    terminal.log(`The outbox's events cannot be erased. If it is another application's, configure only "inbox".`);
+  const hasOutbox = expectsOutbox && !missesEvents;
   if (hasOutbox) await session.outbox(); // checks the tables
   const messages = hasInbox ? (await session.inbox()).erasure : undefined;
 
@@ -107,7 +108,7 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
     }
     return { data: erased, text: formatErasure(erased, 'erased') };
   });
-  return { ...result, hasProblem: renamed !== undefined };
+  return { ...result, hasProblem: missesEvents };
 }
 
 function countWaiting(destinations: readonly string[]): Waiting[] {
