@@ -31,7 +31,11 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(node --print "require('./libs/outbox/package.json').version")"
       - run: npm ci
       - run: npm run pack:check
-      # npm rejects provenance unless the manifest names the repository that built the package.
-      - name: Name the repository in the manifest
-        run: npm pkg set --workspace libs/outbox repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
-      - run: npm publish --workspace libs/outbox --provenance --access public
+      # The first version is published by hand, before its tag is pushed.
+      - name: Publish, unless npm has this version
+        run: |
+          if npm view "nestjs-transactional-outbox@${GITHUB_REF_NAME#v}" version 2>/dev/null; then
+            echo "::notice::npm already has $GITHUB_REF_NAME. Nothing was published."
+          else
+            npm publish --workspace libs/outbox --provenance --access public
+          fi

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -71,4 +72,9 @@ it.each([
   ['lets npx download a package for the first command', /npx outbox init/],
 ])('no page %s', (_, command) => {
   expect([...pages()].flatMap(([path, text]) => (command.test(text) ? path : []))).toEqual([]);
+});
+
+it('the patch for the first publication applies', () => {
+  const applied = spawnSync('git', ['apply', '--check', '.github/first-publication.patch'], { cwd: ROOT });
+  expect([applied.status, String(applied.stderr)]).toEqual([0, '']);
 });
