@@ -114,15 +114,16 @@ describe('two copies of the library in one process', () => {
     await earlier.init();
     onTestFinished(() => earlier.close());
     const { outbox } = first;
+    const erased = randomUUID();
     await outbox.transaction(async () => {
-      await outbox.emit(noted('reminded'), { delayMs: 60_000, cancelKey: 'reminder' });
-      await outbox.emit(noted('erased'));
+      await outbox.emit(noted(randomUUID()), { delayMs: 60_000, cancelKey: 'reminder' });
+      await outbox.emit(noted(erased));
     });
     await earlier.get(released.OutboxService).transaction(async () => {
       expect(await outbox.cancel({ key: 'reminder' })).toBe(true);
-      await outbox.erase({ aggregateType: 'order', aggregateId: 'erased', by: 'operator', reason: 'request' });
+      await outbox.erase({ aggregateType: 'order', aggregateId: erased, by: 'operator', reason: 'request' });
     });
-    expect(await first.database.query(`select from outbox_event where aggregateid = 'erased'`)).toEqual([]);
+    expect(await first.database.query('select from outbox_event where aggregateid = $1', [erased])).toEqual([]);
   });
 
   it('a copy that uses a separate DataSource does not join the transactions of the other copy', async () => {
