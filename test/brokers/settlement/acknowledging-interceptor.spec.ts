@@ -10,9 +10,9 @@ import {
   merge,
   NEVER,
   type Observable,
-  of,
   takeUntil,
   tap,
+  throwError,
 } from 'rxjs';
 import { describe, expect, it, vi } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
@@ -172,29 +172,30 @@ describe.skipIf(rabbitmq.mayLack)('an interceptor around the inbox', () => {
   });
 });
 
-it.skipIf(rabbitmq.mayLack).each(['guard', 'interceptor'])(
-  'a message that its %s stops is discarded by an acknowledgement that comes later',
-  async (kind) => {
-    const queue = await openRabbitmq();
-    const stopped = vi.fn((host: ExecutionContext) => host.switchToRpc().getContext());
-    const stop =
-      kind === 'guard'
-        ? UseGuards({ canActivate: (host: ExecutionContext) => !stopped(host) })
-        : UseInterceptors({ intercept: (host: ExecutionContext) => of(stopped(host)) });
-    const shipping = inboxController('shipping', on('order.placed'));
-    stop(shipping);
-    const { logged, close } = await startConsumer(queue.consumer(), [shipping], {
-      redeliveryBaseMs: 3_600_000,
-      redeliveryCapMs: 3_600_000,
-      parkAfter: 100,
-    });
-    await publish(queue, UNORDERED);
-    await expect.poll(() => logged(/handler failed/)).not.toEqual([]);
-    await acknowledge(stopped.mock.results.at(-1)?.value);
-    await close();
-    await expect.poll(queue.remaining).toBe(0);
-  },
-);
+it.skipIf(rabbitmq.mayLack).each([
+  ['discards a message that a guard has denied', 'guard', 0],
+  ['keeps a message for which an interceptor has failed', 'interceptor', 1],
+])('a later acknowledgement %s', async (_, kind, remaining) => {
+  const queue = await openRabbitmq();
+  const contextOf = vi.fn((host: ExecutionContext) => host.switchToRpc().getContext());
+  const intercept = (host: ExecutionContext) => contextOf(host) && throwError(() => new Error('no tenant'));
+  const stop =
+    kind === 'guard'
+      ? UseGuards({ canActivate: (host: ExecutionContext) => !contextOf(host) })
+      : UseInterceptors({ intercept });
+  const shipping = inboxController('shipping', on('order.placed'));
+  stop(shipping);
+  const { logged, close } = await startConsumer(queue.consumer(), [shipping], {
+    redeliveryBaseMs: 3_600_000,
+    redeliveryCapMs: 3_600_000,
+    parkAfter: 100,
+  });
+  await publish(queue, UNORDERED);
+  await expect.poll(() => logged(/handler failed/)).not.toEqual([]);
+  await acknowledge(contextOf.mock.results.at(-1)?.value);
+  await close();
+  await expect.poll(queue.remaining).toBe(remaining);
+});
 
 const reject = (context: RmqContext) => context.getChannelRef().nack(context.getMessage(), false, false);
 

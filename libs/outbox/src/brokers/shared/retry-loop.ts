@@ -48,8 +48,8 @@ export class RetryLoop implements Sender {
   private place: Place | undefined;
   private isInOutage = false;
   private hasBegunAttempt = false;
-  /** Whether guards or interceptors have ended this round's call before the inbox. Counting that failure is no attempt. */
-  private isCallStopped = false;
+  /** Whether guards have denied the message in the first round, so that no interceptor has run. */
+  private isDenied = false;
   /** Set by `park()`. The body is then not parsed. */
   private refusal: Error | undefined;
   /** Resolves with whether the current round may run. */
@@ -117,12 +117,12 @@ export class RetryLoop implements Sender {
    * attempt. From then until the commit, only a handler that has the message to itself may do so. The interceptors around
    * the inbox may not, because a failed attempt looks like a success to them.
    *
-   * @param callers the inbox handlers to whose guards, interceptors or method the calling code belongs. Undefined
-   *   if the message has only one handler.
+   * @param callers the inbox handlers to whose guards, interceptors or method the calling code belongs.
    */
-  mayAcknowledge(callers: readonly GuardedHandler[] | undefined): boolean {
+  mayAcknowledge(callers: readonly GuardedHandler[]): boolean {
     if (this.messages.every(({ state, isJoined }) => state === 'settled' && !isJoined)) return true;
-    if (!this.hasBegunAttempt) return callers?.some((handler) => this.isDue(handler)) ?? true;
+    if (this.isDenied) return callers.length > 0;
+    if (!this.hasBegunAttempt) return callers.some((handler) => this.isDue(handler));
     const event = this.messages.length === 1 ? this.messages[0]?.event : undefined;
     return event !== undefined && isInHandlerOf(event);
   }
@@ -134,7 +134,7 @@ export class RetryLoop implements Sender {
 
   /** An event that an InboxSource reads joins its aggregate's queue here, because its sequence was unknown before. */
   async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
-    this.hasBegunAttempt ||= !this.isCallStopped;
+    this.hasBegunAttempt = true;
     if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
       this.turn = this.takeTurn((turn) => this.poisonDetector.suspendDuring(() => this.idle(turn)));
     }
@@ -154,7 +154,7 @@ export class RetryLoop implements Sender {
   }
 
   async fail(failure: HandlerFailure, inbox: InboxServices): Promise<Retry | undefined> {
-    this.hasBegunAttempt ||= !this.isCallStopped;
+    this.hasBegunAttempt = true;
     const { failures, shutdown } = brokerServicesOf(inbox);
     const { broker } = this;
     if (broker.takesRejection?.(failure)) return undefined;
@@ -226,14 +226,14 @@ export class RetryLoop implements Sender {
    */
   private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
     const culpritError = await this.poisonDetector.begin(this.isInOutage);
-    this.isCallStopped = false;
+    this.isDenied = false;
     try {
       if (culpritError !== undefined) {
         await Promise.all(this.messages.map((message) => message.abandon(culpritError)));
         return undefined;
       }
       const [call] = await Promise.allSettled([runIsolated(callHandlers)]);
-      this.isCallStopped = !this.messages.some(({ hasReachedInbox }) => hasReachedInbox);
+      this.isDenied = !this.hasBegunAttempt && this.messages.every(({ state }) => state === 'arrived');
       const cause = call.status === 'rejected' ? call.reason : 'the handler was not called';
       await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
       await Promise.all(this.messages.map((message) => message.confirmCommit()));

@@ -74,8 +74,8 @@ export class MessageHandlerGroup {
     const loop = new RetryLoop(broker, this.handlers, this.queues, unguarded.length > 0 ? undefined : this.noteSkip);
     attachMessages(Object(context), loop.messages);
     const isShared = this.members.length > 1;
-    const callers = (): readonly GuardedHandler[] | undefined =>
-      isShared ? (CALLED_MEMBER.getStore()?.guarded ?? []) : undefined;
+    const callers = (): readonly GuardedHandler[] =>
+      isShared ? (CALLED_MEMBER.getStore()?.guarded ?? []) : this.handlers;
     const call = (member: GroupMember, args: Values): Promise<Values> =>
       isShared ? CALLED_MEMBER.run(member, callWithEvent, member, loop, args) : callWithEvent(member, loop, args);
     const callAll = (members: readonly GroupMember[], input: unknown): Promise<Values> =>
