@@ -94,6 +94,11 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
       { type: 'photo.added', items: [{ name: 'order.placed', text }] },
       (json) => json.items[0]?.name ?? json.type,
     ],
+    [
+      "prefers a name in an omitted string to another consumer's type",
+      { type: 'order.refunded', text: JSON.stringify({ name: 'order.placed', text }) },
+      (json) => (json.text ? JSON.parse(json.text).name : json.type),
+    ],
     ['throws', { text }, (json) => JSON.parse(json.text).type],
     ['reads a body that is not JSON', `{${text}`, (json) => (json[0] === '{' ? 'order.placed' : 'photo.added')],
   ])('is parked for the handlers that name types if the deserializer %s', async (_, body, patternOf) => {
@@ -122,7 +127,7 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
     ['copies its members', ({ type, ...rest }) => ({ pattern: type, data: rest })],
     ['logs it', (json) => ({ pattern: json.type, data: json, logged: JSON.stringify(json) })],
   ])('is left to Nest if its type is for another handler, and the deserializer %s', async (_, deserialize) => {
-    const { send, parked, logged } = await start({ deserialize }, { events: ['order.placed'] });
+    const { send, parked, logged } = await start({ deserialize });
     for (const type of ['photo.added', 'order.refunded']) send({ type, text });
     await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'refunds' }]);
     expect(logged(/Message skipped/)).toHaveLength(1);

@@ -43,8 +43,8 @@ export async function handlersOfOversized(
   // A deserializer that also returns the sender's pattern without any data does not need the omitted values for it.
   const withoutData = packetPattern === undefined ? {} : { pattern: packetPattern, data: {} };
   const bodyType = memberAt(value, 'type');
-  const isHandledType = pattern === bodyType && Boolean(server.getHandlerByPattern(pattern));
-  const mayNeedOmitted = outline.isStructureRead || (outline.isTextRead && !isHandledType);
+  const isForOthers = pattern === bodyType && selected.length === 0 && Boolean(server.getHandlerByPattern(pattern));
+  const mayNeedOmitted = outline.isStructureRead || (outline.isTextRead && !isForOthers);
   const isCertain =
     pattern !== UNREADABLE &&
     (!mayNeedOmitted || (pattern === sent && patternText((await deserialize(withoutData)).pattern) === sent));
