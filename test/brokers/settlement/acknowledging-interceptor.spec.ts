@@ -173,26 +173,35 @@ describe.skipIf(rabbitmq.mayLack)('an interceptor around the inbox', () => {
 });
 
 it.skipIf(rabbitmq.mayLack).each([
-  ['discards a message that a guard has denied', 'guard', 0],
-  ['keeps a message for which an interceptor has failed', 'interceptor', 1],
-])('a later acknowledgement %s', async (_, kind, remaining) => {
+  ['discards a message that a guard has denied', 'guard', ['shipping'], 0],
+  ['keeps a message that another inbox handler may need', 'guard', ['shipping', 'billing'], 1],
+  ['keeps a message for which an interceptor has failed', 'interceptor', ['shipping'], 1],
+])('a later acknowledgement %s', async (_, kind, consumers, remaining) => {
   const queue = await openRabbitmq();
-  const contextOf = vi.fn((host: ExecutionContext) => host.switchToRpc().getContext());
-  const intercept = (host: ExecutionContext) => contextOf(host) && throwError(() => new Error('no tenant'));
-  const stop =
-    kind === 'guard'
-      ? UseGuards({ canActivate: (host: ExecutionContext) => !contextOf(host) })
-      : UseInterceptors({ intercept });
-  const shipping = inboxController('shipping', on('order.placed'));
-  stop(shipping);
-  const { logged, close } = await startConsumer(queue.consumer(), [shipping], {
+  const confirmed = gate();
+  const acknowledgeLater = vi.fn((host: ExecutionContext) =>
+    confirmed.opened.then(() => acknowledge(host.switchToRpc().getContext())),
+  );
+  const canActivate = (host: ExecutionContext) => {
+    void acknowledgeLater(host);
+    return false;
+  };
+  const intercept = (host: ExecutionContext) => {
+    void acknowledgeLater(host);
+    return throwError(() => new Error('no tenant'));
+  };
+  const stop = kind === 'guard' ? UseGuards({ canActivate }) : UseInterceptors({ intercept });
+  const controllers = consumers.map((consumer) => inboxController(consumer, on('order.placed')));
+  for (const controller of controllers) stop(controller);
+  const { logged, close } = await startConsumer(queue.consumer(), controllers, {
     redeliveryBaseMs: 3_600_000,
     redeliveryCapMs: 3_600_000,
     parkAfter: 100,
   });
   await publish(queue, UNORDERED);
   await expect.poll(() => logged(/handler failed/)).not.toEqual([]);
-  await acknowledge(contextOf.mock.results.at(-1)?.value);
+  confirmed.open();
+  await Promise.all(acknowledgeLater.mock.results.map(({ value }) => value));
   await close();
   await expect.poll(queue.remaining).toBe(remaining);
 });

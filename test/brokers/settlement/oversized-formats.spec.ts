@@ -122,6 +122,12 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
     expect(await committed()).toEqual(['shipping']);
   });
 
+  it('is parked for the handler of a nested type although its outer type has a handler too', async () => {
+    const { send, parked } = await start(reading((json) => json.items[0]?.type ?? json.type));
+    send({ type: 'order.refunded', items: [{ type: 'order.placed', text }] });
+    await expect.poll(() => parked.list({ consumer: 'shipping' })).toHaveLength(1);
+  });
+
   it.each<[string, (json: Json) => unknown]>([
     ['passes its text on', (json) => ({ pattern: json.type, data: json.text })],
     ['copies its members', ({ type, ...rest }) => ({ pattern: type, data: rest })],
@@ -154,7 +160,7 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
 
   it('is parked for the handler of its routing key if the body gives no hint', async () => {
     const { queue, parked } = await start(reading((json) => json.lines[0].type));
-    await queue.publishRaw(JSON.stringify({ lines }));
+    await queue.publishRaw(JSON.stringify({ lines: [{ text }] }));
     await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
   });
 

@@ -48,7 +48,7 @@ export class RetryLoop implements Sender {
   private place: Place | undefined;
   private isInOutage = false;
   private hasBegunAttempt = false;
-  /** Whether guards have denied the message in the first round, so that no interceptor has run. */
+  /** Whether a guard has denied the message's only inbox handler in the first round, so that no interceptor has run. */
   private isDenied = false;
   /** Set by `park()`. The body is then not parsed. */
   private refusal: Error | undefined;
@@ -233,7 +233,7 @@ export class RetryLoop implements Sender {
         return undefined;
       }
       const [call] = await Promise.allSettled([runIsolated(callHandlers)]);
-      this.isDenied = !this.hasBegunAttempt && this.messages.every(({ state }) => state === 'arrived');
+      this.isDenied = !this.hasBegunAttempt && this.messages.length === 1 && this.messages[0]?.state === 'arrived';
       const cause = call.status === 'rejected' ? call.reason : 'the handler was not called';
       await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
       await Promise.all(this.messages.map((message) => message.confirmCommit()));

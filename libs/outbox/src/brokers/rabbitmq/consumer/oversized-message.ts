@@ -58,11 +58,10 @@ export async function handlersOfOversized(
     return takers;
   }
   // A redrive selects by type, and ignores patterns. So a handler that names no types needs a hint.
-  const handlersOf = (hints: readonly unknown[]): GuardedHandler[] =>
-    hints.flatMap((hint) => (typeof hint === 'string' ? guarded.handlersFor(hint) : []));
   const isInBody = (type: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${type}"`));
-  const named = handlersOf([pattern, sent ?? bodyType, message.fields.routingKey]);
-  const hinted = named.length > 0 ? named : handlersOf([...guarded.patterns].map(patternText).filter(isInBody));
+  const nested = [...guarded.patterns].map(patternText).filter(isInBody);
+  const hints = [pattern, sent ?? bodyType, message.fields.routingKey, ...nested];
+  const hinted = hints.flatMap((hint) => (typeof hint === 'string' ? guarded.handlersFor(hint) : []));
   const possible = guarded.handlersFor().filter((handler) => mayTake(handler, headerType));
   const likely = possible.filter((handler) => handler.types !== undefined || hinted.includes(handler));
   return likely.length > 0 ? likely : [possible[0] ?? guarded.firstHandler()];
