@@ -1,4 +1,4 @@
-import { cp } from 'node:fs/promises';
+import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from 'embedded-postgres-server';
 import pg from 'pg';
@@ -67,8 +67,9 @@ describe.each(VERSIONS)('the sign-up guide with the %s Nest CLI and TypeORM', { 
   it('passes its end-to-end test, which exits by itself', async () => {
     const options = versions === 'newest' ? ['--reporter=json', '--hookTimeout=90000'] : ['--json'];
     const args = ['run', '--silent', 'test:e2e', '--', ...options, '--maxWorkers=1', '--testTimeout=90000'];
-    const report = await application.run('npm', args, { TEST_DATABASE_URL: database.url });
-    expect(report).toContain('"numPassedTests":1,');
+    const report = join(application.folder, 'report.json');
+    await application.run('npm', [...args, `--outputFile=${report}`], { TEST_DATABASE_URL: database.url });
+    expect(JSON.parse(await readFile(report, 'utf8'))).toMatchObject({ numPassedTests: 1 });
     expect(await database.query('select credits from users')).toEqual([{ credits: 10 }, { credits: 10 }]);
     expect(
       await database.query("select payload ->> 'email' as email from outbox_event where type = 'user.reminder-due'"),
