@@ -128,6 +128,22 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
     await expect.poll(() => parked.list({ consumer: 'shipping' })).toHaveLength(1);
   });
 
+  it.each<[string, unknown, (json: Json, properties: Json) => unknown]>([
+    ['a property', { lines, text }, (json, { type }) => ({ pattern: type, data: { ...json } })],
+    ['a constant', { type: 'order.refunded', text }, (json) => ({ pattern: 'order.placed', data: { ...json } })],
+    [
+      "a part of the packet's pattern",
+      { pattern: 'v1.order.placed', data: { lines } },
+      (json) => ({ pattern: json.pattern.slice(3), data: json.data.lines?.map(String) }),
+    ],
+  ])('is redriven for no other type in its body if the deserializer selects by %s', async (_, body, deserialize) => {
+    const { send, parked, committed } = await start({ deserialize });
+    send(body, { type: 'order.placed' });
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
+    await parked.redrive();
+    expect(await committed()).toEqual(['shipping']);
+  });
+
   it.each<[string, (json: Json) => unknown]>([
     ['passes its text on', (json) => ({ pattern: json.type, data: json.text })],
     ['copies its members', ({ type, ...rest }) => ({ pattern: type, data: rest })],

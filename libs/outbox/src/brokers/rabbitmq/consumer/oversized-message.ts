@@ -40,14 +40,14 @@ export async function handlersOfOversized(
   const packet = await deserialize(value);
   const pattern = patternText(packet.pattern);
   const selected = guarded.handlersFor(pattern);
-  // A deserializer that also returns the sender's pattern without any data does not need the omitted values for it.
   const withoutData = packetPattern === undefined ? {} : { pattern: packetPattern, data: {} };
   const bodyType = memberAt(value, 'type');
   const isForOthers = pattern === bodyType && selected.length === 0 && Boolean(server.getHandlerByPattern(pattern));
   const mayNeedOmitted = outline.isStructureRead || (outline.isTextRead && !isForOthers);
-  const isCertain =
-    pattern !== UNREADABLE &&
-    (!mayNeedOmitted || (pattern === sent && patternText((await deserialize(withoutData)).pattern) === sent));
+  // A deserializer that returns the same known pattern without any data does not need the omitted values for it.
+  const isKnown = pattern !== UNREADABLE && (pattern === sent || selected.length > 0);
+  const needsNoData = mayNeedOmitted && isKnown && patternText((await deserialize(withoutData)).pattern) === pattern;
+  const isCertain = pattern !== UNREADABLE && (!mayNeedOmitted || (needsNoData && pattern === sent));
   const isEvent = packet.id === undefined && pattern !== UNREADABLE && selected.length > 0;
   if (message.properties.replyTo && headerType === undefined && !isEvent) return [];
 
@@ -59,8 +59,14 @@ export async function handlersOfOversized(
   }
   // A redrive selects by type, and ignores patterns. So a handler that names no types needs a hint.
   const isInBody = (type: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${type}"`));
-  const nested = [...guarded.patterns].map(patternText).filter(isInBody);
-  const hints = [pattern, sent ?? bodyType, message.fields.routingKey, ...nested];
+  const hints = needsNoData
+    ? [pattern]
+    : [
+        pattern,
+        sent ?? bodyType,
+        message.fields.routingKey,
+        ...[...guarded.patterns].map(patternText).filter(isInBody),
+      ];
   const hinted = hints.flatMap((hint) => (typeof hint === 'string' ? guarded.handlersFor(hint) : []));
   const possible = guarded.handlersFor().filter((handler) => mayTake(handler, headerType));
   const likely = possible.filter((handler) => handler.types !== undefined || hinted.includes(handler));
