@@ -81,7 +81,7 @@ class TellingTransport implements Transport {
       routes: [{ events: ['order.noted', 'order.step', 'order.skippable'], to: ['memory'] }],
       relay: process.env.RELAY as Relay | undefined, // written by the test
       wal: { leaseMs: number('RELAY_LEASE_MS', 3000) },
-      dispatcher: { pollIntervalMs: 50, shutdownGraceMs: number('GRACE_MS', 5000) },
+      dispatcher: { pollIntervalMs: 50, poolSize: number('POOL_SIZE', 3), shutdownGraceMs: number('GRACE_MS', 5000) },
     }),
   ],
 })

@@ -14,6 +14,7 @@ export interface DispatcherSettings {
   readonly BATCH_SIZE?: number;
   readonly BATCHES_IN_FLIGHT?: number;
   readonly CONCURRENCY?: number;
+  readonly POOL_SIZE?: number;
   readonly TAKES_BATCHES?: boolean;
   readonly PAUSE_BEFORE?: number;
   readonly DIE_BEFORE?: number;

@@ -83,7 +83,8 @@ describe('when a dispatcher process is killed', { timeout: 60_000 }, () => {
         return scene.handOn(request);
       });
       const before = scene.receiver.requests.length;
-      const doomed = start(point, { CONCURRENCY: 3 });
+      // On a second connection, a claim from before the shutdown could run after the release, and lease the deliveries again.
+      const doomed = start(point, { CONCURRENCY: 3, POOL_SIZE: 1 });
       await eventually(() => expect(scene.receiver.requests).toHaveLength(before + 1), { timeoutMs: 30_000 });
       await doomed.waitForLine(/^ready$/); // before that, it knows no shutdown
       process.kill(doomed.pid, 'SIGTERM');
