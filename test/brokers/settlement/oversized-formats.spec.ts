@@ -21,7 +21,7 @@ async function start(deserializer: object | undefined, shippingOptions = {}) {
   const source = { read: () => ({ id: '1', type: 'order.placed', payload: {} }) };
   const consumer = await startConsumer(queue.consumer({ maxMessageSize: 2000, prefetchCount: 1, deserializer }), [
     inboxController('refunds', on('order.refunded'), { source }),
-    inboxController('shipping', on('order.placed'), { source, ...shippingOptions }),
+    inboxController('shipping', on('order.placed', 'order.amended'), { source, ...shippingOptions }),
     controller('Photos', on('photo.added')),
   ]);
   const send = (body: unknown, properties = {}) =>
@@ -132,6 +132,16 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
     ['a property', { lines, text }, (json, { type }) => ({ pattern: type, data: { ...json } })],
     ['a constant', { type: 'order.refunded', text }, (json) => ({ pattern: 'order.placed', data: { ...json } })],
     [
+      'a property, and cannot parse the omitted text',
+      { text: JSON.stringify(text) },
+      (json, { type }) => ({ pattern: type, data: JSON.parse(json.text ?? '{}') }),
+    ],
+    [
+      'the type, with a default for the same handler',
+      { type: 'order.amended', lines },
+      (json) => ({ pattern: json.type ?? 'order.placed', data: json.lines?.map(String) }),
+    ],
+    [
       "a part of the packet's pattern",
       { pattern: 'v1.order.placed', data: { lines } },
       (json) => ({ pattern: json.pattern.slice(3), data: json.data.lines?.map(String) }),
@@ -142,6 +152,15 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
     await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping' }]);
     await parked.redrive();
     expect(await committed()).toEqual(['shipping']);
+  });
+
+  it('is not redriven for a handler that names its type if a property selects another handler', async () => {
+    const deserialize = (json: Json, { type }: Json) => ({ pattern: type, data: { ...json } });
+    const { send, parked, committed } = await start({ deserialize }, { events: ['order.placed'] });
+    send({ text }, { type: 'order.refunded' });
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'refunds' }]);
+    await parked.redrive();
+    expect(await committed()).toEqual(['refunds']);
   });
 
   it.each<[string, (json: Json) => unknown]>([

@@ -44,10 +44,8 @@ export async function handlersOfOversized(
   const bodyType = memberAt(value, 'type');
   const isForOthers = pattern === bodyType && selected.length === 0 && Boolean(server.getHandlerByPattern(pattern));
   const mayNeedOmitted = outline.isStructureRead || (outline.isTextRead && !isForOthers);
-  // A deserializer that returns the same known pattern without any data does not need the omitted values for it.
-  const isKnown = pattern !== UNREADABLE && (pattern === sent || selected.length > 0);
-  const needsNoData = mayNeedOmitted && isKnown && patternText((await deserialize(withoutData)).pattern) === pattern;
-  const isCertain = pattern !== UNREADABLE && (!mayNeedOmitted || (needsNoData && pattern === sent));
+  const dataless = mayNeedOmitted ? patternText((await deserialize(withoutData)).pattern) : pattern;
+  const isCertain = pattern !== UNREADABLE && (!mayNeedOmitted || (pattern === sent && dataless === sent));
   const isEvent = packet.id === undefined && pattern !== UNREADABLE && selected.length > 0;
   if (message.properties.replyTo && headerType === undefined && !isEvent) return [];
 
@@ -57,16 +55,16 @@ export async function handlersOfOversized(
     if (takers.length === 0) guarded.countSkip(pattern, source);
     return takers;
   }
+  // Handlers that are selected without any data do not depend on the omitted values, unless the outline selects others.
+  const fixed = dataless === UNREADABLE ? [] : guarded.handlersFor(dataless);
+  if (fixed.length > 0 && (pattern === UNREADABLE || selected.every((handler) => fixed.includes(handler)))) {
+    const isTaker = ({ types }: GuardedHandler): boolean => headerType !== undefined && types?.has(headerType) === true;
+    return guarded.handlersFor().filter((handler) => fixed.includes(handler) || isTaker(handler));
+  }
   // A redrive selects by type, and ignores patterns. So a handler that names no types needs a hint.
   const isInBody = (type: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${type}"`));
-  const hints = needsNoData
-    ? [pattern]
-    : [
-        pattern,
-        sent ?? bodyType,
-        message.fields.routingKey,
-        ...[...guarded.patterns].map(patternText).filter(isInBody),
-      ];
+  const nested = [...guarded.patterns].map(patternText).filter(isInBody);
+  const hints = [pattern, sent ?? bodyType, message.fields.routingKey, ...nested];
   const hinted = hints.flatMap((hint) => (typeof hint === 'string' ? guarded.handlersFor(hint) : []));
   const possible = guarded.handlersFor().filter((handler) => mayTake(handler, headerType));
   const likely = possible.filter((handler) => handler.types !== undefined || hinted.includes(handler));
