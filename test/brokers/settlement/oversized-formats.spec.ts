@@ -228,6 +228,21 @@ it.skipIf(rabbitmq.mayLack)(
   },
 );
 
+it.skipIf(rabbitmq.mayLack)(
+  'the body of an oversized message gives no hint if a handler names the type in its header',
+  async () => {
+    const { send, parked, committed } = await start(
+      reading((json) => JSON.parse(json.text).type),
+      { events: ['order.placed'] },
+    );
+    const body = { lines, text: JSON.stringify({ type: 'order.placed', text }) };
+    send(body, { headers: { cloudEvents_type: 'order.placed' } });
+    await expect.poll(() => parked.list({ consumer: 'shipping' })).toHaveLength(1);
+    await parked.redrive();
+    expect(await committed()).toEqual(['shipping']);
+  },
+);
+
 it('the event loop runs while an oversized body is examined, so heartbeats continue', async () => {
   const heartbeat = vi.fn();
   setImmediate(heartbeat);

@@ -57,10 +57,10 @@ export async function handlersOfOversized(
   }
   // Handlers that are selected without any data do not depend on the omitted values, unless the outline selects others.
   const fixed = dataless === UNREADABLE ? [] : guarded.handlersFor(dataless);
-  if (fixed.length > 0 && (pattern === UNREADABLE || selected.every((handler) => fixed.includes(handler)))) {
-    const isTaker = ({ types }: GuardedHandler): boolean => headerType !== undefined && types?.has(headerType) === true;
-    return guarded.handlersFor().filter((handler) => fixed.includes(handler) || isTaker(handler));
-  }
+  const isFixed = fixed.length > 0 && (pattern === UNREADABLE || selected.every((one) => fixed.includes(one)));
+  const named = guarded.handlersFor().filter(({ types }) => headerType !== undefined && types?.has(headerType));
+  if (isFixed || named.length > 0) return [...new Set([...(isFixed ? fixed : selected), ...named])];
+
   // A redrive selects by type, and ignores patterns. So a handler that names no types needs a hint.
   const isInBody = (type: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${type}"`));
   const nested = [...guarded.patterns].map(patternText).filter(isInBody);
