@@ -142,6 +142,11 @@ describe.skipIf(rabbitmq.mayLack)('an oversized RabbitMQ message without type he
       (json) => ({ pattern: json.type ?? 'order.placed', data: json.lines?.map(String) }),
     ],
     [
+      'whether an omitted array is empty',
+      { lines },
+      (json) => ({ pattern: json.lines?.length === 0 ? 'order.refunded' : 'order.placed', data: json }),
+    ],
+    [
       "a part of the packet's pattern",
       { pattern: 'v1.order.placed', data: { lines } },
       (json) => ({ pattern: json.pattern.slice(3), data: json.data.lines?.map(String) }),

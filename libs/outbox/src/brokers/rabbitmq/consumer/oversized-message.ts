@@ -55,11 +55,11 @@ export async function handlersOfOversized(
     if (takers.length === 0) guarded.countSkip(pattern, source);
     return takers;
   }
-  // Handlers that are selected without any data do not depend on the omitted values, unless the outline selects others.
+  // Handlers that are selected without any data do not depend on the omitted values.
   const fixed = dataless === UNREADABLE ? [] : guarded.handlersFor(dataless);
-  const isFixed = fixed.length > 0 && (pattern === UNREADABLE || selected.every((one) => fixed.includes(one)));
   const named = guarded.handlersFor().filter(({ types }) => headerType !== undefined && types?.has(headerType));
-  if (isFixed || named.length > 0) return [...new Set([...(isFixed ? fixed : selected), ...named])];
+  if (fixed.length > 0) return [...new Set([...fixed, ...named])];
+  if (named.length > 0) return [...new Set([...selected, ...named])];
 
   // A redrive selects by type, and ignores patterns. So a handler that names no types needs a hint.
   const isInBody = (type: string): boolean => [':', ': '].some((colon) => body.includes(`"type"${colon}"${type}"`));
