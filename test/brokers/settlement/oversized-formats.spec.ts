@@ -248,6 +248,19 @@ it.skipIf(rabbitmq.mayLack)(
   },
 );
 
+it.skipIf(rabbitmq.mayLack).each<[string, (json: Json, properties: Json) => unknown]>([
+  ['a property', (json, { type }) => ({ pattern: type, data: { ...json } })],
+  ['the body', (json) => ({ pattern: json.type ?? 'unknown', data: { ...json } })],
+])(
+  'an oversized message is parked for the handler that %s selects, and for one that names the type in its header',
+  async (_, deserialize) => {
+    const { send, parked } = await start({ deserialize }, { events: ['order.placed'] });
+    send({ type: 'order.refunded', text }, { type: 'order.refunded', headers: { cloudEvents_type: 'order.placed' } });
+    const consumers = async () => (await parked.list()).map(({ consumer }) => consumer).sort();
+    await expect.poll(consumers).toEqual(['refunds', 'shipping']);
+  },
+);
+
 it('the event loop runs while an oversized body is examined, so heartbeats continue', async () => {
   const heartbeat = vi.fn();
   setImmediate(heartbeat);
