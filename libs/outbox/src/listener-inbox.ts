@@ -2,6 +2,7 @@ import type { InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ExternalContextCreator, HttpAdapterHost, ModulesContainer } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import { SharedCrashState } from './brokers/shared/shared-crash-state.js';
+import { WEBHOOK_LISTENERS } from './core/config/resolve-destination.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
 import { LISTENER_HANDLERS } from './core/event/handlers.js';
 import { consumerOf } from './core/inbox/discovery/describe-handler.js';
@@ -26,12 +27,6 @@ import {
   listenerRecordRetention,
 } from './operations/retention/inbox-retention.service.js';
 import { inboxRetentionLoop } from './operations/retention/retention-loop.js';
-
-/**
- * The listeners of WebhooksModule write to the default DataSource. They do not name it, because a process that delivers nothing
- * need not have an inbox there.
- */
-const WEBHOOK_LISTENERS: readonly unknown[] = ['customer-webhooks-fan-out', 'customer-webhooks-unsent'];
 
 /** The inbox that `listeners: true` includes, unless the DataSource has an InboxModule. It serves only listeners. */
 export class ListenerInbox {
@@ -61,6 +56,8 @@ export class ListenerInbox {
     for (const method of guardedMethods) {
       const isOwn = all.some((own) => own.method === method);
       const declared = consumerOf(method);
+      // The listeners of WebhooksModule write to the default DataSource. They do not name it, because a process that
+      // delivers nothing need not have an inbox there.
       const hasDataSource = declared?.dataSource !== undefined || WEBHOOK_LISTENERS.includes(declared?.consumer);
       if (isOwn || !method.isInProcess || hasDataSource) continue;
       throw new ConfigurationError(

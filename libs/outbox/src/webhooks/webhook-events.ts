@@ -51,7 +51,7 @@ export function isTestMessage({ type, aggregateType }: Record<'type' | 'aggregat
 }
 
 /** Emitted once for an incident, when an endpoint has only failed for an hour, or for a tenth of `disableAfterMs` if that is less. */
-@OutboxEvent('webhook.endpoint-failing', { aggregate: ENDPOINT_AGGREGATE })
+@OutboxEvent('webhook.endpoint-failing', { aggregate: ENDPOINT_AGGREGATE, ordered: false })
 export class WebhookEndpointFailing {
   @AggregateId() endpointId: string;
   tenant: string;
@@ -62,7 +62,7 @@ export class WebhookEndpointFailing {
 }
 
 /** Emitted once, when an endpoint accepts a message after WebhookEndpointFailing. */
-@OutboxEvent('webhook.endpoint-recovered', { aggregate: ENDPOINT_AGGREGATE })
+@OutboxEvent('webhook.endpoint-recovered', { aggregate: ENDPOINT_AGGREGATE, ordered: false })
 export class WebhookEndpointRecovered {
   @AggregateId() endpointId: string;
   tenant: string;
@@ -71,7 +71,7 @@ export class WebhookEndpointRecovered {
 }
 
 /** Emitted once, in the transaction that disables an endpoint because of its responses. `disable()` does not emit it. */
-@OutboxEvent('webhook.endpoint-disabled', { aggregate: ENDPOINT_AGGREGATE })
+@OutboxEvent('webhook.endpoint-disabled', { aggregate: ENDPOINT_AGGREGATE, ordered: false })
 export class WebhookEndpointDisabled {
   @AggregateId() endpointId: string;
   tenant: string;
@@ -82,7 +82,7 @@ export class WebhookEndpointDisabled {
 }
 
 /** An endpoint was enabled, got a new URL or new headers (`moved`), or was deleted, so its unsent messages have to be sent or discarded. */
-@OutboxEvent('webhook.endpoint-changed', { aggregate: ENDPOINT_AGGREGATE })
+@OutboxEvent('webhook.endpoint-changed', { aggregate: ENDPOINT_AGGREGATE, ordered: false })
 export class EndpointChanged {
   @AggregateId() endpointId: string;
   change: 'enabled' | 'moved' | 'deleted';

@@ -95,7 +95,7 @@ export class WebhookMessages {
     const known = this.classes.get(key);
     if (known !== undefined) return known;
 
-    @OutboxEvent(MESSAGE_PREFIX + type, { aggregate: aggregateType })
+    @OutboxEvent(MESSAGE_PREFIX + type, { aggregate: aggregateType, ordered: false })
     class Message extends WebhookMessage {}
     this.classes.set(key, Message);
     return Message;

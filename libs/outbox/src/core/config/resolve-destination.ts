@@ -157,6 +157,9 @@ export function capabilitiesOf({ transport, listenerBatch }: ResolvedDestination
     : { ...transport.capabilities, batch: true, keepsOrderPerKey: true };
 }
 
+/** The names of the listeners that WebhooksModule adds. */
+export const WEBHOOK_LISTENERS: readonly unknown[] = ['customer-webhooks-fan-out', 'customer-webhooks-unsent'];
+
 /** Recognizes InProcessTransport also inside a transport that wraps it. */
 export function isListener({ transport }: Pick<DestinationOptions, 'transport'>): boolean {
   return transport.attach !== undefined && transport.capabilities?.deduplicates;

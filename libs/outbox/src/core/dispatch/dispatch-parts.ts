@@ -6,6 +6,7 @@ import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js
 import type { MemoryBudget } from './claim/memory-budget.js';
 import type { DispatchLog } from './dispatch-log.js';
 import type { CrashSuspectScheduler } from './publish/crash-suspect-scheduler.js';
+import type { OverlapWatch } from './publish/overlap-watch.js';
 import type { PublishTimeLimiter } from './publish/publish-time-limiter.js';
 import type { DispatchStore } from './queue/delivery-store.js';
 import type { ReceiverStore } from './retry/receiver-store.js';
@@ -18,6 +19,8 @@ export interface DispatchParts {
   readonly timeLimiter: PublishTimeLimiter;
   /** Undefined if the dispatcher has one destination, whose claims already take one isolated delivery at a time. */
   readonly suspectScheduler?: CrashSuspectScheduler | undefined;
+  /** Undefined for a destination that takes batches, or that belongs to WebhooksModule. */
+  readonly overlaps?: OverlapWatch | undefined;
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
   readonly onDead: (type: string | undefined) => OnDead;

@@ -1,5 +1,6 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
+import { capabilitiesOf, WEBHOOK_LISTENERS } from '../config/resolve-destination.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { DispatcherPool } from '../database/dispatcher-pool.js';
 import type { OutboxNames } from '../database/table-names.js';
@@ -16,6 +17,7 @@ import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { ProgressMeter } from './progress-meter.js';
 import { CrashSuspectScheduler } from './publish/crash-suspect-scheduler.js';
+import { OverlapWatch } from './publish/overlap-watch.js';
 import { PublishTimeLimiter } from './publish/publish-time-limiter.js';
 import { PostgresDeliveryStore } from './queue/postgres-delivery-store.js';
 import { PostgresReceiverStore } from './retry/postgres-receiver-store.js';
@@ -77,6 +79,7 @@ export class DispatcherEngine {
       const owner = options.dispatcher.instanceName;
       const meter = new ProgressMeter(this.pool, names, destination.name);
       this.meters.push(meter);
+      const isWatched = !capabilitiesOf(destination).batch && !WEBHOOK_LISTENERS.includes(destination.name);
       return new DestinationDispatch({
         destination,
         store: this.store,
@@ -84,6 +87,7 @@ export class DispatcherEngine {
         memory,
         timeLimiter,
         suspectScheduler,
+        overlaps: isWatched ? new OverlapWatch(options.routes, log) : undefined,
         log,
         telemetry: telemetry.ofDestination(destination.name),
         hooks: destination.externalEndpoints ? externalHooks : hooks,

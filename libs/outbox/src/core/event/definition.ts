@@ -26,7 +26,8 @@ export interface EventDefinition {
   readonly schema?: StandardSchema | undefined;
   /** Whether the event holds the schema's output. Undefined if the application has not said. */
   readonly parsed?: boolean | undefined;
-  readonly ordered: boolean;
+  /** Undefined if the application has not chosen, which counts as false. */
+  readonly ordered: boolean | undefined;
   readonly onDead: OnDead;
 }
 
@@ -150,7 +151,10 @@ export interface OutboxEventOptions<Key extends string = string> {
   readonly version?: number;
   /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
   readonly upcast?: Upcast;
-  /** Publish the events of one aggregate in commit order, one at a time; default false. */
+  /**
+   * Publish the events of one aggregate in commit order, one at a time; default false. If it is unset, the dispatcher warns
+   * when such events run at the same time.
+   */
   readonly ordered?: boolean;
   /** Whether an ordered dead letter blocks the later events of its aggregate: `block` (default) or `skip`. */
   readonly onDead?: OnDead;
@@ -210,7 +214,7 @@ export function OutboxEvent<E extends object = object>(
       aggregateType: options.aggregate,
       version,
       upcast: options.upcast,
-      ordered: options.ordered ?? false,
+      ordered: options.ordered ?? undefined,
       onDead: options.onDead ?? 'block',
     });
   };
