@@ -111,7 +111,7 @@ export class DispatchLog {
   }
 
   receiverDown(receiver: Receiver, { isOutage, error }: CallFailure, pauseMs: number | undefined): void {
-    const state = isOutage === 'yes' ? 'unreachable' : 'accepts nothing';
+    const state = isOutage === 'yes' ? 'unreachable' : 'had several failures in a row';
     const effect = pauseMs === undefined ? 'each failure spends an attempt' : 'circuit breaker open';
     const fields = { ...this.where(receiver), pauseMs: pauseMs && Math.round(pauseMs), error };
     this.logger.warn(logLine(`${receiver.kind} ${state}, ${effect}`, fields));
