@@ -70,7 +70,12 @@ import { checkAtStart } from './operations/doctor/examine.js';
 import { examinedAt } from './operations/doctor/examined.js';
 import { PostgresEventErasure } from './operations/erasure/postgres-event-erasure.js';
 import { OutboxGauges } from './operations/health/outbox-gauges.js';
-import { createOutboxOperations, createPartitionService, OPERATOR_SERVICES } from './operations/operations.js';
+import {
+  createOutboxOperations,
+  createPartitionService,
+  type ObservedOutbox,
+  OPERATOR_SERVICES,
+} from './operations/operations.js';
 import { PartitionService } from './operations/partitions/partition.service.js';
 import { repairAtStart } from './operations/recovery/obstacles.js';
 import { outboxTables, TableRecovery } from './operations/recovery/table-recovery.js';
@@ -90,6 +95,11 @@ export interface ModuleTokens {
   readonly TELEMETRY: symbol;
 }
 
+function observedOutbox(dataSource: DataSource, names: OutboxNames, options: ResolvedOptions): ObservedOutbox {
+  const { enabled: dispatches, schedule } = options.dispatcher;
+  return { dataSource, names, destinations: [...options.destinations.keys()], dispatches, schedule };
+}
+
 function operatingProviders(
   dataSource: InjectionToken,
   { DATA_SOURCE, OPTIONS, NAMES, EMITTED, TELEMETRY }: ModuleTokens,
@@ -97,16 +107,8 @@ function operatingProviders(
   return [
     {
       provide: OutboxGauges,
-      useFactory: (
-        source: DataSource,
-        names: OutboxNames,
-        { destinations, dispatcher }: ResolvedOptions,
-        telemetry: OutboxTelemetry,
-      ) =>
-        new OutboxGauges(
-          { dataSource: source, names, destinations: [...destinations.keys()], dispatches: dispatcher.enabled },
-          telemetry,
-        ),
+      useFactory: (source: DataSource, names: OutboxNames, options: ResolvedOptions, telemetry: OutboxTelemetry) =>
+        new OutboxGauges(observedOutbox(source, names, options), telemetry),
       inject: [DATA_SOURCE, NAMES, OPTIONS, TELEMETRY],
     },
     {
@@ -119,20 +121,10 @@ function operatingProviders(
       useFactory: (
         source: DataSource,
         names: OutboxNames,
-        { destinations, dispatcher }: ResolvedOptions,
+        options: ResolvedOptions,
         emitted: LocalNotifier<string>,
         partitions: PartitionService,
-      ) =>
-        createOutboxOperations(
-          {
-            dataSource: source,
-            names,
-            destinations: [...destinations.keys()],
-            emitted,
-            dispatches: dispatcher.enabled,
-          },
-          partitions,
-        ),
+      ) => createOutboxOperations({ ...observedOutbox(source, names, options), emitted }, partitions),
       inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],
     },
     ...Object.entries(OPERATOR_SERVICES)

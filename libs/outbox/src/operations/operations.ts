@@ -16,7 +16,7 @@ import { BacklogService } from './health/backlog.service.js';
 import { OutboxHealthService } from './health/health.service.js';
 import { PartitionService } from './partitions/partition.service.js';
 import { PostgresLogConversion, PostgresPartitionStore } from './partitions/postgres-partition-store.js';
-import { obstaclesOf } from './recovery/obstacles.js';
+import { type Obstacle, obstaclesOf } from './recovery/obstacles.js';
 import { outboxTables, TableRecovery } from './recovery/table-recovery.js';
 import { ReplayService } from './replay/replay.service.js';
 import { AggregateTypePruning } from './retention/aggregate-type-pruning.js';
@@ -50,6 +50,8 @@ export interface ObservedOutbox {
   readonly destinations: readonly string[];
   /** Whether this process has a dispatcher, which cannot work on a standby; undefined for the CLI. */
   readonly dispatches?: boolean;
+  /** The option `dispatcher.schedule`; undefined for the CLI. */
+  readonly schedule?: string | false;
 }
 
 interface OperatedOutbox extends ObservedOutbox {
@@ -64,7 +66,7 @@ interface OperatedOutbox extends ObservedOutbox {
  * @param partitions passed by the module, so that retention uses an overridden provider.
  */
 export function createOutboxOperations(
-  { dataSource, names, destinations, emitted, dispatches }: OperatedOutbox,
+  { dataSource, names, destinations, emitted, dispatches, schedule }: OperatedOutbox,
   partitions: PartitionService = createPartitionService(dataSource, names),
 ): OutboxOperations {
   const client = new DataSourceClient(dataSource);
@@ -88,7 +90,7 @@ export function createOutboxOperations(
       new SearchIndex(indexClient, names, partitionLock(dataSource, names), new SeparateConnectionClient(dataSource)),
       emitted,
     ),
-    health: createHealthService({ dataSource, names, destinations, dispatches }),
+    health: createHealthService({ dataSource, names, destinations, dispatches, schedule }),
     operations: new OperationLogService(client, names),
     partitions,
     relay: new RelayService(relay, emitted),
@@ -108,12 +110,12 @@ export function createHealthService({
   names,
   destinations,
   dispatches,
+  schedule,
 }: ObservedOutbox): OutboxHealthService {
   const relay = new PostgresRelayControl(dataSource, names);
   const recovery = new TableRecovery(dataSource, outboxTables(names));
-  return new OutboxHealthService(new DataSourceClient(dataSource), names, destinations, relay, async () =>
-    obstaclesOf(await recovery.read(), { dispatches }),
-  );
+  const findObstacles = async (): Promise<readonly Obstacle[]> => obstaclesOf(await recovery.read(), { dispatches });
+  return new OutboxHealthService(new DataSourceClient(dataSource), names, destinations, relay, findObstacles, schedule);
 }
 
 export function createPartitionService(dataSource: DataSource, names: OutboxNames): PartitionService {

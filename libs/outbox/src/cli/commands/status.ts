@@ -1,3 +1,4 @@
+import { readTicks } from '../../core/dispatch/wake-up/cron-package.js';
 import type { DestinationState } from '../../operations/destinations/destination.service.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import type { DestinationBacklog } from '../../operations/health/backlog.service.js';
@@ -65,11 +66,12 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
   const obstacles = obstaclesOf(await recovery.read(), { readsQueue: true });
   if (worstOf(obstacles) === 'down')
     return databaseProblem(forSameTables(obstacles.map(describeObstacle).join(' '), options));
+  const firstTickAge = await readTicks(session.outboxOptions?.dispatcher.schedule);
   const queues = await backlog.read();
   const states = await destinations.list();
   const names = [...(session.outboxOptions?.destinations.keys() ?? []), ...queues.map((one) => one.destination)];
   const rows = (await vitalSigns(names))
-    .map((signs) => rowOf(assessDestination(signs, thresholds, queues, obstacles), queues, states))
+    .map((signs) => rowOf(assessDestination(signs, thresholds, queues, obstacles, firstTickAge), queues, states))
     .sort((one, other) => (one.destination < other.destination ? -1 : 1));
   const relayHealth = activeRelayHealth(await relay.status());
   const hasProblem =

@@ -180,7 +180,7 @@ export interface DispatcherOptions {
   /**
    * `loop`: drains while there is work, then waits for a wake-up or the poll interval. A cron expression: drains at those
    * times (needs `@nestjs/schedule`). False: only `dispatchOnce()` and `drain()`. If unset, it is `loop`. With
-   * `enabled: false`, only false is accepted.
+   * `enabled: false`, `loop` is rejected, and a cron expression only tells the health check when the ticks are.
    */
   readonly schedule?: 'loop' | false | (string & {});
   /**

@@ -80,9 +80,9 @@ function applyDefaults(options: OutboxRootOptions, routing: Routing) {
 
 function resolveDispatcher(options: DispatcherOptions) {
   const enabled = options.enabled ?? true;
-  if (!enabled && options.schedule !== undefined && options.schedule !== false) {
+  if (!enabled && options.schedule === 'loop') {
     throw new ConfigurationError(
-      `"dispatcher.enabled" is false, but "dispatcher.schedule" is "${options.schedule}". Remove one of them.`,
+      '"dispatcher.enabled" is false, but "dispatcher.schedule" is "loop". Remove one of them.',
     );
   }
   if (options.schedule !== undefined && options.schedule !== false && typeof options.schedule !== 'string') {

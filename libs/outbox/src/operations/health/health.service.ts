@@ -1,5 +1,6 @@
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { type FirstTickAge, readTicks } from '../../core/dispatch/wake-up/cron-package.js';
 import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
@@ -10,7 +11,7 @@ import type { DestinationBacklog } from './backlog.service.js';
 import { FAILING_AFTER, MOST_ENDPOINTS_COUNTED } from './health.sql.js';
 import { readVitalSigns, type VitalSigns } from './vital-signs.js';
 
-/** Thresholds at which a destination is reported as unhealthy. */
+/** Thresholds at which a destination is reported as unhealthy. With a cron schedule, a tick must also have been missed. */
 export interface HealthThresholds {
   /**
    * The status is `down` when events have been due for this long without any call. 1,000 to a day; default 60,000
@@ -87,6 +88,7 @@ export function assessDestination(
   { stalledAfterMs, laggingAfterMs }: Required<HealthThresholds>,
   backlog: readonly DestinationBacklog[],
   obstacles: readonly Obstacle[] = [],
+  firstTickAge?: FirstTickAge,
 ): AssessedHealth {
   const { destination, isPaused, mostAttempts, refusedEvent } = signs;
   const counted = backlog.find((entry) => entry.destination === destination);
@@ -95,7 +97,10 @@ export function assessDestination(
   const lastError = signs.ownFault ?? signs.error ?? signs.eventError;
   const error = lastError ?? 'reason unknown';
   const idleMs = idleMsOf(signs, oldestMs);
-  const isStalled = !isPaused && idleMs > stalledAfterMs;
+  // The default limits the age of the tick, because a raised threshold may already include the time between ticks.
+  const exceeds = (waitedMs: number, thresholdMs: number, defaultMs: number): boolean =>
+    waitedMs > thresholdMs && (firstTickAge?.(waitedMs) ?? waitedMs) > Math.min(thresholdMs, defaultMs);
+  const isStalled = !isPaused && exceeds(idleMs, stalledAfterMs, DEFAULT_THRESHOLDS.stalledAfterMs);
   const found = new Map<DestinationCondition, string>();
   if (obstacles.length > 0) found.set('database', obstacles.map(describeObstacle).join(' '));
   if (isPaused) found.set('paused', 'paused by an operator');
@@ -107,9 +112,9 @@ export function assessDestination(
     else if (isUndecided(signs)) found.set('undecided', undecidedReason(signs, error));
     else if (mostAttempts >= KEEPS_FAILING_AFTER)
       found.set('failing', `an event has failed ${mostAttempts} attempts, and is still retried: ${error}`);
-    if (isStalled) found.set('stopped', stoppedReason(signs, idleMs));
+    if (isStalled) found.set('stopped', stoppedReason(signs, idleMs, firstTickAge));
   }
-  const isLagging = (oldestMs ?? 0) > laggingAfterMs;
+  const isLagging = exceeds(oldestMs ?? 0, laggingAfterMs, DEFAULT_THRESHOLDS.laggingAfterMs);
   const hasLeftovers = signs.hasScheduledOrphans || isStalled || isLagging || dead > 0;
   if (hasLeftovers && isUnconfigured(signs, stalledAfterMs)) found.set('unconfigured', unconfiguredReason(signs));
   if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
@@ -198,10 +203,12 @@ function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
 }
 
 /** Suggests a missing dispatcher only if no open circuit breaker explains the delay. */
-function stoppedReason({ failures }: VitalSigns, idleMs: number): string {
+function stoppedReason({ failures }: VitalSigns, idleMs: number, firstTickAge: FirstTickAge | undefined): string {
   const idle = `nothing delivered for ${inWords(idleMs)}`;
   if (failures > 0) return `${idle} although other events are due`;
-  return `${idle} although events are due: check that a dispatcher is running. With a cron schedule, add the time between ticks to stalledAfterMs and laggingAfterMs (--stalled-after and --max-age)`;
+  const reason = `${idle} although events are due: check that a dispatcher is running`;
+  if (firstTickAge !== undefined) return `${reason}, and that its cron schedule and time zone are the same as here`;
+  return `${reason}. If it has a cron schedule, set the same "dispatcher.schedule" here (for the CLI, in its configuration file), and install @nestjs/schedule`;
 }
 
 function endpointsReason({ count, names }: VitalSigns['failingEndpoints']): string {
@@ -245,6 +252,7 @@ export class OutboxHealthService {
     /** Queried only while the WAL relay is active. */
     private readonly relay: Pick<PostgresRelayControl, 'read'>,
     private readonly findObstacles: () => Promise<readonly Obstacle[]>,
+    private readonly schedule?: string | false,
   ) {}
 
   /**
@@ -259,9 +267,10 @@ export class OutboxHealthService {
       laggingAfterMs: wholeNumber('laggingAfterMs', thresholds.laggingAfterMs, laggingAfterMs, 1000, 7 * DAY_MS),
     };
     const known = [...this.configured, ...backlog.map((one) => one.destination)];
+    const firstTickAge = await readTicks(this.schedule);
     const signs = await readVitalSigns(this.client, this.names, known);
     const obstacles = await this.findObstacles();
-    const destinations = signs.map((one) => assessDestination(one, limits, backlog, obstacles));
+    const destinations = signs.map((one) => assessDestination(one, limits, backlog, obstacles, firstTickAge));
     const relay = signs.some(({ isReadFromWal }) => isReadFromWal) ? relayHealthOf(await this.relay.read()) : undefined;
     return {
       status: worstOf([...destinations, ...obstacles, ...(relay === undefined ? [] : [relay])]),

@@ -3,15 +3,7 @@ import type { ResolvedDispatcher } from '../../config/resolved-options.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { warnAboutVersions } from '../../support/optional-packages.js';
 import { type Random, systemRandom } from '../../support/timing.js';
-
-interface CronJob {
-  start(): void;
-  stop(): void | Promise<void>;
-}
-
-interface CronPackage {
-  CronJob: { from(parameters: { cronTime: string; onTick: () => void; name: string }): CronJob };
-}
+import { type CronJob, importCron } from './cron-package.js';
 
 export type ScheduleOptions = Pick<ResolvedDispatcher, 'schedule' | 'pollIntervalMs' | 'pollIntervalWithoutWakeUpMs'>;
 
@@ -141,15 +133,4 @@ function isSchedulerClass(token: unknown): boolean {
     'deleteCronJob',
   ];
   return typeof token === 'function' && members.every((member) => Object.hasOwn(token.prototype ?? {}, member));
-}
-
-async function importCron(): Promise<CronPackage | undefined> {
-  try {
-    return await import('cron');
-  } catch (error) {
-    const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
-    // The second code comes from require(), which the CommonJS build and bundlers use.
-    if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return undefined;
-    throw error;
-  }
 }
