@@ -65,8 +65,8 @@ export interface HttpTransportOptions {
    */
   readonly connections?: number;
   /**
-   * Counts a 2xx response as delivered only if it comes from a route with `@Inbox`, and retries any other. Do not set it
-   * for a receiver without such a route. Default false.
+   * Counts a 2xx response as delivered only if it comes from a route with `@Inbox`, and retries any other. The error of a
+   * rejected event includes the inbox's reason. Do not set it for a receiver without such a route. Default false.
    */
   readonly requireInbox?: boolean;
   /**
@@ -145,7 +145,7 @@ export function resolveHttpOptions(options: HttpTransportOptions, closing: Abort
     requireInbox: resolveRequireInbox(options),
     classify: options.classify ? isolated(options.classify) : () => undefined,
     onAttempt: options.onAttempt && ignoringErrors(options.onAttempt),
-    keptResponseBytes: options.onAttempt ? RESPONSE_START_BYTES : 0,
+    keptResponseBytes: options.onAttempt || options.requireInbox ? RESPONSE_START_BYTES : 0,
     /** Undefined if the SSRF guard is off. */
     addressPolicy,
     lookup: resolve && addressPolicy ? guardedLookup(resolve, addressPolicy) : resolve,

@@ -16,6 +16,7 @@ import { type Credentials, loadCredentials } from './credentials.js';
 import { type Ending, type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { classifyFailure } from './http-attempt.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
+import { inboxReasonOf } from './inbox-reason.js';
 import { classifyResponse, retryWithoutReceipt } from './response-outcome.js';
 import { createAgent } from './undici.js';
 
@@ -24,7 +25,7 @@ const DEFAULT_UNREACHABLE_DELAY_MS = 30_000;
 /**
  * Publishes each event as one POST of a CloudEvent in structured JSON, signed as Standard Webhooks when there is a
  * secret. `delivered` means that the receiver returned a complete 2xx response in time. Redirects are never followed,
- * and neither secrets, URL paths and queries, nor response bodies enter an error text.
+ * and no secret, URL path or query enters an error text. Of a response body, only an inbox's reason does.
  */
 export class HttpTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
@@ -149,16 +150,16 @@ export class HttpTransport implements Transport {
       durationMs,
       requestHeaders: request.headers,
     });
-    const outcome = this.#outcomeOf(target, result);
+    const outcome = this.#outcomeOf(event, target, result);
     if (outcome.kind !== 'unreachable' || phase !== 'proxy') return outcome;
     const error =
       ending.kind === 'timeout' ? `${outcome.error} The proxy did not accept the connection.` : outcome.error;
     return withCause({ ...outcome, error, isOwnFault: true }, outcome.cause);
   }
 
-  #outcomeOf(target: URL, result: ExchangeResult): PublishOutcome {
+  #outcomeOf(event: OutgoingEvent, target: URL, result: ExchangeResult): PublishOutcome {
     const { secureContext, classify } = this.#options;
-    const outcome = exchangeOutcome(result, target.origin, this.#options);
+    const outcome = exchangeOutcome(event, result, target.origin, this.#options);
     if (secureContext === undefined || !('error' in outcome) || !mayBeCertificateRejection(result)) return outcome;
     if (result.head !== undefined && classify(result.head) !== undefined) return outcome;
     const error = `the client certificate may be missing or rejected: ${outcome.error}`;
@@ -253,12 +254,22 @@ type OutcomeOptions = Pick<ResolvedHttpOptions, 'classify' | 'maxRetryAfterMs' |
  * @param origin Scheme, host and port: the only parts of the URL that an error may show, because paths and queries
  *   carry tokens.
  */
-function exchangeOutcome(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
-  const outcome = classify(result, origin, options);
+function exchangeOutcome(
+  event: OutgoingEvent,
+  result: ExchangeResult,
+  origin: string,
+  options: OutcomeOptions,
+): PublishOutcome {
+  const outcome = classify(event, result, origin, options);
   return result.ending.kind === 'failed' ? withCause(outcome, result.ending.error) : outcome;
 }
 
-function classify(result: ExchangeResult, origin: string, options: OutcomeOptions): PublishOutcome {
+function classify(
+  event: OutgoingEvent,
+  result: ExchangeResult,
+  origin: string,
+  options: OutcomeOptions,
+): PublishOutcome {
   const { head, ending } = result;
   if (!result.wasSent) return unsentOutcome(ending, origin);
   if (head === undefined) {
@@ -268,7 +279,10 @@ function classify(result: ExchangeResult, origin: string, options: OutcomeOption
       mayBeOutage: true,
     };
   }
-  const outcome = options.classify(head) ?? classifyResponse(head, origin, options.maxRetryAfterMs);
+  const custom = options.classify(head);
+  const outcome = custom ?? classifyResponse(head, origin, options.maxRetryAfterMs);
+  const reason = options.requireInbox && !custom ? inboxReasonOf(result, event) : undefined;
+  if (reason !== undefined && 'error' in outcome) return { ...outcome, error: `${outcome.error} ${reason}` };
   // A response that breaks off may mean that the receiver crashed, unless `maxResponseBytes` cut it short.
   if (outcome.kind === 'delivered' && ending.kind !== 'complete' && ending.kind !== 'too-long') {
     return {

@@ -1,0 +1,28 @@
+import { isObject, peekJson } from '../../core/event/json.js';
+import { valuesToMask } from '../../core/event/values-to-mask.js';
+import { storableText } from '../../core/support/log-text.js';
+import type { OutgoingEvent } from '../../core/transport/transport.js';
+import type { ExchangeResult } from './exchange.js';
+
+/** The codes that an inbox route sends with a 4xx status. Any other body may hold anything, and is not quoted. */
+const INBOX_CODES: readonly unknown[] = ['INBOX_REFUSED', 'INBOX_CONFLICT', 'NON_RETRYABLE'];
+const MAX_PROBLEM_CHARACTERS = 300;
+
+/**
+ * Why an inbox route has rejected the event; undefined for any other response. The body's `message` is never used, because
+ * it can be the handler's own text.
+ */
+export function inboxReasonOf({ head, bodyStart }: ExchangeResult, { envelope }: OutgoingEvent): string | undefined {
+  if (head === undefined || head.status < 400 || head.status >= 500) return undefined;
+  const body = peekJson(bodyStart.toString());
+  if (!isObject(body) || body.statusCode !== head.status || !INBOX_CODES.includes(body.code)) return undefined;
+  // A problem can quote a sensitive value that the receiver has changed, which masking would not recognize.
+  const problems = valuesToMask(envelope.payload).length === 0 ? shorten(body.problems) : '';
+  return problems === '' ? String(body.code) : `${body.code}: ${problems}`;
+}
+
+function shorten(problems: unknown): string {
+  if (!Array.isArray(problems) || !problems.every((problem) => typeof problem === 'string')) return '';
+  const line = problems.join('; ').replace(/[\s\p{Cc}]+/gu, ' ');
+  return storableText(line.length > MAX_PROBLEM_CHARACTERS ? `${line.slice(0, MAX_PROBLEM_CHARACTERS)}…` : line);
+}

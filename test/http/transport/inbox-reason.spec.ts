@@ -1,0 +1,130 @@
+import { Post } from '@nestjs/common';
+import { Transform } from 'class-transformer';
+import { IsEmail, IsInt } from 'class-validator';
+import {
+  AggregateId,
+  DeadLetterService,
+  Inbox,
+  InboxEvent,
+  NonRetryableError,
+  OutboxEvent,
+  Sensitive,
+} from 'nestjs-transactional-outbox';
+import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { outboxHere } from '../../cli/outbox-cli.js';
+import { handler, usePrograms } from '../../core/inbox/discovery/handler-app.js';
+import { PLATFORMS, SECRET } from '../../core/inbox/inbox-app.js';
+import { captureLog } from '../../support/capture-log.js';
+import { OrderNoted, startOutboxApp } from '../../support/outbox-app.js';
+import { type RecordedAnswer, startRecordingServer } from '../../support/recording-server.js';
+import { route } from '../routes/scripted-route.js';
+
+const startReceiver = usePrograms();
+
+@OutboxEvent('user.joined', { aggregate: 'user' })
+class UserJoined {
+  @AggregateId() userId = '1';
+  age: unknown = 'ten';
+  @Sensitive() email?: string;
+}
+
+@OutboxEvent('user.joined', { aggregate: 'user' })
+class ReceivedUser {
+  @AggregateId() userId: string;
+  @IsInt() age: number;
+  @Transform(({ value }) => value?.toUpperCase())
+  @IsEmail({}, { message: '"$value" is no address' })
+  email = 'ann@example.com';
+}
+
+const validating = () => [
+  handler('Users', [Post('events'), Inbox('users')], { parameters: [InboxEvent(ReceivedUser)] }),
+];
+
+/** Sends one event, and returns the error of its dead letter from after the receiver's origin. */
+async function send(origin: string, options: Partial<HttpTransportOptions> = {}, fields = {}) {
+  const transport = new HttpTransport({ url: `${origin}/events`, secret: SECRET, requireInbox: true, ...options });
+  const app = await startOutboxApp({
+    outbox: {
+      destinations: { users: { transport, maxAttempts: 1 } },
+      routes: [{ events: [UserJoined, OrderNoted], to: ['users'] }],
+    },
+  });
+  onTestFinished(() => app.close());
+  await app.outbox.transaction(() => app.outbox.emit(Object.assign(new UserJoined(), fields)));
+  await app.dispatcher.drain();
+  const [dead] = await app.module.get(DeadLetterService).list();
+  return { app, error: dead.error.split(`${origin} `).at(-1) };
+}
+
+describe.each(PLATFORMS)('with requireInbox, the dead letter of an event that an inbox on %s rejects', (platform) => {
+  it('names the invalid field', async () => {
+    const { url } = await startReceiver({ platform, controllers: validating() });
+    expect((await send(url)).error).toBe('responded 422. INBOX_REFUSED: age must be an integer number');
+  });
+
+  it('has only the code if the event has a sensitive value', async () => {
+    const { url } = await startReceiver({ platform, controllers: validating() });
+    expect((await send(url, {}, { email: 'bob at home' })).error).toBe('responded 422. INBOX_REFUSED');
+  });
+
+  it("has the code, and not the handler's message", async () => {
+    const controllers = route(() => Promise.reject(new NonRetryableError('the password is hunter2')));
+    const { url } = await startReceiver({ platform, controllers });
+    expect((await send(url)).error).toBe('responded 422. NON_RETRYABLE');
+  });
+
+  it('has the code after a failure that is retried', async () => {
+    const { url } = await startReceiver({ platform, controllers: validating() });
+    expect((await send(url, { secret: Buffer.alloc(32, 'other').toString('base64') })).error).toBe(
+      'responded 401. INBOX_REFUSED',
+    );
+  });
+});
+
+const REFUSAL = { statusCode: 422, code: 'INBOX_REFUSED', message: 'a secret', problems: ['age is wrong'] };
+const json = (changes: object, status = 422): RecordedAnswer => ({
+  status,
+  body: JSON.stringify({ ...REFUSAL, ...changes }),
+});
+
+async function sendTo(answer: RecordedAnswer, options?: Partial<HttpTransportOptions>) {
+  const server = await startRecordingServer(() => answer);
+  onTestFinished(() => server.close());
+  return send(server.url, options);
+}
+
+it.each<[string, RecordedAnswer, Partial<HttpTransportOptions>?]>([
+  ['a sender without requireInbox', json({}), { requireInbox: false, onAttempt: () => undefined }],
+  ['a code of another service', json({ code: 'SECRET_CODE' })],
+  ['a body with another status', json({ statusCode: 400 })],
+  ['a server error', json({ statusCode: 500 }, 500)],
+  ['a page', { status: 422, body: '<h1>INBOX_REFUSED</h1>' }],
+  ['null', { status: 422, body: 'null' }],
+  ['bytes that are not text', { status: 422, body: Buffer.from([0xff, 0, 0xfe]) }],
+  ['a body that is cut off', json({}), { maxResponseBytes: 50 }],
+])('the error quotes nothing of the response for %s', async (...[, answer, options]) => {
+  expect((await sendTo(answer, options)).error).toBe(`responded ${answer.status}.`);
+});
+
+it('an outcome from "classify" is left as it is', async () => {
+  const { error } = await sendTo(json({}), { classify: () => ({ kind: 'dead', error: 'not wanted' }) });
+  expect(error).toBe('not wanted');
+});
+
+it.each([
+  [json({ statusCode: 409, code: 'INBOX_CONFLICT', problems: undefined }, 409), 'responded 409. INBOX_CONFLICT'],
+  [json({ problems: [{ secret: 1 }] }), 'responded 422. INBOX_REFUSED'],
+  [json({ problems: ['x'.repeat(5000)] }), `responded 422. INBOX_REFUSED: ${'x'.repeat(300)}…`],
+])('a reason has its code, and at most 300 characters of text (%#)', async (answer, expected) => {
+  expect((await sendTo(answer)).error).toBe(expected);
+});
+
+it('the problems stay one line of text in the log and the CLI', async () => {
+  const errors = captureLog('error');
+  const { app } = await sendTo(json({ problems: ['one\r\nERROR two\u0000', '\u001b[2J three'] }));
+  const expected = 'INBOX_REFUSED: one ERROR two ; [2J three';
+  expect(errors).toEqual([expect.stringContaining(expected)]);
+  expect((await outboxHere(['failures', '--url', app.database.url])).out).toContain(expected);
+});
