@@ -29,11 +29,15 @@ it('the commands that `failures` prints need only a confirmation', async () => {
   expect(out).toContain('needs "app" in the configuration');
 });
 
-it('`failures` prints an example of a cause whose pattern hides part of the error', async () => {
+it('`failures` prints an error first, and its pattern only for a group of several', async () => {
   await app.database.query("update outbox_delivery set last_error = '550 5.1.1 rejected by S3' where event_id = $1", [
     app.ids.retrying,
   ]);
-  expect((await app.cli('failures')).out).toContain('  550 *.*.* rejected by *\n  Example: 550 5.1.1 rejected by S3\n');
+  const { out } = await app.cli('failures');
+  expect(out).toMatch(/^1 retrying .*\n {2}550 5.1.1 rejected by S3\n {2}outbox /m);
+  expect(out).toMatch(
+    /^2 dead .*\n {2}HTTP 422: order B-\d has no VAT number\n {2}Grouped as: HTTP 422: order \* has no/m,
+  );
 });
 
 it('a printed command selects the same database, and omits its password', async () => {

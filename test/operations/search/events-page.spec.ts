@@ -119,6 +119,18 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.getByText(warning).waitFor();
   });
 
+  it('shows the error of a failure first, and its pattern only for a group of several', async () => {
+    const error = 'http://10.0.0.7:3000 responded 422. INBOX_REFUSED: <img src=x> must be an integer';
+    await app.database.query("update outbox_delivery set last_error = $1 where last_error like '%too large'", [error]);
+    await open('failures');
+    const linesOf = async (name: string) => (await page.getByRole('cell', { name }).innerText()).split('\n');
+    expect(await linesOf('responded 422')).toEqual([error]);
+    expect(await linesOf('no VAT number')).toEqual([
+      expect.stringMatching(/^HTTP 422: order B-\d has no VAT number$/),
+      'Grouped as: HTTP 422: order * has no VAT number',
+    ]);
+  });
+
   it('calls a destination by one word on every tab, and marks a consumer as such', async () => {
     for (const section of ['', 'events', 'dead-letters', 'failures']) {
       await open(section);

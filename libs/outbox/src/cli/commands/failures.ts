@@ -62,8 +62,8 @@ function groupText(group: FailureGroup | ParkedGroup, connection: ConnectionOpti
   const flags = { ...receiver, cause: group.cause, reason: 'fixed' };
   return [
     `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${formatTime(group.oldest)}`,
-    `  ${group.pattern || 'No error was kept.'}`,
-    ...(group.example && group.example !== group.pattern ? [`  Example: ${group.example}`] : []),
+    `  ${group.example || 'No error was kept.'}`,
+    ...(group.count > 1 && group.example !== group.pattern ? [`  Grouped as: ${group.pattern}`] : []),
     `  ${commandLine(COMMANDS[group.state], flags, connection)}`,
   ]
     .map(printable)

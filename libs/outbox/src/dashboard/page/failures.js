@@ -64,8 +64,8 @@ export class Failures {
         el(
           'div',
           {},
-          pattern || 'No error was kept.',
-          example !== pattern && el('div', { class: 'minor error-text' }, `Example: ${example}`),
+          el('div', { class: 'error-text' }, example || 'No error was kept.'),
+          group.count > 1 && example !== pattern && el('div', { class: 'minor error-text' }, `Grouped as: ${pattern}`),
         ),
         state === 'parked'
           ? el('a', { href: '#inbox' }, count(group.count))
