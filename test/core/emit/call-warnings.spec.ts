@@ -18,6 +18,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { drain, RecordingOutbox } from 'nestjs-transactional-outbox/testing';
+import { defer, lastValueFrom } from 'rxjs';
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { attachOutbox } from '../../../libs/outbox/src/core/emit/emits-event.decorator.js';
@@ -353,6 +354,36 @@ describe('a method without a mapping', () => {
     await returning(async () => undefined)();
     await returning(async () => ({ id: 'a' }), new RecordingOutbox())();
     expect(warnings).toEqual([]);
+  });
+});
+
+describe('an Observable as the result', () => {
+  const failingWrite = () => defer(() => Promise.reject(failure));
+  const countEvents = async () => (await database.query('select from outbox_event')).length;
+
+  it('of a method gets one warning, and is still returned after the commit', async () => {
+    const observable = failingWrite();
+    const place = decorated(async () => observable);
+    const before = await countEvents();
+    expect([await place(), await place()]).toEqual([observable, observable]);
+    expect(await countEvents()).toBe(before + 2);
+    expect(warnings).toEqual([expect.stringMatching(/^Orders.place\(\) returned an Observable.*lastValueFrom/)]);
+  });
+
+  it('of outbox.transaction() or InboxService.process() gets the warning too', async () => {
+    await outbox.transaction(async () => failingWrite());
+    const message = { consumer: 'stock', event: { id: randomUUID(), type: 'item.sold', payload: {} } };
+    await app.get(InboxService).process(message, async () => failingWrite());
+    expect(warnings).toEqual([
+      expect.stringMatching(/^a callback of outbox.transaction\(\) returned an Observable/),
+      expect.stringMatching(/^the handler of consumer "stock" returned an Observable.*counts as processed/),
+    ]);
+  });
+
+  it('rolls the event back, without a warning, if the method follows the advice', async () => {
+    const before = await countEvents();
+    await expect(decorated(async () => lastValueFrom(failingWrite()))()).rejects.toBe(failure);
+    expect([await countEvents(), warnings]).toEqual([before, []]);
   });
 });
 

@@ -1,8 +1,10 @@
 import { Logger } from '@nestjs/common';
+import { isObservable } from 'rxjs';
 import { type DataSource, getMetadataArgsStorage, type QueryRunner } from 'typeorm';
 import { isSameRunner, poolOf } from '../connection/pg-client.js';
 import {
   entityWarning,
+  observableWarning,
   type Removal,
   type SeparateWrite,
   separateRemovalWarning,
@@ -102,6 +104,12 @@ export class TransactionMisuseDetector {
     if (!isEntity) return;
     const fields = Object.entries(entity).flatMap(([name, value]) => (value === undefined ? [] : name));
     this.logOnce(declaration, 'warn', entityWarning(this.call, event, fields));
+  }
+
+  /** Warns if the result is an Observable, which Nest subscribes to only after the commit. */
+  checkResult(result: unknown): void {
+    const { call } = this;
+    if (isObservable(result)) this.report(`observable ${call.name} ${call.callback}`, observableWarning(call));
   }
 
   /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */

@@ -91,6 +91,11 @@ function adviceOnOption({ kind }: WatchedCall): string {
     : ' If @Transactional has opened that transaction, you can instead set "currentManager" in OutboxModule.';
 }
 
+export function observableWarning(call: WatchedCall): string {
+  const recorded = call.kind === 'handler' ? 'the event counts as processed' : 'its events are stored';
+  return `${call.name} returned an Observable, for which its transaction does not wait. If the Observable fails, ${recorded} without its writes. Wait for it instead: return lastValueFrom(observable).`;
+}
+
 export function entityWarning({ name }: WatchedCall, event: string, fields: readonly string[]): string {
   return `${name} returns an entity, and its @EmitsEvent has no mapping. The event log therefore stores these fields: ${fields.join(', ')}. Choose the fields of the event: @EmitsEvent(${event}, (entity) => ({ ${fields.includes('id') ? 'id: entity.id' : '…'} })).`;
 }
