@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { AggregateId, EmitsEvent, OutboxEvent } from 'nestjs-transactional-outbox';
+import { AggregateId, createEvent, type EmitOptions, EmitsEvent, OutboxEvent } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
+import { captureLog } from '../../support/capture-log.js';
 import { Order, startOutboxApp } from '../../support/outbox-app.js';
 
 @OutboxEvent('order.deleted', { aggregate: 'order' })
@@ -26,6 +27,11 @@ class Deletions {
   remove(order: Order): Promise<Order> {
     return this.dataSource.getRepository(Order).remove(order);
   }
+
+  @EmitsEvent(OrderDeleted, (order: Order) => ({ orderId: String(order.id) }))
+  removeAndConvert(order: Order): Promise<Order> {
+    return this.dataSource.getRepository(Order).remove(order);
+  }
 }
 
 it('a deletion emits with a saved copy of the id, and is rolled back if it uses the key that TypeORM cleared', async () => {
@@ -39,4 +45,35 @@ it('a deletion emits with a saved copy of the id, and is rolled back if it uses 
   await deletions.delete(id);
   expect(await app.orders.count()).toBe(0);
   expect(await app.database.query('select aggregateid from outbox_event')).toEqual([{ aggregateid: id }]);
+});
+
+it('a cleared key that is converted to text is still stored, with one warning for the event type', async () => {
+  const app = await startOutboxApp({ events: [OrderDeleted], providers: [Deletions] });
+  onTestFinished(() => app.close());
+  const warnings = captureLog('warn');
+  for (const order of await app.orders.save([1, 2].map((amountCents) => ({ id: randomUUID(), amountCents })))) {
+    await app.module.get(Deletions).removeAndConvert(order);
+  }
+  expect(await app.database.query(`select from outbox_event where aggregateid = 'undefined'`)).toHaveLength(2);
+  expect(warnings).toEqual([expect.stringMatching(/placeholder.*remove\(\).*event="OrderDeleted" property="orderId"/)]);
+});
+
+it.each<[string, EmitOptions, string[]]>([
+  ['null', {}, ['id']],
+  ['NaN', {}, ['id']],
+  ['[object Object]', {}, ['id']],
+  [' ', {}, ['id']],
+  ['7', { dedupeKey: 'undefined' }, ['dedupeKey']],
+  ['7', { cancelKey: 'undefined', delayMs: 1000 }, ['cancelKey']],
+  ['nullable', { dedupeKey: '0' }, []],
+])('the aggregate id %j with the options %j gets a warning about %j', async (id, options, properties) => {
+  @OutboxEvent('post.removed', { aggregate: 'post' })
+  class PostRemoved {
+    @AggregateId() id: string;
+  }
+  const app = await startOutboxApp({ events: [PostRemoved] });
+  onTestFinished(() => app.close());
+  const warnings = captureLog('warn');
+  await app.outbox.transaction(() => app.outbox.emit(createEvent(PostRemoved, { id }), options));
+  expect(warnings).toEqual(properties.map((name) => expect.stringContaining(`property="${name}"`)));
 });

@@ -13,6 +13,7 @@ import {
   causationHeaders,
   currentOrigin,
   type EventHeaders,
+  isPlaceholderId,
   newEventId,
   newEventIdAt,
   orderingKey,
@@ -23,6 +24,7 @@ import { warnAboutExcludedFields } from '../event/excluded-properties.js';
 import { isObject } from '../event/json.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
 import { warnAboutRenamedSensitiveFields } from '../event/renamed-sensitive-fields.js';
+import { PropertyWarning } from '../event/schema-warnings.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
@@ -75,6 +77,9 @@ export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
 const MAX_ID_CHARACTERS = 255;
 const LONGEST_MS = 36_525 * DAY_MS;
 const YEAR_10000_MS = Date.UTC(10_000, 0);
+const PLACEHOLDER = new PropertyWarning(
+  'an id or key is blank or a placeholder, such as "undefined", so unrelated events share it. Check its source; TypeORM\'s remove() clears the key of an entity, so read it before',
+);
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /**
@@ -84,6 +89,10 @@ const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
  */
 export function storeOptionsOf(events: readonly object[], options: EmitOptions): StoreOptions | undefined {
   const schedule = scheduleOf(options);
+  for (const name of ['cancelKey', 'dedupeKey'] as const) {
+    if (typeof options[name] !== 'string' || !isPlaceholderId(options[name])) continue;
+    for (const event of events) PLACEHOLDER.logOnce(definitionOf(event), [name]);
+  }
   const { dedupeKey, dedupeWindowMs: windowMs = DAY_MS } = options;
   requireDuration('dedupeWindowMs', windowMs, 1);
   if (dedupeKey === undefined) return schedule && { schedule };
@@ -297,6 +306,7 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
       `${definition.eventClass.name}.${String(property)} contains NUL or a lone surrogate, which PostgreSQL cannot store.`,
     );
   }
+  if (isPlaceholderId(text)) PLACEHOLDER.logOnce(definition, [String(property)]);
   return text;
 }
 

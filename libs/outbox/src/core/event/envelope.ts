@@ -119,6 +119,13 @@ export function isPerEventHeader(name: string): boolean {
   return [CORRELATION_ID, CAUSATION_ID, ...TRACE_HEADERS].includes(name);
 }
 
+const EMPTY_ID = /^(?:[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*|null|undefined|NaN|None|""|\[object Object\])$/u;
+
+/** True for invisible characters only, and for what a sender gets by converting a missing id to text. */
+export function isPlaceholderId(id: string): boolean {
+  return EMPTY_ID.test(id.trim());
+}
+
 /**
  * 64-bit key of an aggregate, as signed decimal text for PostgreSQL's bigint: the first eight bytes of
  * SHA-256 over `length of type:type:id`. It is computed here, not in SQL, because it is stored and must be the same on

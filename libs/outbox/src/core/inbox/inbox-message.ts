@@ -1,5 +1,5 @@
 import { createHash, type Hash, hash } from 'node:crypto';
-import type { ReceivedEvent } from '../event/envelope.js';
+import { isPlaceholderId, type ReceivedEvent } from '../event/envelope.js';
 import { InboxRefusedError, UnexpectedStateError } from '../support/errors.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
 
@@ -31,8 +31,6 @@ export const MAX_CONSUMER_CHARACTERS = 100;
 const MAX_ID_CHARACTERS = 255;
 const MAX_TYPE_CHARACTERS = 255;
 const MAX_PENDING_CHARACTERS = 16_384;
-/** Invisible characters only, or what a sender gets by converting a missing id to text. */
-const EMPTY_ID = /^(?:[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*|null|undefined|NaN|None|""|\[object Object\])$/u;
 
 /**
  * Checks everything that PostgreSQL would refuse, so that a hostile id costs no transaction and never looks like a
@@ -43,7 +41,7 @@ const EMPTY_ID = /^(?:[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*|null|undefined
 export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEntry {
   requireText('consumer', consumer, MAX_CONSUMER_CHARACTERS);
   requireText('event id', event.id, MAX_ID_CHARACTERS);
-  if (EMPTY_ID.test(event.id.trim())) {
+  if (isPlaceholderId(event.id)) {
     throw new InboxRefusedError(
       `the event id ${JSON.stringify(event.id)} is blank or a placeholder, so different events would share it.`,
       400,
