@@ -25,7 +25,7 @@ import { type BrokerAdapter, settlingAdapter } from './brokers/shared/broker-mes
 import { refuseUnsafeServers } from './brokers/shared/nest-servers/server-settings.js';
 import { superviseServers } from './brokers/shared/nest-servers/supervised-server.js';
 import { type BrokerServices, FailedMessages } from './brokers/shared/parking/failed-messages.js';
-import { CrashGuardModule, SharedCrashState } from './brokers/shared/shared-crash-state.js';
+import { InboxSharedModule, SharedCrashState } from './brokers/shared/shared-crash-state.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { checkIsGlobal, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
@@ -97,7 +97,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
         imports: [
           ...(definition.imports ?? []),
           DiscoveryModule,
-          CrashGuardModule,
+          InboxSharedModule,
           InboxRouteCheckModule,
           OutboxStartupModule,
           ...SHUTDOWN_MODULES,

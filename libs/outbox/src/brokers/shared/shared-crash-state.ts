@@ -108,4 +108,4 @@ function createCrashState(order: ShutdownOrder): SharedCrashState {
   providers: [{ provide: SharedCrashState, useFactory: createCrashState, inject: [ShutdownOrder] }],
   exports: [SharedCrashState],
 })
-export class CrashGuardModule {}
+export class InboxSharedModule {}

@@ -125,7 +125,10 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
             }
           : undefined,
       );
-      if (engine !== undefined) this.relay = relay.start(engine.pool);
+      if (engine === undefined) return;
+      this.relay = relay.start(engine.pool);
+      const schedule = options.dispatcher.schedule || 'none, call drain() or dispatchOnce()';
+      this.logger.log(logLine('dispatcher started', { schedule, destinations: engine.destinations.join(', ') }));
     });
   }
 
@@ -191,10 +194,11 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
 
   private requireEngine(): DispatcherEngine {
     if (this.engine !== undefined) return this.engine;
-    const problem = this.parts.options.dispatcher.enabled
-      ? 'the dispatcher is not running: the application has not started yet, or is shutting down'
-      : 'the dispatcher is disabled in this process by "dispatcher.enabled": false';
-    throw new ConfigurationError(`${problem}. Call this method in a process with a running dispatcher.`);
+    throw new ConfigurationError(
+      this.parts.options.dispatcher.enabled
+        ? 'the dispatcher is not running: the application has not started yet, or is shutting down. Call this method after init() and before close(). In a test, compile() does not call init().'
+        : 'the dispatcher is disabled in this process by "dispatcher.enabled": false. Call this method in a process with a running dispatcher.',
+    );
   }
 }
 

@@ -34,7 +34,7 @@ export function unmigratedTablesError(
   cause: unknown,
 ): SchemaVersionError {
   return new SchemaVersionError(
-    `the ${component.name} tables in schema ${component.schema} are missing or outdated, because ${moduleName} has not migrated them yet. Use them in onApplicationBootstrap or later.`,
+    `the ${component.name} tables in schema ${component.schema} are missing or outdated, because ${moduleName} has not migrated them yet. Use them in onApplicationBootstrap or later. In a test, call init() after compile().`,
     cause,
   );
 }
