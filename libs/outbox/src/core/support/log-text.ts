@@ -48,6 +48,13 @@ export function describeErrorInDetail(thrown: unknown): string {
   return withoutPathsOfCauses(thrown, whole.slice(0, text.length)) + added;
 }
 
+const ADDED_DETAILS = new WeakMap<object, string>();
+
+/** Gives `describeErrorInDetail` a fact that the error lacks, without changing the error that the application sees. */
+export function addErrorDetail(thrown: unknown, detail: string): void {
+  if (typeof thrown === 'object' && thrown !== null) ADDED_DETAILS.set(thrown, detail);
+}
+
 function withoutPathsOfCauses(thrown: unknown, text: string): string {
   const { length } = describeOne(thrown);
   return text.slice(0, length) + withoutUrlPaths(text.slice(length));
@@ -61,7 +68,11 @@ function missingDetailsOf(thrown: unknown, described: Set<unknown>): string[] {
   const text = describeWithCauses(thrown);
   const isNew = (detail: string): boolean =>
     !text.includes(detail) && !text.includes(`[${detail.replace(/^(status|code) /, '')}]`);
-  return causesOf(thrown).flatMap((one) => [...detailsOf(one).filter(isNew), ...aggregatedIn(one, described)]);
+  return causesOf(thrown).flatMap((one) =>
+    detailsOf(one)
+      .filter(isNew)
+      .concat(ADDED_DETAILS.get(Object(one)) ?? [], aggregatedIn(one, described)),
+  );
 }
 
 /** The first errors of an AggregateError, each with its details. */

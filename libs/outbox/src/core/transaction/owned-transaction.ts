@@ -5,7 +5,7 @@ import { runAfterRelease } from './after-release.js';
 import { outsideTransaction } from './ambient-context.js';
 import type { ReserveUse } from './connection/borrowers.js';
 import { checkOut, runExclusively } from './connection/check-out.js';
-import { ConnectionState } from './connection/connection-state.js';
+import { ConnectionState, noteServerTimeout } from './connection/connection-state.js';
 import { NO_LIMIT, startWatchdog, withWatchdog } from './connection/connection-watchdog.js';
 import { withDefaultTypes } from './connection/default-types.js';
 import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './connection/pg-client.js';
@@ -92,6 +92,7 @@ async function runAndEnd<T>(root: Scope, work: (manager: EntityManager) => Promi
   } catch (error) {
     transaction.abandon(error);
     await rollBack(runner);
+    noteServerTimeout(runner, error);
     leaveToNode(error);
     throw error;
   } finally {

@@ -1,5 +1,6 @@
 import type { QueryRunner } from 'typeorm';
 import { ConnectionError } from '../../support/errors.js';
+import { addErrorDetail } from '../../support/log-text.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
 import { TransactionObserver } from './transaction-observer.js';
@@ -7,8 +8,11 @@ import { TransactionObserver } from './transaction-observer.js';
 const READ_ONLY_TRANSACTION = '25006';
 /** Raised by the WAL functions on a standby. */
 const NOT_IN_PREREQUISITE_STATE = '55000';
-/** `idle_in_transaction_session_timeout` and `transaction_timeout`. */
-const TRANSACTION_TOO_LONG = /^25P0[34]$/;
+/** The settings with which PostgreSQL ends a transaction that takes too long, by SQLSTATE. */
+const TIMEOUT_SETTINGS: ReadonlyMap<unknown, string> = new Map([
+  ['25P03', 'idle_in_transaction_session_timeout'],
+  ['25P04', 'transaction_timeout'],
+]);
 
 const states = new WeakMap<PgClient, ConnectionState>();
 const guarded = new WeakSet<QueryRunner>();
@@ -18,6 +22,8 @@ export class ConnectionState {
   isLost = false;
   isReadOnly = false;
   hasTimedOut = false;
+  /** The timeout with which the server has ended the session. */
+  exceededSetting: string | undefined;
   readonly observer: TransactionObserver;
 
   static of(client: PgClient): ConnectionState {
@@ -32,7 +38,8 @@ export class ConnectionState {
     this.observer = new TransactionObserver(client);
     client.connection?.prependListener('errorMessage', ({ code }: { code?: string }) => {
       if (code === READ_ONLY_TRANSACTION || code === NOT_IN_PREREQUISITE_STATE) this.isReadOnly = true;
-      if (TRANSACTION_TOO_LONG.test(code ?? '')) this.hasTimedOut = true;
+      this.exceededSetting ??= TIMEOUT_SETTINGS.get(code);
+      if (this.exceededSetting !== undefined) this.hasTimedOut = true;
     });
   }
 
@@ -73,6 +80,13 @@ export function discardIfReadOnly(runner: QueryRunner, client: PgClient): void {
 export function hasLostConnection(runner: QueryRunner | undefined): boolean {
   const client = runner && clientOf(runner);
   return client !== undefined && states.get(client)?.isLost === true;
+}
+
+/** If a timeout of the server has ended the runner's session, adds it to the text of `error`, which rarely names it. */
+export function noteServerTimeout(runner: QueryRunner, error: unknown): void {
+  const client = clientOf(runner);
+  const setting = client && states.get(client)?.exceededSetting;
+  if (setting) addErrorDetail(error, `PostgreSQL ended the transaction, because it exceeded ${setting}`);
 }
 
 /** Like hasLostConnection, but false if the server ended a transaction for taking too long, which a retry may do again. */
