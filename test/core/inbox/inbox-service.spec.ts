@@ -17,8 +17,10 @@ import {
 import pg from 'pg';
 import { DataSource, type Repository } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { closedAfterTest } from '../../brokers/shared/server-harness.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { inboxImports, OrderPaid, orderPlaced, Shipment } from './inbox-app.js';
+import { STORES } from './order/stores.js';
 
 describe('InboxService.process()', () => {
   let database: TestDatabase;
@@ -320,4 +322,25 @@ describe('InboxService.process()', () => {
   function text(length: number): string {
     return randomBytes(length).toString('base64url').slice(0, length);
   }
+});
+
+describe.each(Object.entries(STORES))('InboxService.process() on the %s store', (_, imports) => {
+  it("compares a duplicate with its own consumer's record and returns that result, if two consumers have one id", async () => {
+    const module = closedAfterTest(await Test.createTestingModule({ imports: await imports() }).compile());
+    await module.init();
+    const { id, type } = orderPlaced();
+    const deliver = (consumer: string, payload: object, result: string) =>
+      module
+        .get(InboxService)
+        .process({ consumer, event: { id, type, payload }, keepResult: true }, async () => result);
+    const [invoice, parcel] = [{ amountCents: 100 }, { weightGrams: 250 }];
+
+    expect(await deliver('billing', invoice, 'billed')).toEqual({ outcome: 'processed', result: 'billed' });
+    expect(await deliver('shipping', parcel, 'shipped')).toEqual({ outcome: 'processed', result: 'shipped' });
+
+    expect(await deliver('billing', invoice, 'again')).toEqual({ outcome: 'duplicate', result: 'billed' });
+    expect(await deliver('shipping', parcel, 'again')).toEqual({ outcome: 'duplicate', result: 'shipped' });
+    await expect(deliver('billing', parcel, 'again')).rejects.toThrow(InboxConflictError);
+    await expect(deliver('shipping', invoice, 'again')).rejects.toThrow(InboxConflictError);
+  });
 });
