@@ -7,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../../support/bare-dispatcher.js';
 import { gate } from '../../support/gate.js';
+import { noted } from '../../support/outbox-app.js';
 import { type OutboxQueue, type QueueStore, startOutboxQueue } from '../../support/outbox-queue.js';
 
 /** Longer than a test may run, so that only skipped time ends a lease, and a stalled machine does not. */
@@ -116,6 +117,37 @@ describe('while a publish runs,', () => {
     await renewing.opened;
     await skip(LEASE_MS - RENEWAL_MS);
     expect(await dispatching).toMatchObject({ delivered: 1, leaseLost: 0 });
+    expect(await queue.deliveries()).toEqual([]);
+  });
+
+  it('an event of the same claim that is erased before its turn is not sent once a renewal has missed it', async () => {
+    const [kept, erased] = [randomUUID(), randomUUID()];
+    await queue.emit(noted(kept), noted(erased));
+    const renewed = gate();
+    const watched = replacing(store, { renewHeld: (...args) => store.renewHeld(...args).finally(renewed.open) });
+    const [publishing, acknowledged] = [gate(), gate()];
+    const started: unknown[] = [];
+    const transport = {
+      capabilities: ONE_BY_ONE,
+      publish: async (batch: readonly OutgoingEvent[]) => {
+        started.push(...batch.map(({ envelope }) => envelope.aggregateId));
+        publishing.open();
+        await acknowledged.opened;
+        return batch.map(() => delivered);
+      },
+    };
+    const dispatching = new BareDispatcher({ store: watched, transport, concurrency: 1, ...LIMITS }).dispatchOnce();
+    await publishing.opened;
+
+    await queue.outbox.erase({ aggregateType: 'order', aggregateId: erased });
+    await skip(RENEWAL_MS);
+    await renewed.opened;
+    expect(await queue.deliveries()).toMatchObject([{ isLeased: true }]);
+    acknowledged.open();
+    const summary = await dispatching;
+
+    expect(started).toEqual([kept]);
+    expect(summary).toMatchObject({ claimed: 2, delivered: 1 });
     expect(await queue.deliveries()).toEqual([]);
   });
 

@@ -16,6 +16,7 @@ export const ESSENTIAL_TESTS: readonly string[] = [
   'core/dispatch/dispatch-order',
   'core/dispatch/dispatch-order-holds',
   'core/dispatch/dispatch-outcomes',
+  'core/dispatch/dispatch-renewal',
   'core/dispatch/dispatch-retry-policy',
   'core/dispatch/order-across-dispatchers',
   'core/dispatch/queue/dispatch-claim-plan',
