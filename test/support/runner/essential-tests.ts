@@ -29,6 +29,7 @@ export const ESSENTIAL_TESTS: readonly string[] = [
   'wal/relay-wal',
 
   // Those of sending and receiving: signatures, acknowledgements and duplicates.
+  'application/two-services',
   'brokers/kafka/kafka-clients',
   'brokers/shared/handler-setups',
   'brokers/sqs/sqs-answers',
