@@ -1,6 +1,7 @@
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { loadExample } from '../../docs/load-example.js';
 import { type RecordedAnswer, type RecordingServer, startRecordingServer } from '../../support/recording-server.js';
 
 describe('HttpTransport', () => {
@@ -62,6 +63,25 @@ describe('HttpTransport', () => {
         traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
         outboxheaders: '{"tenant":"acme"}',
       });
+    });
+
+    it('the documented receiver reads an event with the CloudEvents SDK', async () => {
+      const { readEvent } = await loadExample<{ readEvent(headers: unknown, body: string): unknown }>(
+        'transports/http.md',
+        'Receiving with the CloudEvents SDK',
+      );
+      const event = outgoingEvent({ aggregateId: 'order-7', payload: { note: 'É😀', total: 1 } });
+      await publishOne(createTransport({ source: '/orders' }), event);
+
+      expect(server.requests.map(({ headers, body }) => readEvent(headers, String(body)))).toMatchObject([
+        {
+          id: event.envelope.id,
+          source: '/orders',
+          type: 'order.placed',
+          subject: 'order-7',
+          data: { note: 'É😀', total: 1 },
+        },
+      ]);
     });
 
     it('static headers are sent with every request', async () => {
