@@ -216,7 +216,7 @@ describe('two services with separate databases, a cron schedule and signed HTTP 
     expect(await processedEvents()).toEqual([{ id: placed?.id }, { id: paid?.id }]);
   });
 
-  it("an event that is invalid for the receiver's class becomes a dead letter, and leaves nothing at the receiver", async () => {
+  it("an event that is invalid for the receiver's class becomes a dead letter with the reason, and leaves nothing at the receiver", async () => {
     const order = await orders.place('doubloons');
 
     const deadLetters = () => shop.get(DeadLetterService).list();
@@ -229,7 +229,9 @@ describe('two services with separate databases, a cron schedule and signed HTTP 
       aggregateId: order.id,
       attempts: 1,
     });
-    expect(deadLetter?.error).toContain('responded 422');
+    expect(deadLetter?.error).toBe(
+      `${gateway.url} responded 422. INBOX_REFUSED: currency must be one of the following values: EUR, USD`,
+    );
     expect(await invoices()).toEqual([]);
     expect(await processedEvents()).toEqual([]);
   });
