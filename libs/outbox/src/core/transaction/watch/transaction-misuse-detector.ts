@@ -109,7 +109,7 @@ export class TransactionMisuseDetector {
   /** Warns if the result is an Observable, which Nest subscribes to only after the commit. */
   checkResult(result: unknown): void {
     const { call } = this;
-    if (isObservable(result)) this.report(`observable ${call.name} ${call.callback}`, observableWarning(call));
+    if (isObservable(result)) this.logOnce(`observable ${call.name} ${call.callback}`, 'warn', observableWarning(call));
   }
 
   /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */
