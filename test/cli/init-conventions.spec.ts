@@ -46,6 +46,40 @@ describe('outbox init with packages that come through a framework', () => {
   });
 });
 
+describe('outbox init without a TypeORM connection', () => {
+  const withoutConnection = {
+    'src/app.module.ts': MODULE.replace(/^import \{ TypeOrm.*\n/m, '').replace(
+      /imports: \[.*?\n {2}\]/s,
+      'imports: []',
+    ),
+  };
+
+  it('names TypeOrmModule.forRoot() as the first step, and succeeds after that step', async () => {
+    const layout = application(withoutConnection);
+    const { code, err } = await init(layout);
+    expect(code).toBe(1);
+    const [, statement, call] = /^1\. .*TypeOrmModule\.forRoot\(\).*\n\n +(import .*)\n\n +(.*)/m.exec(err) ?? [];
+    layout.write({
+      'src/app.module.ts': `${statement}\n${layout.read().replace('imports: []', `imports: [${call}]`)}`,
+    });
+    expect(await init(layout)).toMatchObject({ code: 0, err: '' });
+    expect(layout.read()).toContain('...outboxAndInboxMigrations()');
+  });
+
+  it('names it too if the packages are missing', async () => {
+    const { err } = await init(application(withoutConnection, { dependencies: { '@nestjs/core': '*' } }, []));
+    expect(err).toContain('add TypeOrmModule.forRoot()');
+  });
+
+  it('does not name it if the connection has options that the command cannot read', async () => {
+    const { code, err } = await init(
+      application({ 'src/app.module.ts': MODULE.replace(/forRoot\(.*?\}\)/s, 'forRootAsync(shared)') }),
+    );
+    expect(code).toBe(1);
+    expect(err).not.toContain('TypeOrmModule.forRoot()');
+  });
+});
+
 describe('outbox init follows the style of a file', () => {
   it('whose first import has several lines', async () => {
     const layout = application({ 'src/app.module.ts': MODULE.replace('{ Module }', '{\n  Module,\n}') });

@@ -82,11 +82,21 @@ export function planChanges(project: Project, { modulePath, example, retention }
     };
   } catch (error) {
     if (!(error instanceof CannotEdit)) throw error;
-    throw new CannotEdit(
-      error.reason,
-      parts.flatMap(({ manually }) => manually),
-    );
+    throw new CannotEdit(error.reason, [...connectionStep(sources), ...parts.flatMap(({ manually }) => manually)]);
   }
+}
+
+/** The step is conditional, because the connection may come from a package that `init` does not read. */
+function connectionStep(sources: Sources): Step[] {
+  if (callersOf(sources.all, 'TypeOrmModule.forRoot', 'TypeOrmModule.forRootAsync').length > 0) return [];
+  const code = "TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE_URL, autoLoadEntities: true }),";
+  return [
+    {
+      instruction: `If the application has no TypeORM connection yet, add TypeOrmModule.forRoot() to the "imports" in ${sources.rootModule.path}, and set DATABASE_URL. Then run this command again instead of the following steps:`,
+      code: withImports([{ code, imports: [['TypeOrmModule', '@nestjs/typeorm']] }], code),
+      isRequired: true,
+    },
+  ];
 }
 
 function exampleModule({ isEsm }: Project): Addition {

@@ -28,7 +28,7 @@ export function readProject(directory: string): Project {
   const missing = NEEDED.filter((name) => !(name in declared) && installedVersion(name, path) === undefined);
   if (missing.length > 0) {
     throw new UsageError(
-      `${path} does not list ${missing.join(', ')}. The outbox requires TypeORM and PostgreSQL: run npm install ${missing.join(' ')}, and configure TypeOrmModule first.`,
+      `${path} does not list ${missing.join(', ')}. The outbox requires TypeORM and PostgreSQL: run npm install ${missing.join(' ')}, and add TypeOrmModule.forRoot() to the root module first.`,
     );
   }
   return {
