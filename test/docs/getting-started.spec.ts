@@ -37,9 +37,9 @@ const SENDER_MODULE = `import { outboxOptions } from './outbox.options.js';
 import { OutboxExampleModule } from './outbox-example/outbox-example.module.js';
 ${TUTORIAL['src/app.module.ts']?.replace(/OutboxModule\.forRoot.*/, 'OutboxModule.forRoot(outboxOptions), OutboxExampleModule,')}`;
 
-describe('the applications of the README and the guides', { timeout: 60_000 }, () => {
+describe('the applications of the guides', { timeout: 60_000 }, () => {
   const databases: TestDatabase[] = [];
-  let [orders, shipping, readme]: (ChildProgram | undefined)[] = [];
+  let [orders, shipping, oneFile]: (ChildProgram | undefined)[] = [];
   let ordersUrl = '';
   let shippingUrl = '';
 
@@ -71,7 +71,7 @@ describe('the applications of the README and the guides', { timeout: 60_000 }, (
     });
     const event = { 'src/order-placed.event.ts': TUTORIAL['src/order-placed.event.ts'] ?? '' };
     new Layout('getting-started/shipping', { ...event, ...filesOf('shipping') }, { type: 'module' });
-    new Layout('getting-started/readme', { ...NEST_12, ...filesOf('readme') }, { type: 'module' });
+    new Layout('getting-started/shop', { ...NEST_12, ...filesOf('shop') }, { type: 'module' });
     new Layout('getting-started', { 'tsconfig.json': TSCONFIG }, { type: 'module' });
     compile();
 
@@ -84,7 +84,7 @@ describe('the applications of the README and the guides', { timeout: 60_000 }, (
     for (const url of [ordersUrl, shippingUrl]) await eventually(() => fetch(url)); // it says so before it listens
   }, 120_000);
   afterAll(async () => {
-    await Promise.all([orders?.kill('SIGTERM'), shipping?.kill('SIGTERM'), readme?.kill('SIGTERM')]);
+    await Promise.all([orders?.kill('SIGTERM'), shipping?.kill('SIGTERM'), oneFile?.kill('SIGTERM')]);
     for (const made of databases) await made.drop();
     rmSync(FOLDER, { recursive: true, force: true });
   });
@@ -128,11 +128,11 @@ describe('the applications of the README and the guides', { timeout: 60_000 }, (
     expect(execFileSync(process.execPath, ['--test-reporter=tap', spec], { encoding: 'utf8' })).toContain('# pass 1');
   });
 
-  it("the README's example ships an order when it is pasted into a new application", async () => {
+  it('the one-file example ships an order when it is pasted into a new application', async () => {
     const url = `http://127.0.0.1:${await findFreePort()}`;
     const shop = await database();
-    readme = start('readme', url, shop);
-    await readme.waitForLine(/successfully started/, 45_000);
+    oneFile = start('shop', url, shop);
+    await oneFile.waitForLine(/successfully started/, 45_000);
     await eventually(() => fetch(url));
 
     expect((await fetch(`${url}/orders`, { method: 'POST' })).status).toBe(201);
@@ -153,7 +153,7 @@ const TSCONFIG = JSON.stringify({
     rootDir: '.',
     outDir: 'dist',
   },
-  include: ['orders/src', 'shipping/src', 'readme/src'],
+  include: ['orders/src', 'shipping/src', 'shop/src'],
 });
 
 /** @throws with what the compiler has to say. */

@@ -25,19 +25,40 @@ function cellsOf(line: string): string[] {
     .map((cell) => cell.trim());
 }
 
+function measured(row: string, column: string): string {
+  return (
+    rowsOf(pages().get('docs/performance.md'))
+      .find(({ label }) => label === row)
+      ?.cells.get(column) ?? ''
+  );
+}
+
 it.each([
   ['Sustained, orders per second', 'sustained: once'],
   ['Median latency, ms', 'median latency: once'],
+  ['p99 latency, ms', 'p99 latency: once'],
   ['Backlog, events per second', 'backlog: once'],
 ])('the row "%s" of the README has the figures of the whole-job benchmark', (measure, benchmark) => {
   const shown = rowsOf(pages().get('README.md')).find(({ label }) => label === measure)?.cells;
-  const measured = rowsOf(pages().get('docs/performance.md')).find(({ label }) => label === benchmark)?.cells;
-  const peer = 'graphile-worker with an inbox';
-  expect(measured?.get('Measured')).toContain(`listener: ${shown?.get('Listener')} `);
-  expect(measured?.get('Baseline')).toContain(`${peer}: ${shown?.get(peer)} `);
+  for (const [row, listener, peer] of [
+    [benchmark, 'Listener', 'graphile-worker with an inbox'],
+    [`${benchmark}, in batches`, 'Batch listener', 'pg-boss'],
+  ] as const) {
+    expect(measured(row, 'Measured')).toContain(`${listener.toLowerCase()}: ${shown?.get(listener)} `);
+    expect(measured(row, 'Baseline')).toContain(`${peer}: ${shown?.get(peer)} `);
+  }
 });
 
-it("the README's limits have the measured CPU time, and the numbers of connections and tables", () => {
+it('the README has the measured cost of an emit', () => {
+  const ms = (row: string, column: string): string =>
+    (Number(/([\d,]+) µs/.exec(measured(row, column))?.[1]?.replace(',', '')) / 1000).toFixed(1);
+  const [emit, decorator] = ['one event, 1 writer', '@EmitsEvent, 1 writer'];
+  expect(pages().get('README.md')).toContain(
+    `from ${ms(emit, 'Baseline')} ms to ${ms(emit, 'Measured')} ms, or ${ms(decorator, 'Measured')} ms with`,
+  );
+});
+
+it('the README has the measured CPU time, and the numbers of connections and tables', () => {
   const figure = (page: string, row: string, column: string): number =>
     Number(
       rowsOf(pages().get(page)?.replaceAll('**', ''))

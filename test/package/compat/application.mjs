@@ -7,7 +7,7 @@ import { QUIET, run } from './workshop.mjs';
 const GUIDES = ['getting-started', 'consuming'].map(
   (name) => new URL(`../../../docs/guides/${name}.md`, import.meta.url),
 );
-const FILE_BLOCK = /^```ts (?:file=|tutorial=\w+\/src\/)(\S+)\n(.*?)^```/gms;
+const FILE_BLOCK = /^```ts (?:file=|tutorial=(?:orders|shipping)\/src\/)(\S+)\n(.*?)^```/gms;
 const TEMPLATE = new URL('template/', import.meta.url);
 /** Development tools that no step runs. Leaving them out shortens the installation. */
 const UNUSED = /lint|prettier|^globals$|^@nestjs\/mau$/;
@@ -28,9 +28,9 @@ export class Application {
 
   /** Runs the README's commands in one shell. */
   installAsPrinted(checkout, env) {
-    const { inCheckout, pack, install } = printedInstallation;
-    const script = ['cd "$1"', inCheckout, 'cd "$2"', pack, install].join('\n');
-    return this.run('sh', ['-ec', script, 'sh', checkout, this.folder], { ...env, npm_config_audit: 'false' });
+    const { pack, install } = printedInstallation;
+    const script = [pack.replace('/path/to/checkout', '"$1"'), install].join('\n');
+    return this.run('sh', ['-ec', script, 'sh', checkout], { ...env, npm_config_audit: 'false' });
   }
 
   /** Adds the definition's dependencies to the manifest, and removes the unused tools. */

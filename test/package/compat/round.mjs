@@ -53,7 +53,7 @@ export async function placeOrder(node, program, databaseUrl, { shipments = 'ship
   }
 }
 
-/** Runs the README's `curl` command twice, which must add one order to the one that exists. */
+/** Runs the one-file example's `curl` command twice, which must add one order to the one that exists. */
 async function checkRepetition(command, databaseUrl) {
   assert.match(await run('sh', ['-c', command], {}), /^HTTP\S+ 201/);
   assert.match(await run('sh', ['-c', command], {}), /^inbox-outcome: duplicate/m);

@@ -3,17 +3,16 @@ import { readFileSync } from 'node:fs';
 const read = (page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8');
 
 const [, INSTALLATION] = read('README.md').split('\n## Installation\n');
-const [inCheckout] = /^export .+/m.exec(INSTALLATION);
 const [, pack, install, init] = /^```sh\n(.+)\n(.+)\n(.+)\n```/m.exec(INSTALLATION);
 
 /** The commands of the README's installation, as they are printed. */
-export const printedInstallation = { inCheckout, pack, install, init };
+export const printedInstallation = { pack, install, init };
 
-const [, EXAMPLE] = read('README.md').split('\n## Example\n');
-const [, main] = /^```ts tutorial=readme\/src\/main\.ts\n(.*?)^```/ms.exec(EXAMPLE);
+const [, EXAMPLE] = read('docs/guides/getting-started.md').split('\n## An application in one file\n');
+const [, main] = /^```ts tutorial=shop\/src\/main\.ts\n(.*?)^```/ms.exec(EXAMPLE);
 const [repeatedRequest] = /^curl .*?(?=^```)/ms.exec(EXAMPLE);
 
-/** The README's example, with only the packages that the README installs. */
+/** The one-file example, with only the packages that its section and the README install. */
 export const readmeApplications = applicationsOf(EXAMPLE, (application) => ({
   ...application,
   main,
