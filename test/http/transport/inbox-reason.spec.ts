@@ -8,6 +8,7 @@ import {
   InboxEvent,
   NonRetryableError,
   OutboxEvent,
+  type OutgoingEvent,
   Sensitive,
 } from 'nestjs-transactional-outbox';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
@@ -27,6 +28,7 @@ class UserJoined {
   @AggregateId() userId = '1';
   age: unknown = 'ten';
   @Sensitive() email?: string;
+  @Sensitive() consents?: object;
 }
 
 @OutboxEvent('user.joined', { aggregate: 'user' })
@@ -43,8 +45,13 @@ const validating = () => [
 ];
 
 /** Sends one event, and returns the error of its dead letter from after the receiver's origin. */
-async function send(origin: string, options: Partial<HttpTransportOptions> = {}, fields = {}) {
-  const transport = new HttpTransport({ url: `${origin}/events`, secret: SECRET, requireInbox: true, ...options });
+async function send(
+  origin: string,
+  options: Partial<HttpTransportOptions> = {},
+  fields = {},
+  Transport = HttpTransport,
+) {
+  const transport = new Transport({ url: `${origin}/events`, secret: SECRET, requireInbox: true, ...options });
   const app = await startOutboxApp({
     outbox: {
       destinations: { users: { transport, maxAttempts: 1 } },
@@ -67,6 +74,25 @@ describe.each(PLATFORMS)('with requireInbox, the dead letter of an event that an
   it('has only the code if the event has a sensitive value', async () => {
     const { url } = await startReceiver({ platform, controllers: validating() });
     expect((await send(url, {}, { email: 'bob at home' })).error).toBe('responded 422. INBOX_REFUSED');
+  });
+
+  it('has only the code if the sensitive value is in a key', async () => {
+    const { url } = await startReceiver({ platform, controllers: validating() });
+    expect((await send(url, {}, { consents: { 'bob@example.com': true } })).error).toBe('responded 422. INBOX_REFUSED');
+  });
+
+  it('has only the code if another transport has copied a payload with a sensitive value', async () => {
+    class AddingRegion extends HttpTransport {
+      override publish(batch: readonly OutgoingEvent[], signal: AbortSignal) {
+        const copies = batch.map(({ envelope, ...event }) => ({
+          ...event,
+          envelope: { ...envelope, payload: { ...Object(envelope.payload), region: 'eu' } },
+        }));
+        return super.publish(copies, signal);
+      }
+    }
+    const { url } = await startReceiver({ platform, controllers: validating() });
+    expect((await send(url, {}, { email: 'bob at home' }, AddingRegion)).error).toBe('responded 422. INBOX_REFUSED');
   });
 
   it("has the code, and not the handler's message", async () => {

@@ -1,5 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import { isObject } from './json.js';
-import { marksOf, sensitivePaths, sensitiveValues } from './sensitive.js';
+import { type FieldPath, marksOf, maskFields, sensitivePaths, sensitiveValues } from './sensitive.js';
 
 // An error can quote a sensitive value in any form that it has had on its way to a handler: as stored, or after an upcast, a
 // schema or `@Transform`. These forms are kept with the payload object, which every place that reports an error has.
@@ -16,6 +17,19 @@ export function addValuesToMask(payload: unknown, read: ReadValues): void {
 /** The sensitive values that have been added for this payload. */
 export function valuesToMask(payload: unknown): string[] {
   return (isObject(payload) && READERS.get(payload)?.flatMap((read) => read())) || [];
+}
+
+const STORED_PATHS = new WeakMap<object, readonly FieldPath[]>();
+
+/** Notes the sensitive paths that were stored with the payload, even if there are none. */
+export function noteStoredPaths(payload: unknown, paths: readonly FieldPath[] = []): void {
+  if (isObject(payload)) STORED_PATHS.set(payload, paths);
+}
+
+/** True if nothing is at the payload's sensitive paths. False if they are unknown, as for a copy that a transport has made. */
+export function hasNothingSensitive(payload: unknown): boolean {
+  const paths = STORED_PATHS.get(Object(payload));
+  return paths !== undefined && isDeepStrictEqual(maskFields(payload, paths), payload);
 }
 
 /** Returns the copy, whose values then also count for the payload that it was made from. */

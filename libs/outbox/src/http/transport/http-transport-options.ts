@@ -50,7 +50,7 @@ export interface HttpTransportOptions {
   readonly proxy?: string | undefined;
   /** Timeout in ms for the whole request: DNS, connect, TLS, request, response head and body. Default 10,000. */
   readonly timeoutMs?: number;
-  /** Bytes of a response body that are read and discarded before the connection is destroyed. Default 65,536. */
+  /** Bytes of a response body that are read before the connection is destroyed. Default 65,536. */
   readonly maxResponseBytes?: number;
   /** Upper limit for a `Retry-After` delay; default 3,600,000 ms. */
   readonly maxRetryAfterMs?: number;
