@@ -90,6 +90,28 @@ describe('events of one aggregate that run at the same time', () => {
     expect(warnings()).toEqual([expect.stringContaining('types="order.paid"')]);
   });
 
+  it("get a warning that names the listener's own class, if only the sender's has confirmed", async () => {
+    const Sent = eventClass('order.paid', { ordered: false });
+    @OutboxEvent('order.paid', { aggregate: 'order' })
+    class Received {
+      @AggregateId() id: string;
+    }
+    await deliver(listening([Received], meeting(2)), [of(Sent), of(Sent)]);
+    expect(warnings()).toEqual([expect.stringContaining('"ordered: false" on Received.')]);
+  });
+
+  it.each([
+    [undefined, false, 0],
+    [false, undefined, 1],
+  ])(
+    'of version 2, if version 1 has ordered: %s and version 2 has %s, get %i warnings',
+    async (first, second, count) => {
+      const [One, Two] = [eventClass('paid', { ordered: first }), eventClass('paid', { ordered: second, version: 2 })];
+      await deliver(await overHttp([One, Two], 'shipping'), [of(Two), of(Two)]);
+      expect(warnings()).toHaveLength(count);
+    },
+  );
+
   it('get a warning for each destination', async () => {
     await deliver(await overHttp([Placed, Paid], 'billing', 'shipping'), [of(Placed), of(Paid)]);
     expect(

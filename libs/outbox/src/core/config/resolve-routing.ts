@@ -212,8 +212,8 @@ export interface RouteTable {
   /** All routes of a type if any of them has `when`; otherwise undefined. */
   conditionalRoutesOf(type: string): readonly RouteOptions[] | undefined;
   typesTo(destination: string): readonly string[];
-  /** Definitions of the event classes that routes name; types given as text have none. */
-  definitionOf(type: string): EventDefinition | undefined;
+  /** Definitions of the event classes that routes name; types given as text have none. Prefers the class of `version`. */
+  definitionOf(type: string, version?: number): EventDefinition | undefined;
 }
 
 /** Joins all routes into one table and refuses destinations and classes that do not exist. */
@@ -245,7 +245,10 @@ export function resolveRoutes(
     conditionalRoutesOf: (type) => (conditionalTypes.has(type) ? routesByType.get(type) : undefined),
     typesTo: (destination) =>
       [...destinationsByType].flatMap(([type, destinations]) => (destinations.includes(destination) ? [type] : [])),
-    definitionOf: (type) => definitionsByType.get(type)?.[0],
+    definitionOf(type, version) {
+      const versions = definitionsByType.get(type);
+      return versions?.find((one) => one.version === version) ?? versions?.[0];
+    },
   };
 }
 

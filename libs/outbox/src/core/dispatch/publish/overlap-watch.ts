@@ -19,9 +19,10 @@ export class OverlapWatch {
     if (this.hasWarned) return;
     for (const other of this.running) {
       if (other.aggregateId !== event.aggregateId || other.aggregateType !== event.aggregateType) continue;
-      if (!this.leavesOrderUnset(other) && !this.leavesOrderUnset(event)) continue;
+      const unset = [other, event].flatMap((one) => this.classWithoutChoice(one) ?? []);
+      if (unset.length === 0) continue;
       this.hasWarned = true;
-      this.log.eventsOverlap([other.type, event.type]);
+      this.log.eventsOverlap([other.type, event.type], unset);
       return;
     }
     this.running.add(event);
@@ -31,9 +32,9 @@ export class OverlapWatch {
     this.running.delete(event);
   }
 
-  /** False for a type that the routes name only as text: without its class, nothing could confirm the choice. */
-  private leavesOrderUnset({ type, sequence }: EventEnvelope): boolean {
-    const definition = this.routes.definitionOf(type);
-    return sequence === undefined && definition !== undefined && definition.ordered === undefined;
+  /** The name of the event's class, if that leaves `ordered` unset. A type that the routes name only as text has no class. */
+  private classWithoutChoice({ type, version, sequence }: EventEnvelope): string | undefined {
+    const definition = this.routes.definitionOf(type, version);
+    return sequence === undefined && definition?.ordered === undefined ? definition?.eventClass.name : undefined;
   }
 }
