@@ -380,6 +380,24 @@ describe('an Observable as the result', () => {
     ]);
   });
 
+  it('gets no warning if an enclosing call subscribes to it', async () => {
+    class Deferring {
+      @EmitsEvent(OrderNoted, () => noted(randomUUID()))
+      async place() {
+        return defer(() => save(dataSource.manager));
+      }
+    }
+    const orders = new Deferring();
+    attachOutbox(orders, outbox);
+    await outbox.transaction(async () => lastValueFrom(await orders.place()));
+    expect(warnings).toEqual([]);
+  });
+
+  it('is recognized without reading a property that the result lacks', async () => {
+    const strict = new Proxy({}, { get: (_, key) => (key === 'then' ? undefined : expect.unreachable(String(key))) });
+    expect((await outbox.transaction(async () => strict)) === strict).toBe(true);
+  });
+
   it('rolls the event back, without a warning, if the method follows the advice', async () => {
     const before = await countEvents();
     await expect(decorated(async () => lastValueFrom(failingWrite()))()).rejects.toBe(failure);

@@ -95,7 +95,7 @@ function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapp
     return outbox.runEmitting(args.filter(isEntityManager), () =>
       watchCall(watchedCallOf(specs), async (detector) => {
         const result = await method.apply(this, args);
-        detector?.checkResult(result);
+        detector?.noteResult(result);
         return { result, emissions: specs.map((spec) => watchedEmissionOf(spec, result, args, detector)) };
       }),
     );

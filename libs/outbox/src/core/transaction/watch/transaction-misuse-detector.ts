@@ -43,6 +43,7 @@ export class TransactionMisuseDetector {
   /** The class of the first event of the call. */
   private event: string | undefined;
   private removal: Removal | undefined;
+  private hasReturnedObservable = false;
   private readonly earlierWrites: number;
   private outcome: 'returned' | 'threw' | undefined;
 
@@ -106,15 +107,18 @@ export class TransactionMisuseDetector {
     this.logOnce(declaration, 'warn', entityWarning(this.call, event, fields));
   }
 
-  /** Warns if the result is an Observable, which Nest subscribes to only after the commit. */
-  checkResult(result: unknown): void {
-    const { call } = this;
-    if (isObservable(result)) this.logOnce(`observable ${call.name} ${call.callback}`, 'warn', observableWarning(call));
+  noteResult(result: unknown): void {
+    // A proxy may throw when a property that it lacks is read.
+    this.hasReturnedObservable ||= 'subscribe' in Object(result) && isObservable(result);
   }
 
   /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */
   end(outcome: 'returned' | 'threw', enclosing: TransactionMisuseDetector | undefined): void {
     this.outcome = outcome;
+    const { call } = this;
+    // An enclosing call may still subscribe before the commit, as the inbox does.
+    if (this.hasReturnedObservable && enclosing === undefined)
+      this.logOnce(`observable ${call.name} ${call.callback}`, 'warn', observableWarning(call));
     if (this.separateWrites !== undefined) this.checkWrites(this.separateWrites, enclosing);
     this.checkTransaction();
   }

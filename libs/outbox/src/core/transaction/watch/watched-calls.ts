@@ -27,7 +27,7 @@ export async function watchCall<T>(
   try {
     const result = await work(detector);
     outcome = 'returned';
-    detector.checkResult(result);
+    detector.noteResult(result);
     return result;
   } finally {
     detector.end(outcome, detectorOf(scope.parent));
