@@ -1,5 +1,5 @@
 import { DeadLetterService } from 'nestjs-transactional-outbox';
-import { drain } from 'nestjs-transactional-outbox/testing';
+import { clearOutbox, drain } from 'nestjs-transactional-outbox/testing';
 import { DataSource, QueryRunnerProviderAlreadyReleasedError } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { sell, useApplications } from './listener-app.js';
@@ -9,8 +9,8 @@ const { start, logs } = useApplications();
 const SETTING = 'idle_in_transaction_session_timeout';
 
 /** Runs a listener that waits until PostgreSQL has ended its session, and then calls `finish`. Returns the stored error. */
-async function errorAfter(ending: string, finish: (dataSource: DataSource) => unknown, options = {}) {
-  const listener = recordingListener('stock', options);
+async function errorAfter(ending: string, finish: (dataSource: DataSource) => unknown) {
+  const listener = recordingListener('stock');
   const app = await start({ outbox: automatic({ maxAttempts: 1 }), providers: [listener.provider] });
   const dataSource = app.get(DataSource);
   listener.work = async () => {
@@ -22,6 +22,8 @@ async function errorAfter(ending: string, finish: (dataSource: DataSource) => un
   await sell(app);
   await drain(app, { timeoutMs: 60_000 });
   const [dead] = await app.get(DeadLetterService).list();
+  await clearOutbox(app);
+  await app.close();
   return dead.error;
 }
 
@@ -49,6 +51,13 @@ describe(`the dead letter and the log name ${SETTING}`, () => {
     const error = await errorAfter(shortLimit, () => Promise.reject(Object.freeze(new Error('could not ship'))));
     expect(error).toMatch(new RegExp(`could not ship.*${SETTING}`));
   });
+});
+
+it('the dead letter names no timeout if the listener throws the error of an earlier timeout again', async () => {
+  const constant = new Error('could not ship');
+  const fail = () => Promise.reject(constant);
+  expect(await errorAfter(`set local ${SETTING} = '10ms'`, fail)).toContain(SETTING);
+  expect(await errorAfter('select pg_terminate_backend(pg_backend_pid())', fail)).not.toContain(SETTING);
 });
 
 it('the dead letter names no timeout if the session has ended for another reason', async () => {

@@ -48,10 +48,10 @@ export function describeErrorInDetail(thrown: unknown): string {
   return withoutPathsOfCauses(thrown, whole.slice(0, text.length)) + added;
 }
 
-const ADDED_DETAILS = new WeakMap<object, string>();
+const ADDED_DETAILS = new WeakMap<object, string | undefined>();
 
 /** Gives `describeErrorInDetail` a fact that the error lacks, without changing the error that the application sees. */
-export function addErrorDetail(thrown: unknown, detail: string): void {
+export function setErrorDetail(thrown: unknown, detail: string | undefined): void {
   if (typeof thrown === 'object' && thrown !== null) ADDED_DETAILS.set(thrown, detail);
 }
 

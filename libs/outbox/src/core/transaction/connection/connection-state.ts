@@ -1,6 +1,6 @@
 import type { QueryRunner } from 'typeorm';
 import { ConnectionError } from '../../support/errors.js';
-import { addErrorDetail } from '../../support/log-text.js';
+import { setErrorDetail } from '../../support/log-text.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { clientOf, destroyConnection, type PgClient, type PgResult } from './pg-client.js';
 import { TransactionObserver } from './transaction-observer.js';
@@ -86,7 +86,8 @@ export function hasLostConnection(runner: QueryRunner | undefined): boolean {
 export function noteServerTimeout(runner: QueryRunner, error: unknown): void {
   const client = clientOf(runner);
   const setting = client && states.get(client)?.exceededSetting;
-  if (setting) addErrorDetail(error, `PostgreSQL ended the transaction, because it exceeded ${setting}`);
+  // Also without a timeout, because an application may throw the same object again.
+  setErrorDetail(error, setting && `PostgreSQL ended the transaction, because it exceeded ${setting}`);
 }
 
 /** Like hasLostConnection, but false if the server ended a transaction for taking too long, which a retry may do again. */
