@@ -92,7 +92,6 @@ it('a lowered threshold also applies to the missed tick', async () => {
   await app.wait(10, 60.5);
   expect(await app.check({ stalledAfterMs: 20_000, laggingAfterMs: 20_000 })).toMatchObject({
     conditions: ['stopped', 'lagging'],
-    reasons: [expect.stringContaining('its cron schedule and time zone are the same as here'), expect.any(String)],
   });
 });
 
@@ -102,7 +101,7 @@ it('a process with a disabled dispatcher and a cron expression has no job', asyn
 });
 
 describe('health applies the thresholds alone', () => {
-  const STOPPED = { status: 'down', reasons: [expect.stringContaining('set the same "dispatcher.schedule" here')] };
+  const STOPPED = { status: 'down', reasons: [expect.stringContaining('Health between runs')] };
 
   it.each([false, 'hourly', '0 0 30 2 *'] as const)('with the schedule %j', async (schedule) => {
     const app = await start({ enabled: false, schedule });

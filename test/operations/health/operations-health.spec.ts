@@ -96,7 +96,7 @@ describe('the health of an outbox', () => {
         status: 'down',
         reasons: [
           expect.stringMatching(
-            /^nothing delivered for 2 min although events are due: check that a dispatcher is running\. If it has a cron schedule, set the same "dispatcher.schedule"/,
+            /^nothing delivered for 2 min although events are due: check that a dispatcher is running\. With a cron schedule or drain\(\), see "Health between runs"/,
           ),
         ],
       });

@@ -67,7 +67,7 @@ function cause(destination) {
     case 'degraded':
       return `${destination.reasons.join('; ')}; ${last}.`;
     case 'stopped':
-      return `${several(pending + expiredLeases, 'event')} to deliver, but none is being claimed; ${last}. Check that a dispatcher is running. If it has a cron schedule, this process needs the same dispatcher.schedule.`;
+      return `${several(pending + expiredLeases, 'event')} to deliver, but none is being claimed; ${last}. Check that a dispatcher is running. With a cron schedule or drain(), see "Health between runs" in docs/guides/dispatching.md.`;
     case 'lagging':
       if (destination.blockedKey !== undefined) return blockage(destination.blockedKey);
       return `Events arrive faster than they are delivered, or are waiting for a retry; ${last}.`;

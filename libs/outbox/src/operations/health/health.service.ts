@@ -11,7 +11,7 @@ import type { DestinationBacklog } from './backlog.service.js';
 import { FAILING_AFTER, MOST_ENDPOINTS_COUNTED } from './health.sql.js';
 import { readVitalSigns, type VitalSigns } from './vital-signs.js';
 
-/** Thresholds at which a destination is reported as unhealthy. With a cron schedule, a tick must also have been missed. */
+/** Thresholds at which a destination is reported as unhealthy. With a cron schedule, a tick must also have passed. */
 export interface HealthThresholds {
   /**
    * The status is `down` when events have been due for this long without any call. 1,000 to a day; default 60,000
@@ -112,7 +112,7 @@ export function assessDestination(
     else if (isUndecided(signs)) found.set('undecided', undecidedReason(signs, error));
     else if (mostAttempts >= KEEPS_FAILING_AFTER)
       found.set('failing', `an event has failed ${mostAttempts} attempts, and is still retried: ${error}`);
-    if (isStalled) found.set('stopped', stoppedReason(signs, idleMs, firstTickAge));
+    if (isStalled) found.set('stopped', stoppedReason(signs, idleMs));
   }
   const isLagging = exceeds(oldestMs ?? 0, laggingAfterMs, DEFAULT_THRESHOLDS.laggingAfterMs);
   const hasLeftovers = signs.hasScheduledOrphans || isStalled || isLagging || dead > 0;
@@ -203,12 +203,10 @@ function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
 }
 
 /** Suggests a missing dispatcher only if no open circuit breaker explains the delay. */
-function stoppedReason({ failures }: VitalSigns, idleMs: number, firstTickAge: FirstTickAge | undefined): string {
+function stoppedReason({ failures }: VitalSigns, idleMs: number): string {
   const idle = `nothing delivered for ${inWords(idleMs)}`;
   if (failures > 0) return `${idle} although other events are due`;
-  const reason = `${idle} although events are due: check that a dispatcher is running`;
-  if (firstTickAge !== undefined) return `${reason}, and that its cron schedule and time zone are the same as here`;
-  return `${reason}. If it has a cron schedule, set the same "dispatcher.schedule" here (for the CLI, in its configuration file), and install @nestjs/schedule`;
+  return `${idle} although events are due: check that a dispatcher is running. With a cron schedule or drain(), see "Health between runs" in docs/guides/dispatching.md`;
 }
 
 function endpointsReason({ count, names }: VitalSigns['failingEndpoints']): string {
