@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { ScheduleModule } from '@nestjs/schedule';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { InboxModule, OutboxModule, outboxAndInboxMigrations } from 'nestjs-transactional-outbox';
 import { CreateOrders1764300000000 } from './database/1764300000000-create-orders.js';
@@ -17,7 +18,13 @@ import { StatusListener } from './status-listener.js';
       // The table's default, gen_random_uuid(), needs no extension.
       installExtensions: false,
     }),
-    OutboxModule.forRoot({ listeners: true, retention: { deliveredForMs: 30 * 86_400_000 } }),
+    ScheduleModule.forRoot(),
+    OutboxModule.forRoot({
+      listeners: true,
+      // A cron expression delivers events at its ticks. The loop delivers them after each commit.
+      dispatcher: { schedule: process.env.DISPATCH_SCHEDULE || 'loop' },
+      retention: { deliveredForMs: 30 * 86_400_000 },
+    }),
     // For the payment webhook. Listeners do not need it. Its records are deleted after 30 days, too.
     InboxModule.forRoot({ retention: {} }),
     OrdersModule,

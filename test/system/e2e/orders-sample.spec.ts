@@ -1,54 +1,81 @@
+import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import pg from 'pg';
-import { describe, expect, it } from 'vitest';
-import { signature } from '../../core/inbox/inbox-app.js';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { blocksOf } from '../../docs/pages.js';
 import { startChild } from '../../support/child-process.js';
 import { findProgram } from '../../support/find-program.js';
 import { ROOT } from '../../support/runner/needs.js';
 
 const SAMPLE = join(ROOT, 'apps/orders');
 const JSON_BODY = { 'content-type': 'application/json' };
+const PAYMENTS = "select 1 from outbox_event where type = 'order.paid'";
+const LISTENING_CONNECTIONS = "select 1 from pg_stat_activity where application_name like '%:outbox-listen'";
 const read = (path: string): string => readFileSync(join(SAMPLE, path), 'utf8');
 
+/** The shell block of the README that has this text. */
+function commandsWith(text: string): string {
+  const block = blocksOf('README.md', read('README.md')).find((one) => one.text.includes(text));
+  if (block === undefined) throw new Error(`The README has no block with "${text}".`);
+  return block.text;
+}
+
+/** Runs the README's commands against the application at `url`, and returns their output. */
+async function runInShell(commands: string, url: string): Promise<string> {
+  const script = commands.replaceAll('127.0.0.1:3000', url);
+  const env = { ...process.env, no_proxy: '127.0.0.1' };
+  return (await promisify(execFile)('sh', ['-ec', script], { env })).stdout;
+}
+
+const CRON = /^DISPATCH_SCHEDULE='(.+)' npm run sample$/m.exec(read('README.md'))?.[1] ?? 'missing from the README';
+
 describe('the orders sample', () => {
-  it('starts alone without a warning, confirms an order, applies a repeated webhook once, and stops on Ctrl-C', async () => {
-    const child = startChild(realpathSync(findProgram('npm') ?? 'npm'), {
-      args: ['--prefix', ROOT, 'run', 'sample'],
-      env: { PORT: '0', PAYMENT_WEBHOOK_SECRET: '', NO_COLOR: '1' },
-    });
-    const lastWord = async (pattern: RegExp): Promise<string> =>
-      (await child.waitForLine(pattern, 180_000)).split(' ').at(-1) ?? '';
-    const database = await lastWord(/^temporary database: /);
-    const url = await lastWord(/listening on http:\/\/127\.0\.0\.1:\d+$/);
-    const post = (path: string, body: string, headers: Record<string, string> = {}): Promise<Response> =>
-      fetch(url + path, { method: 'POST', headers: { ...JSON_BODY, ...headers }, body });
+  // Only the loop keeps a connection that listens for commits.
+  it.each([
+    { dispatcher: 'the loop', schedule: '', listening: 1 },
+    { dispatcher: 'a cron schedule', schedule: CRON, listening: 0 },
+  ])(
+    'with $dispatcher, starts alone without a warning, confirms an order, applies a repeated webhook once, and stops on Ctrl-C',
+    async ({ schedule, listening }) => {
+      const child = startChild(realpathSync(findProgram('npm') ?? 'npm'), {
+        args: ['--prefix', ROOT, 'run', 'sample'],
+        env: { PORT: '0', PAYMENT_WEBHOOK_SECRET: '', DISPATCH_SCHEDULE: schedule, NO_COLOR: '1' },
+      });
+      onTestFinished(() => child.endGroup());
+      const lastWord = async (pattern: RegExp): Promise<string> =>
+        (await child.waitForLine(pattern, 180_000)).split(' ').at(-1) ?? '';
+      const database = await lastWord(/^temporary database: /);
+      const url = await lastWord(/listening on http:\/\/127\.0\.0\.1:\d+$/);
 
-    const placed = await post('/orders', JSON.stringify({ sku: 'LAMP-1', quantity: 2, amountCents: 4200 }));
-    const { id } = (await placed.json()) as { id: string }; // the route returns an Order
-    await child.waitForLine(new RegExp(`would send "Order ${id} is confirmed"`));
+      const id = await runInShell(`${commandsWith('ID=$(curl')}printf %s "$ID"`, url);
+      await child.waitForLine(new RegExp(`would send "Order ${id} is confirmed"`));
 
-    const body = JSON.stringify({ type: 'payment.succeeded', data: { orderId: id } });
-    const pay = async (key: string): Promise<number> => {
-      const signed = signature('pay-1', body, `whsec_${Buffer.from(key).toString('base64')}`);
-      return (await post('/webhooks/payments', body, { 'webhook-id': 'pay-1', ...signed })).status;
-    };
-    const key = /-hmac (\S+)/.exec(read('README.md'))?.[1] ?? '';
-    expect([await pay(key), await pay(key)]).toEqual([200, 200]);
-    await child.waitForLine(new RegExp(`would send "Order ${id} is paid"`));
-    expect(await countPayments(database)).toBe(1);
+      const output = await runInShell(`ID=${id}\n${commandsWith('/webhooks/payments')}`, url);
+      expect(output.match(/^(HTTP\/1\.1|inbox-outcome:) \w+/gm)).toEqual([
+        'HTTP/1.1 200',
+        'HTTP/1.1 200',
+        'inbox-outcome: duplicate',
+      ]);
+      await child.waitForLine(new RegExp(`would send "Order ${id} is paid"`));
+      expect(await countRows(database, PAYMENTS)).toBe(1);
 
-    await post(`/orders/${id}/cancel`, JSON.stringify({ reason: 'changed my mind' }));
-    await child.waitForLine(new RegExp(`would send "Order ${id} is canceled"`));
+      const body = JSON.stringify({ reason: 'changed my mind' });
+      await fetch(`${url}/orders/${id}/cancel`, { method: 'POST', headers: JSON_BODY, body });
+      await child.waitForLine(new RegExp(`would send "Order ${id} is canceled"`));
+      await expect.poll(() => countRows(database, LISTENING_CONNECTIONS)).toBe(listening);
 
-    // A terminal signals the whole process group.
-    process.kill(-child.pid, 'SIGINT');
-    await child.exited;
-    expect(child.lines.filter((line) => /warn|error/i.test(line))).toEqual([]);
-    await expect
-      .poll(() => countPayments(database).catch((error: unknown) => error))
-      .toMatchObject({ code: 'ECONNREFUSED' });
-  }, 300_000);
+      // A terminal signals the whole process group.
+      process.kill(-child.pid, 'SIGINT');
+      await child.exited;
+      expect(child.lines.filter((line) => /warn|error/i.test(line))).toEqual([]);
+      await expect
+        .poll(() => countRows(database, PAYMENTS).catch((error: unknown) => error))
+        .toMatchObject({ code: 'ECONNREFUSED' });
+    },
+    300_000,
+  );
 
   it('imports only its own files and the published packages that it lists', () => {
     const { dependencies, devDependencies } = JSON.parse(read('package.json'));
@@ -74,11 +101,11 @@ describe('the orders sample', () => {
   });
 });
 
-async function countPayments(url: string): Promise<number> {
+async function countRows(url: string, query: string): Promise<number> {
   const client = new pg.Client(url);
   await client.connect();
   try {
-    return (await client.query("select 1 from outbox_event where type = 'order.paid'")).rows.length;
+    return (await client.query(query)).rows.length;
   } finally {
     await client.end();
   }
