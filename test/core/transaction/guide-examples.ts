@@ -55,7 +55,7 @@ export class UserWelcomed {
   @AggregateId() userId: string;
 }
 
-@OutboxEvent('user.reset-requested', { aggregate: 'user' })
+@OutboxEvent('user.reset-requested', { aggregate: 'user', ordered: false })
 export class ResetRequested {
   @AggregateId() userId: string;
 }

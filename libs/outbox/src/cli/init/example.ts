@@ -22,8 +22,11 @@ export function exampleFiles({ isEsm }: Project, { style }: SourceText): Readonl
 
 const EVENT = `import { AggregateId, OutboxEvent } from 'nestjs-transactional-outbox';
 
-/** Name an event after what happened, in the past tense. */
-@OutboxEvent('greeting.sent', { aggregate: 'person' })
+/**
+ * Name an event after what happened, in the past tense.
+ * Set \`ordered: true\` if the events of one person must arrive in order.
+ */
+@OutboxEvent('greeting.sent', { aggregate: 'person', ordered: false })
 export class GreetingSent {
   @AggregateId()
   name!: string;
