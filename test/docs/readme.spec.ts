@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { Controller, Injectable, Module, Post, UseGuards } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { InjectRepository, TypeOrmModule } from '@nestjs/typeorm';
+import { IsUUID } from 'class-validator';
 import { findFreePort } from 'embedded-postgres-server';
 import {
   AggregateId,
@@ -31,7 +32,7 @@ import { codeBlocks } from './pages.js';
 
 @OutboxEvent('order.placed', { aggregate: 'order', ordered: true })
 class OrderPlaced {
-  @AggregateId() orderId: string;
+  @AggregateId() @IsUUID() orderId: string;
 }
 
 @Entity('orders')
@@ -81,7 +82,7 @@ async function startSender(databaseUrl: string, url: string, secret: string) {
       }),
       TypeOrmModule.forFeature([Order]),
       OutboxModule.forRoot({
-        listeners: true,
+        listeners: true, // for @OnOutboxEvent
         destinations: { shipping: { transport: new HttpTransport({ url, secret, requireInbox: true }) } },
         routes: [{ events: [OrderPlaced], to: ['shipping'] }],
         dispatcher: { schedule: '*/5 * * * * *' }, // optional
