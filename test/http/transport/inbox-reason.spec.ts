@@ -1,4 +1,4 @@
-import { Post } from '@nestjs/common';
+import { Controller, Post } from '@nestjs/common';
 import { Transform } from 'class-transformer';
 import { IsEmail, IsInt } from 'class-validator';
 import {
@@ -6,6 +6,7 @@ import {
   DeadLetterService,
   Inbox,
   InboxEvent,
+  InboxRefusedError,
   NonRetryableError,
   OutboxEvent,
   type OutgoingEvent,
@@ -27,9 +28,10 @@ const startReceiver = usePrograms();
 class UserJoined {
   @AggregateId() userId = '1';
   age: unknown = 'ten';
-  @Sensitive() email?: string;
-  @Sensitive() consents?: object;
 }
+
+@OutboxEvent('user.joined', { aggregate: 'user', sensitive: ['email', 'consents'] })
+class MarkedUser extends UserJoined {}
 
 @OutboxEvent('user.joined', { aggregate: 'user' })
 class ReceivedUser {
@@ -44,22 +46,28 @@ const validating = () => [
   handler('Users', [Post('events'), Inbox('users')], { parameters: [InboxEvent(ReceivedUser)] }),
 ];
 
-/** Sends one event, and returns the error of its dead letter from after the receiver's origin. */
+/**
+ * Sends one event, and returns the error of its dead letter from after the receiver's origin.
+ *
+ * @param fields sensitive fields. Without them, the event's class marks none.
+ */
 async function send(
   origin: string,
   options: Partial<HttpTransportOptions> = {},
-  fields = {},
+  fields?: object,
   Transport = HttpTransport,
 ) {
   const transport = new Transport({ url: `${origin}/events`, secret: SECRET, requireInbox: true, ...options });
   const app = await startOutboxApp({
     outbox: {
       destinations: { users: { transport, maxAttempts: 1 } },
-      routes: [{ events: [UserJoined, OrderNoted], to: ['users'] }],
+      routes: [{ events: ['user.joined', OrderNoted], to: ['users'] }],
     },
   });
   onTestFinished(() => app.close());
-  await app.outbox.transaction(() => app.outbox.emit(Object.assign(new UserJoined(), fields)));
+  await app.outbox.transaction(() =>
+    app.outbox.emit(fields ? Object.assign(new MarkedUser(), fields) : new UserJoined()),
+  );
   await app.dispatcher.drain();
   const [dead] = await app.module.get(DeadLetterService).list();
   return { app, error: dead.error.split(`${origin} `).at(-1) };
@@ -79,6 +87,12 @@ describe.each(PLATFORMS)('with requireInbox, the dead letter of an event that an
   it('has only the code if the sensitive value is in a key', async () => {
     const { url } = await startReceiver({ platform, controllers: validating() });
     expect((await send(url, {}, { consents: { 'bob@example.com': true } })).error).toBe('responded 422. INBOX_REFUSED');
+  });
+
+  it('has only the code if toJSON() has stored the sensitive value under another name', async () => {
+    const { url } = await startReceiver({ platform, controllers: validating() });
+    const fields = { email: 'bob at home', toJSON: () => ({ userId: '1', age: 'ten', mail: 'bob at home' }) };
+    expect((await send(url, {}, fields)).error).toBe('responded 422. INBOX_REFUSED');
   });
 
   it('has only the code if another transport has copied a payload with a sensitive value', async () => {
@@ -107,6 +121,25 @@ describe.each(PLATFORMS)('with requireInbox, the dead letter of an event that an
       'responded 401. INBOX_REFUSED',
     );
   });
+});
+
+it("the receiver's log masks a sensitive value in the problems that a handler reports", async () => {
+  @OutboxEvent('user.joined', { aggregate: 'user' })
+  class Guest {
+    @AggregateId() userId: string;
+    @Sensitive() email: string;
+  }
+  @Controller()
+  class Guests {
+    @Post('events')
+    @Inbox('guests')
+    async take(@InboxEvent(Guest) { email }: Guest): Promise<void> {
+      throw new InboxRefusedError('not invited', 422, { problems: [`unknown ${email}`] });
+    }
+  }
+  const { url, warnings } = await startReceiver({ controllers: [Guests] });
+  await send(url, {}, { email: 'bob@example.com' });
+  expect(warnings).toContainEqual(expect.stringMatching(/^message refused.*problems="unknown \[sensitive]"/));
 });
 
 const REFUSAL = { statusCode: 422, code: 'INBOX_REFUSED', message: 'a secret', problems: ['age is wrong'] };

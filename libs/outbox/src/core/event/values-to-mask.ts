@@ -1,6 +1,5 @@
-import { isDeepStrictEqual } from 'node:util';
 import { isObject } from './json.js';
-import { type FieldPath, marksOf, maskFields, sensitivePaths, sensitiveValues } from './sensitive.js';
+import { marksOf, sensitivePaths, sensitiveValues } from './sensitive.js';
 
 // An error can quote a sensitive value in any form that it has had on its way to a handler: as stored, or after an upcast, a
 // schema or `@Transform`. These forms are kept with the payload object, which every place that reports an error has.
@@ -19,18 +18,8 @@ export function valuesToMask(payload: unknown): string[] {
   return (isObject(payload) && READERS.get(payload)?.flatMap((read) => read())) || [];
 }
 
-const STORED_PATHS = new WeakMap<object, readonly FieldPath[]>();
-
-/** Notes the sensitive paths that were stored with the payload, even if there are none. */
-export function noteStoredPaths(payload: unknown, paths: readonly FieldPath[] = []): void {
-  if (isObject(payload)) STORED_PATHS.set(payload, paths);
-}
-
-/** True if nothing is at the payload's sensitive paths. False if they are unknown, as for a copy that a transport has made. */
-export function hasNothingSensitive(payload: unknown): boolean {
-  const paths = STORED_PATHS.get(Object(payload));
-  return paths !== undefined && isDeepStrictEqual(maskFields(payload, paths), payload);
-}
+/** The payloads that were stored without sensitive paths. A copy, such as one that a transport has made, is not among them. */
+export const UNMARKED_PAYLOADS = new WeakSet<object>();
 
 /** Returns the copy, whose values then also count for the payload that it was made from. */
 export function trackCopy<Copy>(payload: unknown, copy: Copy): Copy {

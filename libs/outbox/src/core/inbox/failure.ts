@@ -46,7 +46,10 @@ export function logFailure({ error, handler, event }: HandlerFailure, { events =
     logger.error(logLine('event id reused with different content', fields));
   } else if (error instanceof InboxRefusedError) {
     // Only the class of the cause, because its message can quote a secret or the body.
-    const details = { problems: storableText(error.problems.join('; ')) || undefined, cause: Object(error.cause).name };
+    const details = {
+      problems: storableText(mask(error.problems.join('; '))) || undefined,
+      cause: Object(error.cause).name,
+    };
     const status = isHttp ? error.status : undefined;
     logger.warn(logLine('message refused', { ...fields, status, reason: mask(error.message), ...details }));
   } else if (error instanceof InboxUnavailableError) {

@@ -1,5 +1,5 @@
 import { isObject, peekJson } from '../../core/event/json.js';
-import { hasNothingSensitive } from '../../core/event/values-to-mask.js';
+import { UNMARKED_PAYLOADS } from '../../core/event/values-to-mask.js';
 import { storableText } from '../../core/support/log-text.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
 import type { ExchangeResult } from './exchange.js';
@@ -17,7 +17,7 @@ export function inboxReasonOf({ head, bodyStart }: ExchangeResult, { envelope }:
   const body = peekJson(bodyStart.toString());
   if (!isObject(body) || body.statusCode !== head.status || !INBOX_CODES.includes(body.code)) return undefined;
   // A problem can quote a sensitive value that the receiver has changed, which masking would not recognize.
-  const problems = hasNothingSensitive(envelope.payload) ? shorten(body.problems) : '';
+  const problems = UNMARKED_PAYLOADS.has(Object(envelope.payload)) ? shorten(body.problems) : '';
   return problems === '' ? String(body.code) : `${body.code}: ${problems}`;
 }
 

@@ -1,6 +1,6 @@
 import { capabilitiesOf } from '../../config/resolve-destination.js';
 import { maskText, sensitiveValues } from '../../event/sensitive.js';
-import { addValuesToMask, noteStoredPaths, valuesToMask } from '../../event/values-to-mask.js';
+import { addValuesToMask, UNMARKED_PAYLOADS, valuesToMask } from '../../event/values-to-mask.js';
 import { abandon, abandonRunningWork, hasCommitted, markStatedLimit } from '../../support/abandonment.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError } from '../../support/errors.js';
@@ -218,7 +218,7 @@ function unreadable({ envelope, problem = 'the event cannot be read' }: ClaimedD
 
 /** Reads the values before the call, because a listener may change the payload, and keeps them for later log lines. */
 function keepSensitiveValues({ envelope, sensitivePaths }: ClaimedDelivery): string[] {
-  noteStoredPaths(envelope?.payload, sensitivePaths);
+  if (!sensitivePaths?.length) UNMARKED_PAYLOADS.add(Object(envelope?.payload));
   if (sensitivePaths === undefined) return [];
   const values = sensitiveValues(envelope?.payload, sensitivePaths);
   addValuesToMask(envelope?.payload, () => values);
