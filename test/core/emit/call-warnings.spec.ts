@@ -371,7 +371,7 @@ describe('an Observable as the result', () => {
   });
 
   it('of outbox.transaction() or InboxService.process() gets the warning too', async () => {
-    await outbox.transaction(async () => failingWrite());
+    await outbox.transaction(() => outbox.emit(noted(randomUUID())).then(failingWrite));
     const message = { consumer: 'stock', event: { id: randomUUID(), type: 'item.sold', payload: {} } };
     await app.get(InboxService).process(message, async () => failingWrite());
     expect(warnings).toEqual([
@@ -390,6 +390,11 @@ describe('an Observable as the result', () => {
     const orders = new Deferring();
     attachOutbox(orders, outbox);
     await outbox.transaction(async () => lastValueFrom(await orders.place()));
+    expect(warnings).toEqual([]);
+  });
+
+  it('gets no warning if the transaction has no event', async () => {
+    await outbox.transaction(async () => failingWrite());
     expect(warnings).toEqual([]);
   });
 

@@ -78,7 +78,7 @@ const MAX_ID_CHARACTERS = 255;
 const LONGEST_MS = 36_525 * DAY_MS;
 const YEAR_10000_MS = Date.UTC(10_000, 0);
 const PLACEHOLDER = new PropertyWarning(
-  'an id or key is blank or a placeholder, such as "undefined", so unrelated events share it. Check its source; TypeORM\'s remove() clears the key of an entity, so read it before',
+  'an id or key is blank or a placeholder, such as "undefined", so unrelated events share it. Check its source; TypeORM\'s remove() clears the key of an entity, so read that key first',
 );
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 

@@ -116,8 +116,9 @@ export class TransactionMisuseDetector {
   end(outcome: 'returned' | 'threw', enclosing: TransactionMisuseDetector | undefined): void {
     this.outcome = outcome;
     const { call } = this;
+    const hasEvent = this.event !== undefined || call.kind === 'handler';
     // An enclosing call may still subscribe before the commit, as the inbox does.
-    if (this.hasReturnedObservable && enclosing === undefined)
+    if (this.hasReturnedObservable && hasEvent && enclosing === undefined)
       this.logOnce(`observable ${call.name} ${call.callback}`, 'warn', observableWarning(call));
     if (this.separateWrites !== undefined) this.checkWrites(this.separateWrites, enclosing);
     this.checkTransaction();
