@@ -6,6 +6,7 @@ import { CronExpression, ScheduleModule } from '@nestjs/schedule';
 import { type DispatcherOptions, type HealthThresholds, OutboxHealthService } from 'nestjs-transactional-outbox';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { captureLog } from '../../support/capture-log.js';
 import { cronJobOf } from '../../support/cron.js';
 import { noted, startOutboxApp } from '../../support/outbox-app.js';
 import { Telemetry } from '../../support/telemetry.js';
@@ -95,8 +96,10 @@ it('a lowered threshold also applies to the missed tick', async () => {
   });
 });
 
-it('a process with a disabled dispatcher and a cron expression has no job', async () => {
+it('a process with a disabled dispatcher and a cron expression has no job, and no warning about it', async () => {
+  const warnings = captureLog('warn');
   const app = await start({ enabled: false, schedule: HOURLY });
+  expect(warnings.filter((line) => line.includes('dispatcher.schedule'))).toEqual([]);
   expect(() => cronJobOf(app.module)).toThrow('No Cron Job');
 });
 
@@ -104,7 +107,9 @@ describe('health applies the thresholds alone', () => {
   const STOPPED = { status: 'down', reasons: [expect.stringContaining('Health between runs')] };
 
   it.each([false, 'hourly', '0 0 30 2 *'] as const)('with the schedule %j', async (schedule) => {
+    const warnings = captureLog('warn');
     const app = await start({ enabled: false, schedule });
+    expect(warnings.filter((line) => line.includes('Health ignores'))).toHaveLength(schedule ? 1 : 0);
     await app.wait(10, 12);
     expect(await app.check()).toMatchObject(STOPPED);
   });
@@ -129,6 +134,7 @@ it('`outbox status` takes the schedule from its configuration file', async () =>
 
   await app.wait(10, 59);
   expect([await exitCode('--config', file), await exitCode()]).toEqual([0, 1]);
+  expect((await outboxHere(['status', '--url', app.database.url])).out).toMatch(/^memory: .*Health between runs/m);
   await app.wait(10, 62);
   expect(await exitCode('--config', file)).toBe(1);
 });

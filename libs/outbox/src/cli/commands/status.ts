@@ -170,6 +170,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   const failing = reasons[conditions.indexOf('undecided')] ?? reasons[conditions.indexOf('failing')];
   const endpoints = reasons[conditions.indexOf('endpoints')];
   const unconfigured = reasons[conditions.indexOf('unconfigured')];
+  const stopped = reasons[conditions.indexOf('stopped')];
   const database = reasons[conditions.indexOf('database')];
   const remarks: string[] = database === undefined ? [] : [forSameTables(database, connection)];
   if (pause)
@@ -181,6 +182,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   if (refusedEvent) remarks.push(`${destination}: ${describeRefusedEvent(refusedEvent)}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
   if (unconfigured) remarks.push(`${destination}: ${forSameTables(unconfigured, connection)}`);
+  else if (stopped) remarks.push(`${destination}: ${stopped}`);
   if (endpoints)
     remarks.push(`${destination}: ${endpoints}. Run "${commandLine(['endpoints'], {}, connection)}" to list them.`);
   if (lastError !== undefined && !failing) remarks.push(`Last error of ${destination}: ${lastError}`);

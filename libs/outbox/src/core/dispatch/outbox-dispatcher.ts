@@ -18,6 +18,7 @@ import type { TransportHost } from '../transport/transport.js';
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
 import { Drain } from './drain.js';
+import { readTicks } from './wake-up/cron-package.js';
 import { CronTicks } from './wake-up/cron-ticks.js';
 import { DispatchSchedule } from './wake-up/dispatch-schedule.js';
 import { WakeUp } from './wake-up/wake-up.js';
@@ -125,11 +126,20 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
             }
           : undefined,
       );
-      if (engine === undefined) return;
+      if (engine === undefined) return this.checkScheduleForHealth();
       this.relay = relay.start(engine.pool);
       const schedule = options.dispatcher.schedule || 'none, call drain() or dispatchOnce()';
       this.logger.log(logLine('dispatcher started', { schedule, destinations: engine.destinations.join(', ') }));
     });
+  }
+
+  /** A disabled dispatcher creates no cron job, so nothing else would report an expression that cannot be read. */
+  private async checkScheduleForHealth(): Promise<void> {
+    const { schedule } = this.parts.options.dispatcher;
+    if (schedule === 'loop' || schedule === false || (await readTicks(schedule)) !== undefined) return;
+    this.logger.warn(
+      `Health ignores "dispatcher.schedule", because "${schedule}" cannot be read. Check the cron expression, and that @nestjs/schedule is installed.`,
+    );
   }
 
   /** Ends calls of `dispatchOnce()` and `drain()`, and closes the transports and connections. Called by Nest. */

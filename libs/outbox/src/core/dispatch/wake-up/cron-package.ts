@@ -40,6 +40,6 @@ export async function readTicks(schedule: string | false | undefined): Promise<F
     firstTickAge(0); // throws for a date that never comes
     return firstTickAge;
   } catch {
-    return undefined; // The dispatcher with this expression fails at startup.
+    return undefined; // OutboxDispatcher reports it at startup.
   }
 }
