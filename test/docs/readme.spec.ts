@@ -19,14 +19,14 @@ import {
   OutboxModule,
   OutboxService,
   outboxAndInboxMigrations,
-  ReplayService,
 } from 'nestjs-transactional-outbox';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { Column, DataSource, Entity, PrimaryGeneratedColumn, Repository } from 'typeorm';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { outboxHere } from '../cli/outbox-cli.js';
 import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase } from '../support/database.js';
-import { codeBlocks } from './pages.js';
+import { codeBlocks, pages, wordsOf } from './pages.js';
 
 // The README quotes this file.
 
@@ -155,10 +155,11 @@ it("the README's sender and receiver ship each order once, also if its event is 
   await sender.get(OrdersService).place(1200);
   await sender.get(OrdersService).placeInOwnTransaction(3400);
   await expect.poll(() => orders.query('select from outbox_delivery')).toEqual([]);
-  await sender
-    .get(ReplayService)
-    .replay({ destination: 'shipping', type: 'order.placed' }, { by: 'a test', reason: 'to send duplicates' });
-  await expect.poll(() => log.filter((line) => line.startsWith('duplicate delivery'))).toHaveLength(2);
+  const [replay = ''] = /npx outbox replay [^`]+/.exec(pages().get('README.md') ?? '') ?? [];
+  expect(await outboxHere([...wordsOf(replay), '--yes'], { env: { DATABASE_URL: orders.url } })).toMatchObject({
+    code: 0,
+  });
+  await expect.poll(() => log.filter((line) => /^duplicate delivery.*"shipping"/.test(line))).toHaveLength(2);
 
   const confirmed = await orders.query('select id from orders where "isConfirmed" order by id');
   expect(confirmed).toHaveLength(2);
