@@ -91,7 +91,7 @@ export class DispatchSchedule {
     warnAboutVersions('cron');
     if (cron === undefined) {
       throw new ConfigurationError(
-        `"dispatcher.schedule" is the cron expression "${expression}", but the package "cron" is not installed. Run \`npm install @nestjs/schedule\`, which includes it.`,
+        `"dispatcher.schedule" is the cron expression "${expression}", but the package "cron" is not installed. Run \`npm install @nestjs/schedule\`, which includes it. With NestJS 10 or 11, install @nestjs/schedule@6.`,
       );
     }
     try {
