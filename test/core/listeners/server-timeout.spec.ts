@@ -16,7 +16,7 @@ async function errorAfter(ending: string, finish: (dataSource: DataSource) => un
   listener.work = async () => {
     const { queryRunner } = dataSource.manager;
     await dataSource.query(ending).catch(() => undefined);
-    await expect.poll(() => queryRunner.isReleased).toBe(true);
+    await expect.poll(() => queryRunner?.isReleased).toBe(true);
     await finish(dataSource);
   };
   await sell(app);
@@ -24,7 +24,7 @@ async function errorAfter(ending: string, finish: (dataSource: DataSource) => un
   const [dead] = await app.get(DeadLetterService).list();
   await clearOutbox(app);
   await app.close();
-  return dead.error;
+  return dead?.error;
 }
 
 describe(`the dead letter and the log name ${SETTING}`, () => {

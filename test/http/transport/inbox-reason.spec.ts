@@ -70,7 +70,7 @@ async function send(
   );
   await app.dispatcher.drain();
   const [dead] = await app.module.get(DeadLetterService).list();
-  return { app, error: dead.error.split(`${origin} `).at(-1) };
+  return { app, error: dead?.error?.split(`${origin} `).at(-1) };
 }
 
 describe.each(PLATFORMS)('with requireInbox, the dead letter of an event that an inbox on %s rejects', (platform) => {

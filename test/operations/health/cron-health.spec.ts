@@ -48,8 +48,8 @@ describe.each<[string, DispatcherOptions]>([
     const seen = [];
     for (const now of [12, 59, 60.5, 61.5, 64.5, 65.5, 121]) {
       await app.wait(10, now);
-      const { status, conditions } = await app.check();
-      seen.push([now, status, ...conditions]);
+      const health = await app.check();
+      seen.push([now, health?.status, ...(health?.conditions ?? [])]);
     }
     expect(seen).toEqual([
       [12, 'up'],
@@ -69,7 +69,7 @@ describe.each<[string, DispatcherOptions]>([
     await app.wait(0.5, 4.5);
     expect(await telemetry.value('outbox.down', {})).toBe(0);
     expect(await telemetry.value('outbox.backlog.oldest_age', {})).toBeGreaterThanOrEqual(240);
-    expect((await app.check()).oldestMs).toBeGreaterThanOrEqual(4 * MINUTE_MS);
+    expect((await app.check())?.oldestMs).toBeGreaterThanOrEqual(4 * MINUTE_MS);
     await app.wait(0.5, 6.5);
     expect(await telemetry.value('outbox.down', {})).toBe(1);
   });
