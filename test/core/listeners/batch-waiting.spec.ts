@@ -1,9 +1,10 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../support/eventually.js';
-import { applied, byAccount, deliveries, entriesOf, ledgerStarter, listening, Posted, post } from './batch-app.js';
+import { applied, byAccount, deliveries, entriesOf, ledgerStarter, listening, Posted, post, query } from './batch-app.js';
 import { useApplications } from './listener-app.js';
 
 const { start } = useApplications();
@@ -74,5 +75,30 @@ describe('with waitMs', () => {
       await drain(app);
       await eventually(async () => expect(byAccount(await applied(app))).toEqual(byAccount(names)));
     });
+  });
+
+  it('a long backlog does not wait for waitMs after a short one has left a batch unfilled', async () => {
+    const names = [...entriesOf('ab', 17), ...entriesOf('a', 60).slice(17)];
+    await post((await startLedger()).app, names);
+    const batch = { size: 10, waitMs: NEVER_MS };
+    const { ledger } = await startLedger({ batch }, { outbox: listening({ pollIntervalMs: 10 }) });
+    // The listener is slow, so that a poll arrives during each call.
+    ledger.work = () => wait(50);
+    await eventually(() => expect(ledger.calls.flat().length).toBeGreaterThan(names.length - 10));
+  });
+
+  it('a backlog that was set aside does not wait for waitMs if a poll arrives during its first claim', async () => {
+    const { app: producer } = await startLedger();
+    await post(producer, entriesOf('a', 30));
+    await query(
+      producer,
+      `update outbox_delivery set is_waiting = id > head, has_waiters = id = head
+        from (select min(id) as head from outbox_delivery) first;
+      create function slow_down() returns trigger language plpgsql as 'begin perform pg_sleep(0.05); return null; end';
+      create trigger slow_down after update on outbox_delivery execute function slow_down()`,
+    );
+    const batch = { size: 10, waitMs: NEVER_MS };
+    const { ledger } = await startLedger({ batch }, { outbox: listening({ pollIntervalMs: 10 }) });
+    await eventually(() => expect(ledger.calls.flat()).toHaveLength(30));
   });
 });

@@ -37,7 +37,7 @@ export class DispatchRun {
   private readonly window: PublishWindow;
   private readonly writer: OutcomeWriter;
   private readonly alarm = new Alarm(() => this.ring());
-  /** Whether the last non-empty claim, or a claim held at the same time, was a full batch. */
+  /** Whether a claim was a full batch, and no later one has shown that the backlog has ended. */
   private wasFull = false;
   /** Set while one aggregate fills the claims: the monotonic time before which no claim starts beside other work. */
   private spareClaimAt: number | undefined;
@@ -236,9 +236,12 @@ export class DispatchRun {
     }
     if (claim.deliveries.length === 0) return;
     const isFull = claim.lastUs !== undefined || claim.deliveries.length >= destination.batchSize;
-    // A concurrent claim can be small despite a backlog, because the full claim holds the aggregates.
-    this.wasFull = isFull || (this.wasFull && !this.writer.isEmpty);
+    if (isFull) this.state.endGathering();
     const chains = chainsOf(claim);
+    // A claim can be small despite a backlog: another claim holds the aggregates, or one has used up its equal share.
+    const mayHideBacklog =
+      !this.writer.isEmpty || chains.some(({ length }) => length * chains.length >= destination.batchSize);
+    this.wasFull = isFull || (this.wasFull && mayHideBacklog);
     const isOneAggregate = chains.length === 1 && claim.deliveries.length >= Math.max(2, destination.batchSize);
     this.spareClaimAt = isOneAggregate ? (this.spareClaimAt ?? monotonicMs() + SPARE_CLAIM_EVERY_MS) : undefined;
     const receiver = destinationReceiver(destination.name);

@@ -104,6 +104,10 @@ export class ClaimState {
     else this.enter('woken');
   }
 
+  endGathering(): void {
+    if (this.state === 'gathering') this.enter('woken');
+  }
+
   tick(): void {
     if (this.endsAt <= monotonicMs()) this.enter('woken');
   }
