@@ -185,7 +185,12 @@ export function idInHeader(value: string): string {
 /** The members of an amqplib message that the inbox uses. */
 export interface AmqpMessage {
   readonly content: Buffer;
-  readonly fields: { readonly exchange?: string; readonly routingKey?: string; readonly redelivered?: boolean };
+  readonly fields: {
+    readonly exchange?: string;
+    readonly routingKey?: string;
+    readonly redelivered?: boolean;
+    readonly consumerTag?: string;
+  };
   readonly properties: {
     readonly contentType?: string;
     readonly messageId?: string;
@@ -216,5 +221,17 @@ export function toRawMessage({ content, fields, properties }: AmqpMessage): RawM
     contentType: properties.contentType ?? '',
     headers: headerTexts({ ...properties.headers, [MESSAGE_ID_HEADER]: properties.messageId }),
     body: content,
+  };
+}
+
+/** Reverses `toRawMessage`, as far as it has kept the message. Undefined for a message from another broker. */
+export function toAmqpMessage({ source, contentType, headers: all, body }: RawMessage): AmqpMessage | undefined {
+  const [, exchange, routingKey] = /^RabbitMQ exchange "(.*?)", routing key "(.*)"$/s.exec(source) ?? [];
+  if (routingKey === undefined) return undefined;
+  const { [MESSAGE_ID_HEADER]: messageId, ...headers } = all;
+  return {
+    content: body,
+    fields: { exchange, routingKey, redelivered: true },
+    properties: { contentType, messageId, headers },
   };
 }

@@ -41,6 +41,8 @@ export interface BrokerMessage {
   raw(): RawMessage;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
+  /** Says whether the message is held here only because its handlers have thrown RetryLaterError. */
+  setDeferred?(isDeferred: boolean): void;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
   takesRejection?(failure: HandlerFailure): boolean;
   /**

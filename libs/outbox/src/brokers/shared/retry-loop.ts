@@ -84,6 +84,7 @@ export class RetryLoop implements Sender {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
+        broker.setDeferred?.(decision === 'wait' && this.retries.every(({ reason }) => reason === 'deferral'));
       }
       if (decision === 'accept') await this.accept();
     } catch (error) {
@@ -91,6 +92,7 @@ export class RetryLoop implements Sender {
       await trySettle(broker, () => broker.deliverAgain?.(HANDOVER_MS));
       throw error;
     } finally {
+      broker.setDeferred?.(false);
       this.place?.leave();
       endWork();
     }

@@ -2,15 +2,18 @@ import { setMaxListeners } from 'node:events';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
+import type { ConsumingChannel, PrefetchWindow } from './prefetch-window.js';
 
 /** The members of an amqplib channel that are used here. */
-export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
+export interface Channel
+  extends ConsumingChannel,
+    Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
   checkQueue(queue: string): Promise<unknown>;
 }
 
-/** For each channel, a signal that aborts when it closes, which returns its messages to the queue. */
-const CLOSING = new WeakMap<object, AbortSignal>();
+/** For each channel. `closed` aborts when it closes, which returns its messages to the queue. */
+const PREPARED = new WeakMap<object, { closed: AbortSignal; window: PrefetchWindow | undefined }>();
 /** The messages of inbox handlers. After a withheld acknowledgement, the application cannot reject the message either. */
 const RESERVED = new WeakMap<object, { seemsAcknowledged?: boolean; isAllowed(): boolean }>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
@@ -30,11 +33,16 @@ export class RabbitmqMessage implements BrokerMessage {
   readonly revoked: AbortSignal | undefined;
   private readonly message: AmqpMessage;
   private readonly channel: Channel;
+  private readonly window: PrefetchWindow | undefined;
+  private isDeferred = false;
+  private wasAckWithheld = false;
 
   constructor(context: RabbitmqContext) {
     this.message = context.getMessage();
     this.channel = context.getChannelRef();
-    this.revoked = CLOSING.get(this.channel);
+    const prepared = PREPARED.get(this.channel);
+    this.revoked = prepared?.closed;
+    this.window = prepared?.window;
   }
 
   get mayHaveRunBefore(): boolean {
@@ -58,7 +66,27 @@ export class RabbitmqMessage implements BrokerMessage {
   }
 
   reserveAcknowledgement(isAllowed: () => boolean): void {
-    RESERVED.set(this.message, { isAllowed });
+    RESERVED.set(this.message, {
+      isAllowed: () => {
+        if (isAllowed()) return true;
+        this.wasAckWithheld = true;
+        this.setDeferred(this.isDeferred);
+        return false;
+      },
+    });
+  }
+
+  idle(wait: Promise<unknown>): undefined {
+    this.window?.noteWait(this.message, wait);
+  }
+
+  /**
+   * An application that acknowledges a deferred message expects the next one, which may be the event that it waits for.
+   * Any other message keeps its place, because a service may rely on `prefetchCount` to run one event at a time.
+   */
+  setDeferred(isDeferred: boolean): void {
+    this.isDeferred = isDeferred;
+    this.window?.setUncounted(this.message, isDeferred && this.wasAckWithheld);
   }
 
   accept(): void {
@@ -68,14 +96,16 @@ export class RabbitmqMessage implements BrokerMessage {
 
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
-    setTimeout(() => {
+    const delay = new Promise((resolve) => setTimeout(resolve, delayMs).unref());
+    this.idle(delay);
+    void delay.then(() => {
       RESERVED.delete(this.message);
       try {
         this.channel.nack(this.message, false, true);
       } catch {
         // The channel is closed, which has returned the message to its queue.
       }
-    }, delayMs).unref();
+    });
   }
 
   /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
@@ -86,11 +116,11 @@ export class RabbitmqMessage implements BrokerMessage {
 }
 
 /** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
-export function prepareChannel(channel: Channel): AbortSignal {
+export function prepareChannel(channel: Channel, window: PrefetchWindow | undefined): AbortSignal {
   settleOnce(channel);
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
-  CLOSING.set(channel, closed.signal);
+  PREPARED.set(channel, { closed: closed.signal, window });
   channel.on('close', () => closed.abort());
   return closed.signal;
 }

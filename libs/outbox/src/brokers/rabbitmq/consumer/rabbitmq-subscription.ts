@@ -3,6 +3,7 @@ import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-metho
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
+import { PrefetchWindow } from './prefetch-window.js';
 import { type Channel, prepareChannel } from './rabbitmq-message.js';
 
 const OUTAGE_POLL_MS = 250;
@@ -10,7 +11,12 @@ const OUTAGE_POLL_MS = 250;
 /** The members of Nest's `ServerRMQ` that set up its subscription. */
 export interface SubscribingServer {
   readonly queue: string;
-  readonly options: { readonly noAssert?: boolean; readonly queueOptions?: { readonly noAssert?: boolean } };
+  readonly options: {
+    readonly noAssert?: boolean;
+    readonly queueOptions?: { readonly noAssert?: boolean };
+    readonly prefetchCount?: number;
+    readonly isGlobalPrefetchCount?: boolean;
+  };
   readonly server: { readonly connection?: { close(): Promise<void> } } | null;
   setupChannel(channel: Channel, onReady: () => void): Promise<unknown>;
 }
@@ -24,10 +30,22 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   let problem: string | undefined = 'not subscribed yet';
   let hasSubscribed = false;
   guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
+  const limit = {
+    count: Number(server.options.prefetchCount),
+    isGlobal: Boolean(server.options.isGlobalPrefetchCount),
+  };
+  let hasStalled = false;
+  const onStall = (): void => {
+    if (!hasStalled)
+      logger.warn(
+        `events that wait for a retry fill "prefetchCount" (${limit.count}) of RabbitMQ queue "${server.queue}". Later messages may have to wait until one of them succeeds or is parked. See "Events that wait" in docs/transports/rabbitmq.md.`,
+      );
+    hasStalled = true;
+  };
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const closed = prepareChannel(channel);
+    const closed = prepareChannel(channel, limit.count > 0 ? new PrefetchWindow(channel, limit, onStall) : undefined);
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;

@@ -1,0 +1,103 @@
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
+import type { AmqpMessage } from '../../../formats/message.js';
+
+const MAX_EXTRA_CONSUMERS = 1000;
+const EXTRA_TAG = 'inbox-extra-';
+const STALL_MS = 1000;
+
+type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
+
+/** The members of an amqplib channel that control what RabbitMQ delivers. */
+export interface ConsumingChannel {
+  consume(...subscription: Subscription): Promise<unknown>;
+  cancel(consumerTag: string): Promise<unknown>;
+  prefetch(count: number): Promise<unknown>;
+}
+
+/**
+ * Keeps account of the messages that wait unacknowledged on one channel, and so count toward its prefetch limit. RabbitMQ
+ * cannot change the limit of a running consumer, so room for one more message is one more consumer with a limit of 1.
+ *
+ * A call fails only if the channel has closed. That returns its messages to the queue, and `keepSubscribed` reports it.
+ */
+export class PrefetchWindow {
+  /** The arguments with which the server has subscribed. */
+  private subscription: Subscription | undefined;
+  /** The messages of the server's own consumer that wait for a retry or for their turn. */
+  private readonly waiting = new Set<AmqpMessage>();
+  private readonly uncounted = new Set<AmqpMessage>();
+  private extraTags: string[] = [];
+  private extrasStarted = 0;
+  private extraDeliveries = 0;
+  private watch: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly channel: ConsumingChannel,
+    private readonly limit: { readonly count: number; readonly isGlobal: boolean },
+    private readonly onStall: () => void,
+  ) {
+    wrapRequiredMethod(channel, 'consume', (consume) => (...args) => {
+      this.subscription ??= args;
+      return consume(...args);
+    });
+  }
+
+  /** Says whether the message should stop counting toward the limit. */
+  setUncounted(message: AmqpMessage, isUncounted: boolean): void {
+    if (this.limit.isGlobal || this.uncounted.has(message) === isUncounted) return;
+    if (isUncounted) this.uncounted.add(message);
+    else this.uncounted.delete(message);
+    const tags = [...this.uncounted].map(tagOf);
+    // The message of a canceled consumer takes up no room.
+    const needed = tags.filter((tag) => !tag.startsWith(EXTRA_TAG) || this.extraTags.includes(tag)).length;
+    if (this.extraTags.length < Math.min(needed, MAX_EXTRA_CONSUMERS)) this.startConsumer();
+    else if (this.extraTags.length > needed) this.cancelConsumer(this.extraTags.findLast((tag) => !tags.includes(tag)));
+  }
+
+  /** Counts the message as waiting until `wait` settles. */
+  noteWait(message: AmqpMessage, wait: Promise<unknown>): void {
+    if (tagOf(message).startsWith(EXTRA_TAG)) return;
+    this.waiting.add(message);
+    const end = (): boolean => this.waiting.delete(message);
+    wait.then(end, end);
+    this.watchForStall();
+  }
+
+  private startConsumer(): void {
+    if (this.subscription === undefined) return;
+    const [queue, onMessage, options] = this.subscription;
+    const consumerTag = `${EXTRA_TAG}${++this.extrasStarted}`;
+    this.extraTags.push(consumerTag);
+    const receive = (message: AmqpMessage | null): unknown => {
+      this.extraDeliveries += 1;
+      // If the broker cancels the consumers, the server's own one reports that.
+      return message && onMessage(message);
+    };
+    // amqplib sends these in order, and a limit applies to the consumers that start after it.
+    void Promise.allSettled([
+      this.channel.prefetch(1),
+      this.channel.consume(queue, receive, { ...options, consumerTag }),
+      this.channel.prefetch(this.limit.count),
+    ]);
+  }
+
+  private cancelConsumer(consumerTag: string | undefined): void {
+    this.extraTags = this.extraTags.filter((tag) => tag !== consumerTag);
+    if (consumerTag !== undefined) void Promise.allSettled([this.channel.cancel(consumerTag)]);
+  }
+
+  /** An extra consumer is no proof of room, because it gets nothing from a queue with a single active consumer. */
+  private watchForStall(): void {
+    if (this.watch !== undefined || this.waiting.size < this.limit.count) return;
+    const { extraDeliveries } = this;
+    this.watch = setTimeout(() => {
+      if (this.waiting.size >= this.limit.count && this.extraDeliveries === extraDeliveries) return this.onStall();
+      this.watch = undefined;
+      this.watchForStall();
+    }, STALL_MS).unref();
+  }
+}
+
+function tagOf({ fields }: AmqpMessage): string {
+  return fields.consumerTag ?? '';
+}

@@ -1,0 +1,208 @@
+import { randomUUID } from 'node:crypto';
+import type { CallHandler, ExecutionContext } from '@nestjs/common';
+import { APP_INTERCEPTOR } from '@nestjs/core';
+import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
+import { CloudEventDeserializer, RetryLaterError } from 'nestjs-transactional-outbox';
+import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
+import { tap } from 'rxjs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { rabbitmq } from '../../support/brokers.js';
+import { letInAgain, shutOut } from '../../support/database-access.js';
+import { gate } from '../../support/gate.js';
+import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { type RabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../support/rabbitmq-server.js';
+import { closedAfterTest } from '../shared/server-harness.js';
+import { inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
+import { acknowledge } from './queues.js';
+
+const QUORUM = { 'x-queue-type': 'quorum' };
+const WARNING = /^warn: .*fill "prefetchCount"/;
+const PATIENT = { parkAfter: 1000 };
+
+const acknowledgingAfter = (settle: (context: RmqContext) => unknown) => {
+  const intercept = (host: ExecutionContext, next: CallHandler) =>
+    next.handle().pipe(tap(() => settle(host.switchToRpc().getContext())));
+  return { providers: [{ provide: APP_INTERCEPTOR, useValue: { intercept } }] };
+};
+const ACKNOWLEDGING = acknowledgingAfter(acknowledge);
+
+/** A queue, and handlers that defer the payment of an order until it has been placed. */
+async function openOrders(args = {}, url = rabbitmq.url) {
+  const queue = closedAfterTest(await openRabbitmqQueue({ durable: true, arguments: args }, url));
+  const transport = closedAfterTest(new RabbitmqTransport({ url, exchange: queue.name }));
+  const orderOf = (context: RmqContext) => JSON.parse(context.getMessage().content.toString()).order;
+  const placed = inboxController('placed', on('order.placed'), {});
+  const paid = inboxController('paid', on('order.paid'), {});
+  const known = new Set();
+  placed.work.mockImplementation((context) => void known.add(orderOf(context)));
+  paid.work.mockImplementation((context) => {
+    if (!known.has(orderOf(context))) throw new RetryLaterError('not placed yet', 100);
+  });
+  const server = (options = {}): MicroserviceOptions => ({
+    transport: Transport.RMQ,
+    options: {
+      urls: [url],
+      queue: queue.name,
+      noAssert: true,
+      noAck: false,
+      prefetchCount: 1,
+      socketOptions: { reconnectTimeInSeconds: 0.2 },
+      deserializer: new CloudEventDeserializer(),
+      ...options,
+    },
+  });
+  return {
+    ...queue,
+    placed,
+    paid,
+    start: (options = {}, inbox: Parameters<typeof startConsumer>[2] = ACKNOWLEDGING) =>
+      startConsumer(server(options), [placed, paid], inbox),
+    send: (type: string, order = 1, envelope: object = UNORDERED) =>
+      publish({ transport }, { type: `order.${type}`, payload: { order }, ...envelope }),
+    consumers: async () => (await queue.channel.checkQueue(queue.name)).consumerCount,
+  };
+}
+
+function itMakesRoom(args: object, url: () => string): void {
+  it.each([
+    [1, 1],
+    [1, 25],
+    [20, 25],
+  ])('with a limit of %i, the payments of %i orders let their orders pass', async (prefetchCount, count) => {
+    const orders = await openOrders(args, url());
+    for (const type of ['paid', 'placed']) for (let order = 0; order < count; order++) await orders.send(type, order);
+    const { committed, close, logged } = await orders.start({ prefetchCount });
+    await expect.poll(committed).toHaveLength(2 * count);
+    await expect.poll(orders.consumers).toBe(1);
+    expect(logged(/^error/)).toEqual([]);
+    await close();
+    expect(await orders.waiting()).toBe(0);
+  });
+
+  it('it is applied after a restart', async () => {
+    const orders = await openOrders(args, url());
+    const first = await orders.start();
+    for (const order of [1, 2]) await orders.send('paid', order);
+    await expect.poll(orders.consumers).toBe(3);
+    await first.close();
+    for (const order of [1, 2]) await orders.send('placed', order);
+    const { committed } = await orders.start({}, { ...ACKNOWLEDGING, database: first.database });
+    await expect.poll(committed).toHaveLength(4);
+  });
+
+  it('it lets the next message pass after a reconnect', async () => {
+    const orders = await openOrders(args, url());
+    const { committed, logged } = await orders.start();
+    await orders.send('paid');
+    await expect.poll(orders.consumers).toBe(2);
+    // An unknown delivery tag makes RabbitMQ close the channel.
+    orders.paid.work.mock.calls[0]?.[0].getChannelRef().ack({ fields: { deliveryTag: 1000 } });
+    await expect.poll(() => logged(/subscription lost/)).toHaveLength(1);
+    await orders.send('placed');
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+    await expect.poll(orders.consumers).toBe(1);
+  });
+}
+
+describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was withheld', () => {
+  describe('on a classic queue', () => itMakesRoom({}, () => rabbitmq.url));
+  describe('on a quorum queue', () => itMakesRoom(QUORUM, () => rabbitmq.url));
+
+  it('lets the next message pass if the interceptor acknowledges later', async () => {
+    const orders = await openOrders();
+    const later = gate();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 60_000));
+    const interceptor = acknowledgingAfter((context) => later.opened.then(() => acknowledge(context)));
+    const { committed, logged } = await orders.start({}, interceptor);
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    later.open();
+    await expect.poll(committed).toEqual(['placed']);
+  });
+
+  it('is overtaken by other aggregates, but not by later events of its own', async () => {
+    const orders = await openOrders();
+    const ordered = { aggregateId: randomUUID() };
+    await orders.send('paid', 1, { ...ordered, sequence: 1n });
+    await orders.send('placed', 2, { ...ordered, sequence: 2n });
+    await orders.send('placed', 1, { aggregateId: randomUUID(), sequence: 1n });
+    const { committed } = await orders.start({ prefetchCount: 2 });
+    await expect.poll(committed).toHaveLength(3);
+    const { paid, placed } = orders;
+    expect(placed.work.mock.invocationCallOrder[1]).toBeGreaterThan(Math.max(...paid.work.mock.invocationCallOrder));
+  });
+
+  it('leaves room for only one other message, also after an earlier one has succeeded', async () => {
+    const orders = await openOrders();
+    const { committed } = await orders.start();
+    for (const order of [1, 2]) await orders.send('paid', order);
+    await orders.send('placed', 1);
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+    await expect.poll(orders.consumers).toBe(2);
+    const end = gate();
+    orders.placed.work.mockImplementation(() => end.opened);
+    for (const order of [3, 4, 5]) await orders.send('placed', order);
+    await expect.poll(() => orders.placed.work.mock.calls.length).toBeGreaterThan(1);
+    const waiting = await orders.waiting();
+    end.open();
+    expect(waiting).toBe(2);
+  });
+
+  it.each(['fails', 'meets a database outage'])('takes up its room again when it %s', async (what) => {
+    const orders = await openOrders();
+    const { database } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
+    await orders.send('paid', 1, { sequence: 1n });
+    await expect.poll(orders.consumers).toBe(2);
+    if (what === 'fails') orders.paid.work.mockRejectedValue(new Error('out of stock'));
+    else await shutOut(database);
+    await expect.poll(orders.consumers).toBe(1);
+    await letInAgain(database);
+  });
+});
+
+describe.skipIf(rabbitmq4.mayLack)('a deferred event on a quorum queue of RabbitMQ 4', { timeout: 90_000 }, () => {
+  let server: RabbitmqServer;
+  beforeAll(async () => {
+    server = await startRabbitmqServer('4');
+  }, 120_000);
+  afterAll(() => server.stop());
+  itMakesRoom(QUORUM, () => server.url);
+});
+
+describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the queue with one warning', () => {
+  it.each([
+    ['a deferral without an interceptor', {}, {}, {}],
+    ['a deferral with a single active consumer', { 'x-single-active-consumer': true }, {}, ACKNOWLEDGING],
+    ['a deferral with a global limit', {}, { isGlobalPrefetchCount: true }, ACKNOWLEDGING],
+  ])('%s', async (_, args, options, inbox) => {
+    const orders = await openOrders(args);
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { logged } = await orders.start(options, inbox);
+    await expect.poll(() => logged(WARNING)).toEqual([expect.stringContaining(orders.name)]);
+    const calls = orders.paid.work.mock.calls.length;
+    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(calls + 15);
+    expect(logged(WARNING)).toHaveLength(1);
+    expect(await orders.waiting()).toBe(1);
+  });
+
+  it.each([
+    ['an unordered', UNORDERED],
+    ['an ordered', { sequence: 1n }],
+  ])('%s event that keeps failing', async (_, envelope) => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new Error('out of stock'));
+    await orders.send('paid', 1, envelope);
+    await orders.send('placed');
+    const { logged } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    expect(orders.placed.work).not.toHaveBeenCalled();
+  });
+
+  it('but there is no warning while the limit has room', async () => {
+    const orders = await openOrders();
+    await orders.send('paid');
+    const { logged } = await orders.start({ prefetchCount: 2 }, {});
+    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(15);
+    expect(logged(WARNING)).toEqual([]);
+  });
+});
