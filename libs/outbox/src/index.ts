@@ -192,10 +192,10 @@ export {
   InboxHealthService,
 } from './operations/health/inbox-health.service.js';
 export {
-  ParkedMessageContext,
   ParkedMessageService,
   type RedriveResult,
 } from './operations/parked-messages/parked-message.service.js';
+export { ParkedMessageContext } from './operations/parked-messages/parked-message-context.js';
 export type { LogPartition } from './operations/partitions/log-layout.js';
 export {
   type KeptPartition,

@@ -1,7 +1,7 @@
 import { type CallHandler, type ExecutionContext, UseGuards, UseInterceptors } from '@nestjs/common';
 import { APP_INTERCEPTOR } from '@nestjs/core';
-import { MessagePattern, type RmqContext } from '@nestjs/microservices';
-import { InboxService, RetryLaterError } from 'nestjs-transactional-outbox';
+import { MessagePattern, RmqContext } from '@nestjs/microservices';
+import { InboxService, ParkedMessageContext, RetryLaterError } from 'nestjs-transactional-outbox';
 import {
   defer,
   finalize,
@@ -18,7 +18,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { gate } from '../../support/gate.js';
-import { inboxController, on, PLACED, publish, startConsumer, UNORDERED } from './consumer.js';
+import { inboxController, on, PLACED, publish, type Queue, startConsumer, UNORDERED } from './consumer.js';
 import { acknowledge, BROKERS, openRabbitmq } from './queues.js';
 
 type Around = (call: Observable<unknown>, ack: () => unknown, context: RmqContext) => Observable<unknown>;
@@ -204,6 +204,43 @@ it.skipIf(rabbitmq.mayLack).each([
   await Promise.all(acknowledgeLater.mock.results.map(({ value }) => value));
   await close();
   await expect.poll(queue.remaining).toBe(remaining);
+});
+
+describe('a parked message is redriven through an interceptor', () => {
+  async function redrive(queue: Queue, around?: Around) {
+    const shipping = inboxController('shipping', on('order.placed'));
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const { parked, committed } = await startConsumer(queue.consumer(), [shipping], acknowledging(around).options);
+    const event = await publish(queue, UNORDERED);
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    shipping.work.mockReset();
+    expect((await parked.redrive()).processed).toHaveLength(1);
+    expect(await committed()).toEqual(['shipping']);
+    const context = shipping.work.mock.calls[0]?.[0];
+    expect(context).toBeInstanceOf(ParkedMessageContext);
+    return { event, context };
+  }
+
+  it.skipIf(rabbitmq.mayLack)('that acknowledges it on RabbitMQ', async () => {
+    const queue = await openRabbitmq();
+    const { event, context } = await redrive(queue);
+    expect(context.getPattern()).toBe('order.placed');
+    expect(context.getMessage()).toMatchObject({
+      content: Buffer.from(JSON.stringify(event.payload)),
+      fields: { exchange: queue.place, routingKey: 'order.placed' },
+      properties: { messageId: event.id, headers: { cloudEvents_id: event.id } },
+    });
+    expect(context.getArgByIndex(0)).toBe(context.getMessage());
+    for (const name of Object.getOwnPropertyNames(RmqContext.prototype)) expect(context[name]).toBeTypeOf('function');
+  });
+
+  it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ name, mayLack, open }, { skip }) => {
+    skip(mayLack);
+    const { context } = await redrive(await open(), (call, ack, context) =>
+      'getChannelRef' in context ? call.pipe(tap(ack)) : call,
+    );
+    expect('getChannelRef' in context).toBe(name === 'RabbitMQ');
+  });
 });
 
 const reject = (context: RmqContext) => context.getChannelRef().nack(context.getMessage(), false, false);

@@ -22,11 +22,11 @@ import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
-import type { RawMessage } from '../../formats/message.js';
 import { peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation } from '../audit/operation-log.service.js';
+import { contextOf } from './parked-message-context.js';
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -146,11 +146,6 @@ function takesMarkedClass({ knownClasses = [] }: GuardedHandler, { eventType }: 
   return candidates.some(({ eventClass }) => marksOf(eventClass.prototype).length > 0);
 }
 
-/** The `@Ctx()` value for a parked message that is redriven. */
-export class ParkedMessageContext {
-  constructor(readonly message: RawMessage) {}
-}
-
 /**
  * Takes a parked message through its handler. If that fails, the message is parked again with the new reason.
  *
@@ -172,7 +167,7 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
     const message = new InboundMessage(handler, { ...parkedAsSender(parked, handler, caller), ...asRoute });
     try {
       const call = caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined });
-      await call(message, payloadOf(parked), new ParkedMessageContext(parked));
+      await call(message, payloadOf(parked), contextOf(parked));
     } catch (error) {
       throw caller.watch.explain(error, handler.where) ?? error;
     }
