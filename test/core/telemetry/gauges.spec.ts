@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { OutboxHealthService } from 'nestjs-transactional-outbox';
+import { DatabaseUnreachableError, OutboxHealthService } from 'nestjs-transactional-outbox';
+import type { Pool } from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { createMigratedDatabase } from '../../support/database.js';
@@ -8,13 +9,32 @@ import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '..
 import { withRestrictedRole } from '../../support/restricted-role.js';
 import { type Scraped, startScraped, valuesOf } from '../../support/scrape.js';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.js';
-import { closeWalApp, startWalApp } from '../../support/wal-app.js';
+import { closeWalApp, isReading, startWalApp } from '../../support/wal-app.js';
 
 type Shop = Scraped<OutboxApp>;
 
 const start = (options?: OutboxAppOptions): Promise<Shop> => startScraped(() => startOutboxApp(options));
 const down = async (shop: Shop): Promise<number[]> => valuesOf(await shop.scrape(), 'outbox_down');
 const emit = ({ outbox }: Shop): Promise<unknown> => outbox.transaction(() => outbox.emit(noted(randomUUID())));
+const poolOf = ({ dataSource }: Shop): Pool => Reflect.get(dataSource.driver, 'master');
+
+async function startWithWal(options?: OutboxAppOptions): Promise<Shop> {
+  return startScraped(async () => {
+    const app = await startWalApp(options);
+    return { ...app, close: () => closeWalApp(app) };
+  });
+}
+
+/** Gives `read` a single turn at a pool of one connection: the application holds it before and afterwards. */
+async function inOneTurn<T>(shop: Shop, requests: number, read: () => Promise<T>): Promise<T> {
+  const pool = poolOf(shop);
+  const before = await pool.connect();
+  const reading = read();
+  await expect.poll(() => pool.waitingCount).toBeGreaterThanOrEqual(requests);
+  const afterwards = pool.connect();
+  before.release();
+  return reading.finally(async () => (await afterwards).release());
+}
 
 async function startBehindProxy(options?: OutboxAppOptions): Promise<{ shop: Shop; proxy: TcpProxy }> {
   const database = await createMigratedDatabase();
@@ -33,6 +53,29 @@ describe('the gauges', () => {
     query.mockClear();
     expect(await Promise.all([down(shop), down(shop), down(shop)])).toEqual([[0], [0], [0]]);
     expect(query).toHaveBeenCalledTimes(ofHealth + 2);
+  });
+
+  it('wait once for a busy pool', async () => {
+    const shop = await start({ poolSize: 1 });
+    expect(await inOneTurn(shop, 3, () => down(shop))).toEqual([0]);
+  });
+
+  it('wait once for a busy pool with the WAL relay', async () => {
+    const shop = await startWithWal({ poolSize: 1 });
+    await isReading(shop);
+    const text = await inOneTurn(shop, 3, shop.scrape);
+    expect([valuesOf(text, 'outbox_down'), valuesOf(text, 'outbox_relay_reader')]).toEqual([[0], [1]]);
+  });
+
+  it('report the backlog although the relay cannot be read', async () => {
+    const shop = await startWithWal();
+    const query = shop.dataSource.query.bind(shop.dataSource);
+    vi.spyOn(shop.dataSource, 'query').mockImplementation((text, ...rest) =>
+      query(text.includes('pg_replication_slots') ? 'select 1 / 0' : text, ...rest),
+    );
+    const text = await shop.scrape();
+    expect([valuesOf(text, 'outbox_down'), valuesOf(text, 'outbox_relay_reader')]).toEqual([[1], []]);
+    expect(valuesOf(text, 'outbox_backlog_oldest_age')).toEqual([0]);
   });
 
   it('report a database that hangs as down, and send no further statements until it responds', async () => {
@@ -122,14 +165,38 @@ describe('the gauges', () => {
   );
 
   it('report no retained WAL after a return to polling', async () => {
-    const shop = await startScraped(async () => {
-      const app = await startWalApp();
-      return { ...app, close: () => closeWalApp(app) };
-    });
+    const shop = await startWithWal();
     const retained = async (): Promise<number | undefined> => valuesOf(await shop.scrape(), 'outbox_relay_retained')[0];
     await emit(shop);
     await expect.poll(retained).toBeGreaterThan(0);
     await outboxHere(['relay', 'switch', 'poll', '--reason', 'test', '--yes', '--url', shop.database.url]);
     expect(await retained()).toBe(0);
+  });
+});
+
+describe('a health check on a pool of one connection', () => {
+  const check = ({ module }: Shop) => module.get(OutboxHealthService).check();
+
+  it('takes it once, and returns it also after a failed statement', async () => {
+    const shop = await start({ poolSize: 1 });
+    const events: string[] = [];
+    for (const name of ['acquire', 'release'] as const) poolOf(shop).on(name, () => events.push(name));
+    await check(shop);
+    await shop.database.query('alter table outbox_destination rename to renamed');
+    await expect(check(shop)).rejects.toThrow('outbox_destination');
+    expect(events).toEqual(['acquire', 'release', 'acquire', 'release']);
+  });
+
+  it("works inside a transaction, and does not see that transaction's events", async () => {
+    const shop = await start({ poolSize: 1 });
+    const health = await shop.outbox.transaction(() => shop.outbox.emit(noted(randomUUID())).then(() => check(shop)));
+    expect(health.destinations).toMatchObject([{ status: 'up', oldestMs: undefined }]);
+  });
+
+  it('returns a connection that arrives after its timeout', async () => {
+    const shop = await start({ poolSize: 1, outbox: { databaseTimeoutMs: 1000 } });
+    const held = await poolOf(shop).connect();
+    await expect(check(shop).finally(() => held.release())).rejects.toThrow(DatabaseUnreachableError);
+    expect(await check(shop)).toMatchObject({ status: 'up' });
   });
 });

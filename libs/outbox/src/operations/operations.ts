@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { DataSourceClient, SeparateConnectionClient } from '../core/database/application-clients.js';
 import { MaintenanceLock } from '../core/database/maintenance-lock.js';
+import type { SqlClient } from '../core/database/sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import type { LocalNotifier } from '../core/support/background.js';
 import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
@@ -112,10 +113,9 @@ export function createHealthService({
   dispatches,
   schedule,
 }: ObservedOutbox): OutboxHealthService {
-  const relay = new PostgresRelayControl(dataSource, names);
-  const recovery = new TableRecovery(dataSource, outboxTables(names));
-  const findObstacles = async (): Promise<readonly Obstacle[]> => obstaclesOf(await recovery.read(), { dispatches });
-  return new OutboxHealthService(new DataSourceClient(dataSource), names, destinations, relay, findObstacles, schedule);
+  const findObstacles = async (client: SqlClient): Promise<readonly Obstacle[]> =>
+    obstaclesOf(await new TableRecovery(dataSource, outboxTables(names), client).read(), { dispatches });
+  return new OutboxHealthService(new DataSourceClient(dataSource), names, destinations, findObstacles, schedule);
 }
 
 export function createPartitionService(dataSource: DataSource, names: OutboxNames): PartitionService {

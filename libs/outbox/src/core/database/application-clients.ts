@@ -1,4 +1,4 @@
-import type { DataSource, DataSourceOptions } from 'typeorm';
+import type { DataSource, DataSourceOptions, QueryRunner } from 'typeorm';
 import { destroyedError, onDestroy } from '../support/on-destroy.js';
 import type { ReserveUse } from '../transaction/connection/borrowers.js';
 import { withExplanation } from '../transaction/connection/explain-failure.js';
@@ -15,14 +15,19 @@ export class DataSourceClient implements SqlClient {
     private readonly reserveUse?: ReserveUse,
   ) {}
 
-  async query(text: string, values: readonly unknown[]): Promise<{ rows: SqlRow[] }> {
-    const raw: unknown = await withConnection(
-      this.dataSource,
-      (runner) => withExplanation(this.dataSource, this.dataSource.query(text, [...values], runner)),
-      this.lockLimitMs,
-      this.reserveUse,
-    );
-    return { rows: rowsOf(raw) };
+  query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
+    return this.withOneConnection((client) => client.query(text, values));
+  }
+
+  /** Waits for the pool only once. `work` must use no other client, because the pool may have no second connection. */
+  withOneConnection<T>(work: (client: SqlClient) => Promise<T>): Promise<T> {
+    const { dataSource } = this;
+    const clientOn = (runner: QueryRunner): SqlClient => ({
+      query: async (text, values) => ({
+        rows: rowsOf(await withExplanation(dataSource, dataSource.query(text, [...values], runner))),
+      }),
+    });
+    return withConnection(dataSource, (runner) => work(clientOn(runner)), this.lockLimitMs, this.reserveUse);
   }
 }
 

@@ -1,10 +1,10 @@
+import type { DataSourceClient } from '../../core/database/application-clients.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type FirstTickAge, readTicks } from '../../core/dispatch/wake-up/cron-package.js';
 import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
-import type { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
-import { type RelayHealth, relayHealthOf } from '../../wal/relay-state.js';
+import { type RelayHealth, readRelay, relayHealthOf } from '../../wal/relay-state.js';
 import { retireCommand } from '../destinations/retirement.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
 import type { DestinationBacklog } from './backlog.service.js';
@@ -243,13 +243,11 @@ export class OutboxHealthService {
   });
 
   constructor(
-    private readonly client: SqlClient,
+    private readonly client: DataSourceClient,
     private readonly names: OutboxNames,
     /** The destinations that this application configures. */
     private readonly configured: readonly string[],
-    /** Queried only while the WAL relay is active. */
-    private readonly relay: Pick<PostgresRelayControl, 'read'>,
-    private readonly findObstacles: () => Promise<readonly Obstacle[]>,
+    private readonly findObstacles: (client: SqlClient) => Promise<readonly Obstacle[]>,
     private readonly schedule?: string | false,
   ) {}
 
@@ -266,10 +264,13 @@ export class OutboxHealthService {
     };
     const known = [...this.configured, ...backlog.map((one) => one.destination)];
     const firstTickAge = await readTicks(this.schedule);
-    const signs = await readVitalSigns(this.client, this.names, known);
-    const obstacles = await this.findObstacles();
+    const { signs, obstacles, relay } = await this.client.withOneConnection(async (client) => {
+      const signs = await readVitalSigns(client, this.names, known);
+      const obstacles = await this.findObstacles(client);
+      const hasRelay = signs.some(({ isReadFromWal }) => isReadFromWal);
+      return { signs, obstacles, relay: hasRelay ? relayHealthOf(await readRelay(client, this.names)) : undefined };
+    });
     const destinations = signs.map((one) => assessDestination(one, limits, backlog, obstacles, firstTickAge));
-    const relay = signs.some(({ isReadFromWal }) => isReadFromWal) ? relayHealthOf(await this.relay.read()) : undefined;
     return {
       status: worstOf([...destinations, ...obstacles, ...(relay === undefined ? [] : [relay])]),
       destinations,

@@ -1,5 +1,6 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { DataSourceClient } from '../../core/database/application-clients.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import { monotonicMs, resolvesWithin } from '../../core/support/timing.js';
 import type {
   BacklogFigures,
@@ -7,8 +8,7 @@ import type {
   OwnFaultFigures,
   RelayFigures,
 } from '../../core/telemetry/outbox-telemetry.js';
-import { PostgresRelayControl } from '../../wal/control/postgres-relay-control.js';
-import { relayHealthOf } from '../../wal/relay-state.js';
+import { readRelay, relayHealthOf } from '../../wal/relay-state.js';
 import { createHealthService, type ObservedOutbox } from '../operations.js';
 import { queryRows } from '../query-rows.js';
 import { outboxTables, TableRecovery } from '../recovery/table-recovery.js';
@@ -47,7 +47,7 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   onApplicationBootstrap(): void {
     const { names, destinations } = this.outbox;
     const checkIsUp = shareWithDeadline(() => this.checkIsUp());
-    const countQueue = shareWithDeadline(() => readBacklog(this.client, names));
+    const countQueue = shareWithDeadline(() => this.client.withOneConnection((client) => this.readQueue(client)));
     this.unsubscribers = [
       this.telemetry.observeDown(async () => {
         // The gauge reports the failure.
@@ -55,13 +55,11 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
         // A check that the shutdown has interrupted is not an outage.
         return this.reportsHealth && this.unsubscribers.length > 0 ? !isUp : undefined;
       }),
-      this.telemetry.observeBacklog(() => countQueue().then((backlog) => backlog && this.figuresOf(backlog))),
+      this.telemetry.observeBacklog(() => countQueue().then((queue) => queue && this.figuresOf(queue.backlog))),
       this.telemetry.observeOwnFaults(
         shareWithDeadline(() => queryRows<OwnFaultFigures>(this.client, readOwnFaultsSql(names), [destinations])),
       ),
-      this.telemetry.observeRelay(
-        shareWithDeadline(() => countQueue().then((backlog) => backlog && this.readRelay(backlog))),
-      ),
+      this.telemetry.observeRelay(() => countQueue().then((queue) => queue?.relay)),
     ];
   }
 
@@ -82,6 +80,14 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
     return status !== 'down';
   }
 
+  private async readQueue(client: SqlClient): Promise<{ backlog: Backlog; relay: Promise<RelayFigures | undefined> }> {
+    const backlog = await readBacklog(client, this.outbox.names);
+    const relay = this.readRelay(client, backlog);
+    // Its failure concerns only the relay's gauges.
+    await Promise.allSettled([relay]);
+    return { backlog, relay };
+  }
+
   /** An idle or retired destination reports zeros. */
   private figuresOf({ destinations: backlogs }: Backlog): readonly BacklogFigures[] {
     const busy = new Map(backlogs.map((backlog) => [backlog.destination, backlog]));
@@ -89,11 +95,10 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
     return [...this.reported].map((name) => busy.get(name) ?? emptyBacklog(name));
   }
 
-  private async readRelay({ isReadFromWal }: Backlog): Promise<RelayFigures | undefined> {
+  private async readRelay(client: SqlClient, { isReadFromWal }: Backlog): Promise<RelayFigures | undefined> {
     if (!isReadFromWal) return this.reportsRelay ? { isRead: undefined, unreadBytes: 0, retainedBytes: 0 } : undefined;
     this.reportsRelay = true;
-    const relay = new PostgresRelayControl(this.outbox.dataSource, this.outbox.names);
-    const { status, unreadBytes, retainedBytes } = relayHealthOf(await relay.read());
+    const { status, unreadBytes, retainedBytes } = relayHealthOf(await readRelay(client, this.outbox.names));
     return { isRead: status === 'up', unreadBytes, retainedBytes };
   }
 }

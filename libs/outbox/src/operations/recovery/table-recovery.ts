@@ -61,14 +61,13 @@ interface StateRow {
 
 /** Detects damage that other tools have done to the tables, and repairs tables that were copied without sequences. */
 export class TableRecovery {
-  private readonly client: SqlClient;
   private readonly lock: MaintenanceLock;
 
   constructor(
     dataSource: DataSource,
     private readonly set: TableSet,
+    private readonly client: SqlClient = new DataSourceClient(dataSource),
   ) {
-    this.client = new DataSourceClient(dataSource);
     this.lock = new MaintenanceLock(dataSource, `repair of ${set.tables[0]?.name}`);
   }
 
