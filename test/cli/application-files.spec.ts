@@ -1,7 +1,12 @@
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chownSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { dirname, join, resolve } from 'node:path';
+import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type ConnectionOptions, Session } from '../../libs/outbox/src/cli/session.js';
+import type { Terminal } from '../../libs/outbox/src/cli/terminal.js';
+import { findServerAccount } from '../../support/embedded-postgres/src/server-account.js';
+import { type Certificate, createCertificate } from '../support/certificate.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { outbox, outboxHere } from './outbox-cli.js';
 
@@ -49,6 +54,106 @@ it('--dotenv selects another file and reports a missing one', async () => {
   expect(await outboxHere(['status', '--dotenv', 'absent'], place)).toMatchObject({
     code: 2,
     err: expect.stringContaining('absent'),
+  });
+});
+
+describe('TLS settings in .env, for a server with a private certificate', () => {
+  let certificate: Certificate;
+  let server: EmbeddedPostgres;
+  let url: URL;
+  let sockets: string;
+
+  beforeAll(async () => {
+    certificate = createCertificate();
+    const { certFile, keyFile } = certificate;
+    sockets = dirname(certFile);
+    const account = await findServerAccount();
+    if (account) for (const path of [sockets, certFile, keyFile]) chownSync(path, account.uid, account.gid);
+    server = await startEmbeddedPostgres({
+      settings: { ssl: 'on', ssl_cert_file: certFile, ssl_key_file: keyFile, unix_socket_directories: sockets },
+    });
+    url = new URL(server.url);
+  }, 60_000);
+  afterAll(async () => {
+    await server.stop();
+    certificate.remove();
+  });
+
+  const separate = (prefix: string, host = url.hostname): string =>
+    Object.entries({ HOST: host, PORT: url.port, USER: url.username, PASSWORD: url.password, DATABASE: 'postgres' })
+      .map(([name, value]) => `${prefix}${name}=${value}`)
+      .join('\n');
+  const addresses = {
+    PG: () => separate('PG'),
+    DB_: () => separate('DB_'),
+    URL: () => `DATABASE_URL=${url}`,
+    'URL with sslmode=disable': () => `DATABASE_URL=${url}?sslmode=disable`,
+    socket: () => separate('PG', sockets),
+    'socket URL': () => `DATABASE_URL=${url}?host=${sockets}`,
+  };
+
+  /** How a command connects. Only a client that verifies rejects the certificate. */
+  async function connection(file: string, env: Record<string, string> = {}, given: ConnectionOptions = {}) {
+    for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const log: string[] = [];
+    const workingDirectory = project({ '.env': file }).cwd;
+    const terminal = { env, workingDirectory, log: (line: string): void => void log.push(line) } as Terminal; // all that a session uses
+    const session = await Session.begin(given, terminal, 'read');
+    try {
+      const [{ ssl }] = await (await session.postgres()).query(
+        'select ssl from pg_stat_ssl where pid = pg_backend_pid()',
+      );
+      return [ssl ? 'encrypts' : 'does not encrypt', ...log];
+    } catch (error) {
+      return [/self.signed certificate/.test(String(error)) ? 'verifies' : error, ...log];
+    } finally {
+      await session.end();
+    }
+  }
+
+  it.each<[keyof typeof addresses, string, string]>([
+    ['PG', 'PGSSLMODE=require', 'encrypts'],
+    ['PG', 'PGSSLMODE=no-verify', 'encrypts'],
+    ['PG', 'PGSSLMODE=" Required "', 'encrypts'],
+    ['PG', 'PGSSLMODE=verify-ca', 'verifies'],
+    ['PG', 'PGSSLMODE=VERIFY_FULL', 'verifies'],
+    ['PG', 'PGSSLMODE=prefer', 'does not encrypt'],
+    ['PG', 'PGSSLMODE=allow', 'does not encrypt'],
+    ['PG', 'PGSSLMODE=disable', 'does not encrypt'],
+    ['PG', 'PGSSLMODE=', 'does not encrypt'],
+    ['DB_', 'PGSSLMODE=require', 'encrypts'],
+    ['DB_', 'DB_SSLMODE=require', 'encrypts'],
+    ['DB_', 'DB_SSL_MODE=verify-full', 'verifies'],
+    ['DB_', 'DB_SSL=no-verify', 'encrypts'],
+    ['DB_', 'DB_SSL=require', 'verifies'],
+    ['DB_', 'DB_SSL=verify-full', 'verifies'],
+    ['DB_', 'DB_SSL_ENABLED=yes', 'verifies'],
+    ['DB_', 'DB_SSL=true PGSSLMODE=require', 'verifies'],
+    ['DB_', 'DB_SSL=false PGSSLMODE=require', 'does not encrypt'],
+    ['URL', 'PGSSLMODE=require', 'encrypts'],
+    ['URL with sslmode=disable', 'PGSSLMODE=require', 'does not encrypt'],
+    ['socket', 'PGSSLMODE=require', 'does not encrypt'],
+    ['socket URL', 'PGSSLMODE=require', 'does not encrypt'],
+  ])('%s and %s: the command %s', async (address, settings, expected) => {
+    const lines = settings.replace(' PG', '\nPG');
+    expect(await connection(`${addresses[address]()}\n${lines}`)).toEqual([expected]);
+  });
+
+  it('an unknown value is skipped, with one warning that names its variable', async () => {
+    const warning = (name: string) => expect.stringContaining(`Warning: ${name} has an unknown value`);
+    expect(await connection(`${separate('PG')}\nPGSSLMODE=requir`)).toEqual(['does not encrypt', warning('PGSSLMODE')]);
+    expect(await connection(`${separate('DB_')}\nDB_SSL=maybe\nPGSSLMODE=require`)).toEqual([
+      'encrypts',
+      warning('DB_SSL'),
+    ]);
+  });
+
+  it("the environment's PGSSLMODE is left to pg, unless the file of --dotenv has another", async () => {
+    const file = `${separate('PG')}\nPGSSLMODE=require`;
+    expect(await connection(file, { PGSSLMODE: 'require' })).toEqual(['verifies']);
+    expect(await connection(file, { PGSSLMODE: 'disable' })).toEqual(['does not encrypt']);
+    expect(await connection(file, { PGSSLMODE: 'disable' }, { dotenv: '.env' })).toEqual(['encrypts']);
   });
 });
 

@@ -31,6 +31,7 @@ export type Access = 'read' | 'write';
 
 /** The configuration of one command, and its lazily opened connection. */
 export class Session {
+  private found: DataSourceOptions | undefined;
   private opened: DataSource | undefined;
   private services: OutboxServices | undefined;
 
@@ -55,8 +56,12 @@ export class Session {
     const { dotenv } = this.given;
     if (dotenv === undefined && env.DATABASE_URL) return { type: 'postgres', url: env.DATABASE_URL };
     const file = readEnvFile(dotenv, workingDirectory);
-    const found = databaseIn(dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file });
-    if (found !== undefined) return found;
+    const variables: typeof file =
+      dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file };
+    // node-postgres applies the environment's own value, and verifies in more modes.
+    const PGSSLMODE = variables.PGSSLMODE === env.PGSSLMODE ? undefined : variables.PGSSLMODE;
+    this.found ??= databaseIn({ ...variables, PGSSLMODE }, (text) => this.terminal.log(text));
+    if (this.found !== undefined) return this.found;
     throw new UsageError(
       'no database is configured. Pass --config or --url, or set DATABASE_URL in the environment or in .env.',
     );

@@ -160,8 +160,11 @@ export function readEnvFile(file: string | undefined, workingDirectory: string):
 }
 
 /** Reads `DATABASE_URL`, or variables such as `DB_HOST` and `DB_NAME`. @throws UsageError if ambiguous or invalid. */
-export function databaseIn(variables: Variables): DataSourceOptions | undefined {
-  if (variables.DATABASE_URL) return { type: 'postgres', url: expandUrl(variables.DATABASE_URL, variables) };
+export function databaseIn(variables: Variables, warn: (text: string) => void): DataSourceOptions | undefined {
+  if (variables.DATABASE_URL) {
+    const url = expandUrl(variables.DATABASE_URL, variables);
+    return { type: 'postgres', url, ...tlsIn(variables, [], url, warn) };
+  }
   const found = ['DATABASE_', 'DB_', 'POSTGRES_', 'TYPEORM_', 'PG'].flatMap((prefix) => {
     const read = (...names: string[]) => names.map((name) => variables[prefix + name]).find(Boolean);
     const [host, database, port = '5432'] = [read('HOST'), read('NAME', 'DATABASE', 'DB'), read('PORT')];
@@ -169,7 +172,8 @@ export function databaseIn(variables: Variables): DataSourceOptions | undefined 
     if (!/^\d+$/.test(port))
       throw new UsageError(`${prefix}PORT is ${JSON.stringify(port)}, which is not a port number.`);
     const credentials = { username: read('USERNAME', 'USER'), password: read('PASSWORD', 'PASS') };
-    const tls = /^(true|1|require)$/i.test(read('SSL', 'SSL_ENABLED') ?? '') && { ssl: true };
+    const tlsNames = ['SSL', 'SSL_ENABLED', 'SSLMODE', 'SSL_MODE'].map((name) => prefix + name);
+    const tls = tlsIn(variables, tlsNames, host, warn);
     return [
       { prefix, options: { type: 'postgres', host, port: Number(port), database, ...credentials, ...tls } as const },
     ];
@@ -178,6 +182,24 @@ export function databaseIn(variables: Variables): DataSourceOptions | undefined 
   throw new UsageError(
     `${found.map(({ prefix }) => `${prefix}HOST`).join(' and ')} are set. Select a database with --url or --config.`,
   );
+}
+
+/** A host or URL that names a Unix socket, for which psql ignores TLS settings. */
+const SOCKET = /^(\/|socket:)|[?&]host=(\/|%2F)|(\/\/|@)%2F[^@]*$/i;
+
+/** The first known value of `names` and `PGSSLMODE` decides. As in psql, the mode `require` does not verify. */
+function tlsIn(variables: Variables, names: readonly string[], address: string, warn: (text: string) => void) {
+  if (SOCKET.test(address)) return {};
+  for (const name of new Set([...names, 'PGSSLMODE'])) {
+    const value = variables[name]?.toLowerCase().replaceAll(/[\s_-]/g, '');
+    if (!value) continue;
+    if (/^(false|0|no|off|none|disabled?|allow|prefer(red)?)$/.test(value)) return {};
+    if (/^verify(ca|full)$/.test(value)) return { ssl: true };
+    if (/^(true|1|yes|on|enabled?|required?|noverify)$/.test(value))
+      return { ssl: name.endsWith('MODE') || value === 'noverify' ? { rejectUnauthorized: false } : true };
+    warn(`Warning: ${name} has an unknown value, and is ignored. Use verify-full, no-verify or disable.`);
+  }
+  return {};
 }
 
 function expandUrl(template: string, variables: Variables): string {
