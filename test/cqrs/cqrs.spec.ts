@@ -135,9 +135,16 @@ it('a durable handler still receives events from the EventBus', () => {
   expect(handle.mock.calls).toEqual([[step('f', 1)]]);
 });
 
-it('warns about sagas, and rejects a misplaced decorator', () => {
+it('each application warns once about a saga, however many modules provide the publisher', async () => {
   const warnings = captureLog('warn');
-  app.get(OutboxEventPublisher).onModuleInit();
-  expect(warnings).toContainEqual(expect.stringContaining('sagas of Workflow'));
+  const providers = [OutboxEventPublisher, { provide: OutboxService, useValue: {} }];
+  for (const applications of [1, 2]) {
+    const imports = [class Orders {}, class Invoices {}].map((module) => ({ module, providers }));
+    await harness.start({ imports, providers: [Workflow] });
+    expect(warnings.filter((line) => line.includes('sagas of Workflow'))).toHaveLength(applications);
+  }
+});
+
+it('rejects a misplaced decorator', () => {
   expect(() => DurableHandler('early')(Projection)).toThrow('above an @EventsHandler');
 });

@@ -9,6 +9,9 @@ import { busIdOf, isDurable, namedEvents } from './durable-handler.decorator.js'
 
 const SAGA_METADATA = '__saga__';
 
+/** The sagas that each application has warned about, because several of its modules may provide the publisher. */
+const reportedSagas = new WeakMap<ModulesContainer, Set<Type>>();
+
 /** The members of an `AggregateRoot` that the publisher uses. */
 export interface CommittableAggregate {
   /** Must be false. */
@@ -38,12 +41,15 @@ export class OutboxEventPublisher implements OnModuleInit {
 
   /** Finds the handlers and sagas that committed events would bypass. */
   onModuleInit(): void {
+    const reported = reportedSagas.get(this.modules) ?? new Set();
+    reportedSagas.set(this.modules, reported);
     for (const { instance } of [...this.modules.values()].flatMap(({ providers }) => [...providers.values()])) {
       const provider: Type | undefined = Object.getPrototypeOf(instance ?? {})?.constructor;
       if (typeof provider !== 'function') continue;
       for (const event of isDurable(provider) ? [] : namedEvents(provider))
         this.busHandlers.set(busIdOf(event), provider.name);
-      if (!Reflect.hasMetadata(SAGA_METADATA, provider)) continue;
+      if (!Reflect.hasMetadata(SAGA_METADATA, provider) || reported.has(provider)) continue;
+      reported.add(provider);
       new Logger('Outbox').warn(
         `The sagas of ${provider.name} do not receive events committed through the outbox. Execute their commands from a @DurableHandler.`,
       );
