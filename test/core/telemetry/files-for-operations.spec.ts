@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PrometheusExporter } from '@opentelemetry/exporter-prometheus';
+import { MeterProvider, type MeterProviderOptions } from '@opentelemetry/sdk-metrics';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { loadExample } from '../../docs/load-example.js';
 import { ROOT } from '../../docs/pages.js';
 import { startChild } from '../../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
@@ -15,6 +18,8 @@ const program = (app: string): URL => new URL(`../../../apps/${app}/dist/main.js
 interface Panel {
   readonly title: string;
   readonly type: string;
+  readonly fieldConfig?: { readonly defaults: { readonly thresholds?: object } };
+  readonly options?: { readonly colorMode?: string };
   readonly targets?: readonly { readonly expr: string; readonly legendFormat: string; readonly instant?: boolean }[];
 }
 
@@ -177,6 +182,29 @@ describe('the alert rules, dashboard and metrics page, checked against the runni
       );
     }
   });
+});
+
+it('a tile without thresholds has no color, because Grafana would turn it red at 80', () => {
+  const tiles = dashboard.panels.filter(
+    ({ type, fieldConfig }) => type === 'stat' && !fieldConfig?.defaults.thresholds,
+  );
+  expect(tiles.map(({ title, options }) => [title, options?.colorMode])).toEqual([['Delivered per second', 'none']]);
+});
+
+it('with the steps for a Collector, replicas export the same service name and different instance ids', async () => {
+  const exportedByReplica = async () => {
+    const options = await loadExample<MeterProviderOptions>(
+      'operations/monitoring.md',
+      'With an OpenTelemetry Collector',
+    );
+    const reader = new PrometheusExporter({ preventServerStart: true });
+    const provider = new MeterProvider({ ...options, readers: [reader] });
+    const { resourceMetrics } = await reader.collect().finally(() => provider.shutdown());
+    return resourceMetrics.resource.attributes;
+  };
+  const replicas = [await exportedByReplica(), await exportedByReplica()];
+  expect(replicas.map((one) => one['service.name'])).toEqual(['shop', 'shop']);
+  expect(new Set(replicas.map((one) => one['service.instance.id'])).size).toBe(2);
 });
 
 function labelNamesOf(text: string, name: string): string[] {
