@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type Channel, type ChannelModel, type ConsumeMessage, connect } from 'amqplib';
 import { RabbitmqTransport, type RabbitmqTransportOptions } from 'nestjs-transactional-outbox/rabbitmq';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { HeldEvent } from '../../../libs/outbox/src/testing/transport-contract/index.js';
 import { itGoesOnAfterACut, itKeepsTheContract, throughSilenceableProxy } from '../../core/transport/contract.js';
 import { Arrivals, binaryEvent } from '../../core/transport/held-events.js';
@@ -9,6 +9,7 @@ import { outgoingEvent, publishOne } from '../../core/transport/transport-events
 import { itSendsTheResultOfEncode } from '../../formats/encoded-events.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { startTcpProxy } from '../../support/tcp-proxy.js';
+import { closedAfterTest } from '../shared/server-harness.js';
 
 const NOWHERE = 'amqp://guest:guest@127.0.0.1:1';
 
@@ -68,6 +69,61 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     const outcome = await publishOne(transport, outgoingEvent({ type: 'nobody.listens' }));
     await transport.close();
     expect(outcome).toMatchObject({ kind: 'dead', error: expect.stringContaining('NO_ROUTE') });
+  });
+
+  it('the default exchange delivers to the queue that the routing key names, and a missing queue is retried', async () => {
+    const queue = `${exchange}.direct`;
+    const transport = closedAfterTest(new RabbitmqTransport({ ...options, exchange: '', routingKey: () => queue }));
+    const error = expect.stringContaining(`queue "${queue}" does not exist`);
+    expect(await publishOne(transport)).toEqual({ kind: 'retry', error });
+    await channel.assertQueue(queue, { exclusive: true });
+    expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
+    expect(await channel.checkQueue(queue)).toMatchObject({ messageCount: 1 });
+  });
+
+  it.each([
+    ['different routing keys', 'direct', (destination: string) => destination],
+    ['the same routing key', 'headers', () => 'shared'],
+    ['a routing key that is not well-formed Unicode', 'headers', () => '\ud800'],
+  ])('two destinations that publish one event with %s each get their own outcome', async (_, kind, routingKeyOf) => {
+    const name = `${exchange}-${randomUUID()}`;
+    await channel.assertExchange(name, kind, { durable: false, autoDelete: true });
+    // A durable queue confirms only after a write to disk, so the other message is returned first.
+    await channel.assertQueue(name);
+    onTestFinished(async () => void (await channel.deleteQueue(name)));
+    await channel.bindQueue(name, name, 'bound', { destination: 'bound' });
+    const transport = closedAfterTest(
+      new RabbitmqTransport({
+        ...options,
+        exchange: name,
+        routingKey: ({ destination }) => routingKeyOf(destination),
+        encode: ({ destination }) => ({ body: '{}', contentType: 'application/json', headers: { destination } }),
+      }),
+    );
+    const events = Array.from({ length: 500 }, () => outgoingEvent());
+    const publishTo = async (destination: string) => {
+      const outcomes = await Promise.all(events.map((event) => publishOne(transport, { ...event, destination })));
+      return [destination, outcomes.filter(({ kind }) => kind === 'delivered').length];
+    };
+    for (const destinations of [
+      ['bound', 'unbound', 'other'],
+      ['unbound', 'other', 'bound'],
+    ]) {
+      const delivered = Object.fromEntries(await Promise.all(destinations.map(publishTo)));
+      expect(delivered).toEqual({ bound: events.length, unbound: 0, other: 0 });
+    }
+    expect(await channel.checkQueue(name)).toMatchObject({ messageCount: 2 * events.length });
+  });
+
+  it('a publish that waits for another of the same event is retried if the channel closes', async () => {
+    const gone = `${exchange}-gone-twice`;
+    await channel.assertExchange(gone, 'fanout', { durable: false });
+    const transport = closedAfterTest(new RabbitmqTransport({ ...options, exchange: gone }));
+    await transport.connect();
+    await channel.deleteExchange(gone);
+    const event = outgoingEvent();
+    const outcomes = await Promise.all([publishOne(transport, event), publishOne(transport, event)]);
+    expect(outcomes).toMatchObject([{ kind: 'retry' }, { kind: 'retry' }]);
   });
 
   it('an event that a full queue rejects does not count as delivered', async () => {
@@ -187,7 +243,7 @@ describe('the options of RabbitmqTransport', () => {
   it.each([
     [{ url: 'localhost' }, /amqp:\/\//],
     [{ url: undefined }, /"url" must be/],
-    [{ url: NOWHERE, exchange: '' }, /"exchange" is ""/],
+    [{ url: NOWHERE, exchange: '' }, /"exchange" is "".*"routingKey"/],
     [{ url: NOWHERE, unroutable: 'delivered' }, /"unroutable" is "delivered"/],
     [{ url: NOWHERE, maxMessageBytes: 0.5 }, /"maxMessageBytes" is 0.5/],
   ])('the constructor rejects %j', (options, message) => {

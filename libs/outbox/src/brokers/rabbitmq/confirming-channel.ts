@@ -25,10 +25,12 @@ export type Confirmation =
 
 /**
  * A connection with one channel on which every message is confirmed. RabbitMQ confirms a message that reached no queue
- * like any other, after it was returned; the two are matched by message id here.
+ * like any other, after it was returned; the two are matched by message id and routing key here.
  */
 export class ConfirmingChannel {
   private readonly returned = new Map<string, string>();
+  /** The last unconfirmed publish of each `matchKey`. */
+  private readonly unconfirmed = new Map<string, Promise<Confirmation>>();
   private isOpen = true;
   private failure: Confirmation | undefined;
   private blockedBy: string | undefined;
@@ -74,7 +76,8 @@ export class ConfirmingChannel {
     });
     channel.on('return', ({ fields, properties }) => {
       const { replyCode, replyText } = fields as { replyCode?: number; replyText?: string };
-      this.returned.set(String(properties.messageId), `${replyCode ?? ''} ${replyText ?? ''}`.trim());
+      const key = matchKey(String(properties.messageId), fields.routingKey);
+      this.returned.set(key, `${replyCode ?? ''} ${replyText ?? ''}`.trim());
     });
     connection.on('close', () => onLost(this));
     connection.on('blocked', (reason) => {
@@ -90,7 +93,7 @@ export class ConfirmingChannel {
     return this.blockedBy;
   }
 
-  /** Sends at once, in the order of the calls. @param messageId must be unique among the unconfirmed messages. */
+  /** Sends at once, or after an unconfirmed message with the same id and routing key, whose return would look the same. */
   publish(
     exchange: string,
     routingKey: string,
@@ -98,17 +101,27 @@ export class ConfirmingChannel {
     messageId: string,
     properties: Options.Publish,
   ): Promise<Confirmation> {
+    const key = matchKey(messageId, routingKey);
+    const options = { ...properties, messageId, mandatory: true };
+    const send = () =>
+      this.send(key, (onConfirm) => this.channel.publish(exchange, routingKey, body, options, onConfirm));
+    const confirming = this.unconfirmed.get(key)?.then(send) ?? send();
+    this.unconfirmed.set(key, confirming);
+    return confirming.finally(() => this.unconfirmed.get(key) === confirming && this.unconfirmed.delete(key));
+  }
+
+  private send(key: string, write: (onConfirm: (error: unknown) => void) => void): Promise<Confirmation> {
     if (this.failure !== undefined) return Promise.resolve(this.failure);
     return new Promise((resolve) => {
       const onConfirm = (error: unknown): void => {
-        const reply = this.returned.get(messageId);
-        this.returned.delete(messageId);
+        const reply = this.returned.get(key);
+        this.returned.delete(key);
         if (reply !== undefined) resolve({ kind: 'unroutable', reply });
         else if (error === null || error === undefined) resolve({ kind: 'accepted' });
         else resolve(this.isOpen ? { kind: 'refused' } : (this.failure ?? { kind: 'unknown', error }));
       };
       try {
-        this.channel.publish(exchange, routingKey, body, { ...properties, messageId, mandatory: true }, onConfirm);
+        write(onConfirm);
       } catch (error) {
         // amqplib 0.10 has queued the callback already, and would give later messages each other's confirmations.
         this.failure = { kind: 'unknown', error };
@@ -124,12 +137,18 @@ export class ConfirmingChannel {
   }
 }
 
+/** All that identifies a returned message. The routing key comes back as UTF-8, which replaces a lone surrogate. */
+function matchKey(messageId: string, routingKey: string): string {
+  return Buffer.from(`${messageId} ${routingKey}`).toString();
+}
+
 async function setUp(connection: ChannelModel, options: ResolvedRabbitmqOptions): Promise<ConfirmChannel> {
   // Declare on a separate channel, because a failed declaration closes its channel.
   const declaring = await connection.createChannel();
   declaring.on('error', () => undefined);
   await options.topology(declaring);
-  await declaring.checkExchange(options.exchange);
+  // The default exchange always exists, and RabbitMQ refuses to check it.
+  if (options.exchange !== '') await declaring.checkExchange(options.exchange);
   await declaring.close();
   return connection.createConfirmChannel();
 }

@@ -11,7 +11,7 @@ export interface RabbitmqTransportOptions {
   readonly url: string | Options.Connect;
   /** Socket options for amqplib, such as TLS settings. `noDelay` is on by default. */
   readonly socketOptions?: SocketOptions;
-  /** Exchange that events are published to; default `outbox`. It must exist, or `topology` must declare it. */
+  /** Exchange that events are published to; default `outbox`. It must exist, or `topology` must declare it. `''` needs `routingKey`. */
   readonly exchange?: string;
   /** The routing key. Default: the event's type. */
   readonly routingKey?: (event: OutgoingEvent) => string;
@@ -62,9 +62,11 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions) {
       'RabbitmqTransport: "url" must be a URL (amqp:// or amqps://), or amqplib connection options.',
     );
   }
-  if (typeof exchange !== 'string' || exchange === '' || Buffer.byteLength(exchange) > MAX_SHORT_STRING_BYTES) {
+  // Without `routingKey`, an empty name is more likely an unset variable, and would bypass the subscribers of an exchange.
+  const isUnnamed = exchange === '' && typeof options.routingKey !== 'function';
+  if (typeof exchange !== 'string' || isUnnamed || Buffer.byteLength(exchange) > MAX_SHORT_STRING_BYTES) {
     throw new ConfigurationError(
-      `RabbitmqTransport: "exchange" is ${JSON.stringify(exchange)}; a name must have 1 to ${MAX_SHORT_STRING_BYTES} bytes.`,
+      `RabbitmqTransport: "exchange" is ${JSON.stringify(exchange)}; a name must have 1 to ${MAX_SHORT_STRING_BYTES} bytes. The default exchange, "", needs a "routingKey" that names a queue.`,
     );
   }
   if (unroutable !== 'retry' && unroutable !== 'dead') {

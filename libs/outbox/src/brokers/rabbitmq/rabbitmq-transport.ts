@@ -135,7 +135,10 @@ export class RabbitmqTransport implements Transport {
       case 'unroutable':
         return {
           kind: unroutable,
-          error: `no queue of exchange "${exchange}" is bound to routing key "${routingKey}" (${confirmation.reply}). Bind one.`,
+          error:
+            exchange === ''
+              ? `queue "${routingKey}" does not exist (${confirmation.reply}). Declare it.`
+              : `no queue of exchange "${exchange}" is bound to routing key "${routingKey}" (${confirmation.reply}). Bind one.`,
         };
       case 'forbidden':
         return withCause({ kind: 'unreachable', error: describeError(confirmation.error) }, confirmation.error);
