@@ -5,7 +5,7 @@ import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { type MicroserviceOptions, Transport as NestTransport, type RmqContext } from '@nestjs/microservices';
 import { Redis } from 'ioredis';
-import { CloudEventDeserializer } from 'nestjs-transactional-outbox';
+import { CloudEventDeserializer, type EventEncoder } from 'nestjs-transactional-outbox';
 import { NatsTransport } from 'nestjs-transactional-outbox/nats';
 import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
@@ -22,7 +22,7 @@ import { temporaryRedisName } from '../../support/temporary-brokers.js';
 import { closedAfterTest, SQS_ACCOUNT } from '../shared/server-harness.js';
 import type { Queue } from './consumer.js';
 
-export async function openRabbitmq(routingKey?: () => string) {
+export async function openRabbitmq(routingKey?: () => string, encode?: EventEncoder) {
   const queue = closedAfterTest(await openRabbitmqQueue({ durable: true }));
   const { name, channel } = queue;
   // With `wildcards`, Nest declares the exchange as durable.
@@ -31,7 +31,7 @@ export async function openRabbitmq(routingKey?: () => string) {
   await channel.bindQueue(name, name, '#');
   return {
     channel,
-    transport: closedAfterTest(new RabbitmqTransport({ url: rabbitmq.url, exchange: name, routingKey })),
+    transport: closedAfterTest(new RabbitmqTransport({ url: rabbitmq.url, exchange: name, routingKey, encode })),
     place: name,
     pattern: 'order.placed',
     consumer: (options = {}): MicroserviceOptions => ({
@@ -67,7 +67,7 @@ export async function openGolevelup() {
   };
 }
 
-export async function openJetStream(): Promise<Queue & { readonly prefix: string }> {
+export async function openJetStream(encode?: EventEncoder): Promise<Queue & { readonly prefix: string }> {
   const name = `test-${randomUUID()}`;
   const connection = closedAfterTest(await connect({ servers: nats.url }));
   const manager = await jetstreamManager(connection);
@@ -78,7 +78,7 @@ export async function openJetStream(): Promise<Queue & { readonly prefix: string
   });
   const place = `${name}.event.order`;
   return {
-    transport: closedAfterTest(new NatsTransport({ nats: nats.url, subject: () => place })),
+    transport: closedAfterTest(new NatsTransport({ nats: nats.url, subject: () => place, encode })),
     prefix: name,
     place,
     pattern: 'order.placed',
@@ -93,12 +93,12 @@ export async function openJetStream(): Promise<Queue & { readonly prefix: string
   };
 }
 
-export async function openRedis(): Promise<Queue> {
+export async function openRedis(encode?: EventEncoder): Promise<Queue> {
   const place = temporaryRedisName();
   const client = new Redis(redis.url);
   onTestFinished(() => client.disconnect());
   return {
-    transport: closedAfterTest(new RedisStreamsTransport({ redis: redis.url, stream: () => place })),
+    transport: closedAfterTest(new RedisStreamsTransport({ redis: redis.url, stream: () => place, encode })),
     place,
     pattern: 'order.placed',
     consumer: (options) => ({
@@ -114,7 +114,7 @@ export async function openRedis(): Promise<Queue> {
   };
 }
 
-export async function openSqs(): Promise<Queue> {
+export async function openSqs(encode?: EventEncoder): Promise<Queue> {
   const emulator = await startLocalFauxqs();
   const sqs = { ...SQS_ACCOUNT, endpoint: emulator.url };
   const client = new SQSClient(sqs);
@@ -124,7 +124,7 @@ export async function openSqs(): Promise<Queue> {
   });
   const { QueueUrl = '' } = await client.send(new CreateQueueCommand({ QueueName: 'orders' }));
   return {
-    transport: closedAfterTest(new SqsTransport({ queueUrl: QueueUrl, sqs })),
+    transport: closedAfterTest(new SqsTransport({ queueUrl: QueueUrl, sqs, encode })),
     place: 'orders',
     pattern: 'order.placed',
     consumer: () => ({ strategy: new SqsServer({ queueUrl: QueueUrl, sqs, waitSeconds: 1 }) }),

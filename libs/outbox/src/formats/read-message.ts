@@ -25,7 +25,7 @@ import {
   SECOND_ID_HEADER,
 } from './message.js';
 import { readCloudEvent, readStructuredEvent } from './read-cloud-event.js';
-import { readVerified, toSourceMessage } from './read-with-source.js';
+import { PACKET_ORIGIN, readVerified, toSourceMessage } from './read-with-source.js';
 import { isNestPacket, nestClientSource } from './sources.js';
 
 interface Binding {
@@ -45,7 +45,7 @@ const STRUCTURED = 'application/cloudevents';
 
 /**
  * Reads a message for a handler without a source: a CloudEvent in binary or structured mode, alone or inside a Nest packet
- * or an SNS or EventBridge envelope; a record of Debezium's Outbox Event Router; or a Nest packet with an AMQP `messageId`.
+ * or an SNS or EventBridge envelope; a record of Debezium's Outbox Event Router; or a Nest packet with an id header.
  *
  * @throws InboxRefusedError 400 when it is none of these, 422 for batches and binary data.
  */
@@ -71,8 +71,8 @@ function readEvent(raw: RawMessage): ReceivedEvent {
   const isStructured = mediaType.startsWith(STRUCTURED);
   const body = decodeBody(raw.body);
   const { headers } = raw;
+  if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
   if (isStructured || Object.keys(attributes).length > 0) {
-    if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
     return readCloudEvent({
       mediaType: mediaType || JSON_TYPE,
       body,
@@ -80,6 +80,13 @@ function readEvent(raw: RawMessage): ReceivedEvent {
       attributes: () => attributes,
     });
   }
+  const event = readWithoutAttributes(raw, body);
+  requireSingleId([event.id, ...idsOf(raw)]);
+  return event;
+}
+
+function readWithoutAttributes(raw: RawMessage, body: string): ReceivedEvent {
+  const { headers } = raw;
   const parsed = parseIfJson(body);
   const embedded = embeddedEvent(raw, parsed);
   if (embedded !== undefined) return readStructuredEvent(embedded);
@@ -87,6 +94,8 @@ function readEvent(raw: RawMessage): ReceivedEvent {
   if (isSnsNotification(parsed)) return readEvent(messageIn(raw, parsed));
   if (isNestPacket(parsed) && MESSAGE_ID_HEADER in headers)
     return readVerified(nestClientSource(), toSourceMessage(raw));
+  const packet = encodedPacket(raw, parsed);
+  if (packet !== undefined) return readVerified({ read: () => packet }, toSourceMessage(raw));
   if (parsed === undefined)
     throw new InboxRefusedError('the message is not an event: its body is not valid JSON.', 400);
   throw new InboxRefusedError(
@@ -106,16 +115,26 @@ function findType(raw: RawMessage): unknown {
   if (embedded !== undefined) return memberAt(embedded, 'type');
   if (headers.id !== undefined) return declaredType(headers, undefined);
   if (isSnsNotification(body)) return findType(messageIn(raw, body));
-  return isNestPacket(body) && MESSAGE_ID_HEADER in headers ? body.pattern : undefined;
+  return isNestPacket(body) && MESSAGE_ID_HEADER in headers ? body.pattern : encodedPacket(raw, body)?.type;
+}
+
+/** The event in a Nest packet that `encode` has written. A body with further members may be a payload that resembles one. */
+export function encodedPacket(raw: RawMessage, body: unknown) {
+  if (!isNestPacket(body) || typeof body.pattern !== 'string' || Object.keys(body).length > 2) return undefined;
+  const id = BINDINGS.map(({ prefix }) => raw.headers[`${prefix}id`]).find((one) => one !== undefined);
+  // Some of Nest's servers pass on only the data of a packet.
+  if (id === undefined || bindingOf(raw) !== undefined || PACKET_ORIGIN.test(raw.source)) return undefined;
+  return { id, type: body.pattern, payload: body.data };
 }
 
 function messageIn({ source }: RawMessage, notification: SnsNotification): RawMessage {
   return { source, contentType: '', headers: snsAttributes(notification), body: Buffer.from(notification.Message) };
 }
 
+/** An id alone does not count, because the transports add it to whatever `encode` returns. */
 function bindingOf({ headers }: RawMessage): Binding | undefined {
   const names = Object.keys(headers);
-  return BINDINGS.find(({ prefix }) => names.some((name) => name.startsWith(prefix)));
+  return BINDINGS.find(({ prefix }) => names.some((name) => name.startsWith(prefix) && name !== `${prefix}id`));
 }
 
 function attributesOf(raw: RawMessage): Record<string, string> {
