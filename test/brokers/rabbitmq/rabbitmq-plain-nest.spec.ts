@@ -1,0 +1,149 @@
+import { Controller, Logger } from '@nestjs/common';
+import { ClientRMQ, EventPattern, Transport as NestTransport } from '@nestjs/microservices';
+import { Inbox, InboxEvent, type InboxSource, ReplayService, type Transport } from 'nestjs-transactional-outbox';
+import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
+import { lastValueFrom } from 'rxjs';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { exampleOf, importExample } from '../../docs/load-example.js';
+import { rabbitmq } from '../../support/brokers.js';
+import { emitSteps, OrderStep, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { inboxController, on, startConsumer } from '../settlement/consumer.js';
+import { openRabbitmq } from '../settlement/queues.js';
+import { startPlainConsumer } from '../shared/plain-nest.js';
+import { closedAfterTest } from '../shared/server-harness.js';
+
+const STEPS = [1, 2, 3, 4, 5];
+const stepsOf = (orderId: string, steps = STEPS) => steps.map((step) => ({ orderId, step }));
+
+/** A queue with Nest's defaults, and the page's transport and source for it. */
+async function openPage() {
+  const queue = await openRabbitmq();
+  const code = exampleOf('transports/rabbitmq.md', 'Services that use plain Nest messages');
+  const page = await importExample<{ transport: Transport; source: InboxSource }>(
+    code.replace("'shipping'", `'${queue.place}'`),
+  );
+  const options = { urls: [rabbitmq.url], queue: queue.place };
+  const client = closedAfterTest(new ClientRMQ(options));
+  const emit = (data: object) => lastValueFrom(client.emit('order.step', data));
+  return { ...page, queue, emit, server: { transport: NestTransport.RMQ as const, options } };
+}
+
+type Page = Awaited<ReturnType<typeof openPage>>;
+
+async function startSender(transport: Transport, database?: OutboxApp['database']) {
+  const app = await startOutboxApp({ database, outbox: { destinations: { memory: { transport } } } });
+  onTestFinished(() => app.close());
+  return app;
+}
+
+async function replay({ module, dispatcher }: OutboxApp) {
+  await module.get(ReplayService).replay({ destination: 'memory' }, { by: 'test', reason: 'lost' });
+  return dispatcher.drain();
+}
+
+async function startNewConsumer({ server, source }: Page, work: (event: OrderStep) => void) {
+  const applied: unknown[] = [];
+  @Controller()
+  class Shipping {
+    @EventPattern<string>('order.step')
+    @Inbox('shipping', { source })
+    async onStep(@InboxEvent(OrderStep) event: OrderStep): Promise<void> {
+      work(event);
+      applied.push({ ...event });
+    }
+  }
+  const options = { ...server.options, noAck: false, prefetchCount: 20 };
+  return { applied, ...(await startConsumer({ ...server, options }, [Shipping], { parkAfter: 3 })) };
+}
+
+describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages on RabbitMQ', () => {
+  it.each(['old', 'new'])('the %s consumer loses nothing from an old or a new sender', async (age) => {
+    const page = await openPage();
+    const sender = await startSender(page.transport);
+    // Without the order, the later steps would overtake the first one.
+    const work = vi.fn().mockImplementationOnce(outOfStock).mockImplementationOnce(outOfStock);
+    await emitSteps(sender, 'new', ...STEPS);
+    expect(await sender.dispatcher.drain()).toMatchObject({ delivered: STEPS.length });
+    const consumer = age === 'new' ? await startNewConsumer(page, work) : undefined;
+    const applied = consumer?.applied ?? (await startPlainConsumer(page.server, 'order.step'));
+    await expect.poll(() => applied).toEqual(stepsOf('new'));
+
+    expect(await replay(sender)).toMatchObject({ delivered: STEPS.length });
+    // As the last event of its aggregate, it runs after every duplicate.
+    await emitSteps(sender, 'new', 6);
+    await sender.dispatcher.drain();
+    const fromNew = stepsOf('new', [...STEPS, ...(age === 'new' ? [] : STEPS), 6]);
+    await expect.poll(() => applied).toEqual(fromNew);
+
+    const equalMessages = stepsOf('old', [1, 1, 1]);
+    for (const data of equalMessages) await page.emit(data);
+    await expect.poll(() => applied).toEqual([...fromNew, ...equalMessages]);
+    expect((await consumer?.parked.list()) ?? []).toEqual([]);
+  });
+
+  it("an old sender's message that keeps failing is retried beyond parkAfter, until it takes effect", async () => {
+    const page = await openPage();
+    const work = vi.fn<() => void>(outOfStock);
+    const { applied, parked } = await startNewConsumer(page, work);
+    await page.emit({ orderId: 'old', step: 1 });
+    await expect.poll(() => work.mock.calls.length).toBeGreaterThan(6);
+    work.mockImplementation(() => undefined);
+    await expect.poll(() => applied).toEqual(stepsOf('old', [1]));
+    expect(await parked.list()).toEqual([]);
+  });
+
+  it('an old consumer discards the default format, and gets those events in a replay with "encode"', async () => {
+    const { queue, server, transport } = await openPage();
+    const error = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
+    onTestFinished(() => error.mockRestore());
+    const received = await startPlainConsumer(server, 'order.step');
+    const before = await startSender(queue.transport);
+    await emitSteps(before, 'lost', ...STEPS);
+    expect(await before.dispatcher.drain()).toMatchObject({ delivered: STEPS.length });
+    await expect
+      .poll(() => error.mock.calls.filter(([line]) => /no matching event handler/.test(line)))
+      .toHaveLength(STEPS.length);
+    expect([received, await queue.remaining()]).toEqual([[], 0]);
+
+    await replay(await startSender(transport, before.database));
+    await expect.poll(() => received).toEqual(stepsOf('lost'));
+  });
+
+  it('a replay with "encode" gives an inbox the events that reached no queue, and repeats no other', async () => {
+    const { queue, transport } = await openPage();
+    const shipping = inboxController('shipping', on('order.step'), { events: ['order.step'] });
+    const { committed, parked } = await startConsumer(queue.consumer({ prefetchCount: 1 }), [shipping]);
+    // The spy makes the second event count as delivered without sending it.
+    const losing = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.place });
+    const before = await startSender(losing);
+    for (const step of [1, 2]) {
+      await emitSteps(before, 'a', step);
+      await before.dispatcher.drain();
+      vi.spyOn(losing, 'publish').mockResolvedValue([{ kind: 'delivered' }]);
+    }
+    await expect.poll(committed).toHaveLength(1);
+
+    await replay(await startSender(transport, before.database));
+    await expect.poll(committed).toHaveLength(2);
+    expect(shipping.work).toHaveBeenCalledTimes(2);
+    expect(await parked.list()).toEqual([]);
+  });
+
+  it('a packet that an earlier version has parked without a type can be redriven', async () => {
+    const queue = await openRabbitmq();
+    const shipping = inboxController('shipping', on('order.placed'));
+    const { committed, parked, database } = await startConsumer(queue.consumer(), [shipping]);
+    await queue.publishRaw('{}');
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    await database.query('update processed_events_failed set headers = $1, body = $2', [
+      JSON.stringify({ cloudEvents_id: 'e1', 'amqp-message-id': 'e1' }),
+      Buffer.from('{"pattern":"order.placed","data":{}}'),
+    ]);
+    expect((await parked.redrive()).processed).toHaveLength(1);
+    expect(await committed()).toEqual(['shipping']);
+  });
+});
+
+function outOfStock(): never {
+  throw new Error('out of stock');
+}
