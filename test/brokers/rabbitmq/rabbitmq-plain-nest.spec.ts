@@ -24,7 +24,7 @@ async function openPage() {
   );
   const options = { urls: [rabbitmq.url], queue: queue.place };
   const client = closedAfterTest(new ClientRMQ(options));
-  const emit = (data: object) => lastValueFrom(client.emit('order.step', data));
+  const emit = (data: object, eventId?: string) => lastValueFrom(client.emit('order.step', { ...data, eventId }));
   return { ...page, queue, emit, server: { transport: NestTransport.RMQ as const, options } };
 }
 
@@ -49,7 +49,7 @@ async function startNewConsumer({ server, source }: Page, work: (event: OrderSte
     @Inbox('shipping', { source })
     async onStep(@InboxEvent(OrderStep) event: OrderStep): Promise<void> {
       work(event);
-      applied.push({ ...event });
+      applied.push({ orderId: event.orderId, step: event.step });
     }
   }
   const options = { ...server.options, noAck: false, prefetchCount: 20 };
@@ -76,20 +76,21 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     await expect.poll(() => applied).toEqual(fromNew);
 
     const equalMessages = stepsOf('old', [1, 1, 1]);
-    for (const data of equalMessages) await page.emit(data);
-    await expect.poll(() => applied).toEqual([...fromNew, ...equalMessages]);
+    for (const [index, data] of equalMessages.entries()) await page.emit(data, `e${index}`);
+    await expect.poll(() => applied).toMatchObject([...fromNew, ...equalMessages]);
     expect((await consumer?.parked.list()) ?? []).toEqual([]);
   });
 
-  it("an old sender's message that keeps failing is retried beyond parkAfter, until it takes effect", async () => {
+  it("an old sender's message is parked if it keeps failing or has no id", async () => {
     const page = await openPage();
     const work = vi.fn<() => void>(outOfStock);
     const { applied, parked } = await startNewConsumer(page, work);
-    await page.emit({ orderId: 'old', step: 1 });
-    await expect.poll(() => work.mock.calls.length).toBeGreaterThan(6);
+    await page.emit({ orderId: 'old', step: 1 }, 'e1');
+    await page.emit({ orderId: 'old', step: 2 });
+    await expect.poll(() => parked.list()).toHaveLength(2);
     work.mockImplementation(() => undefined);
-    await expect.poll(() => applied).toEqual(stepsOf('old', [1]));
-    expect(await parked.list()).toEqual([]);
+    expect((await parked.redrive()).failed).toHaveLength(1);
+    expect(applied).toEqual(stepsOf('old', [1]));
   });
 
   it('an old consumer discards the default format, and gets those events in a replay with "encode"', async () => {

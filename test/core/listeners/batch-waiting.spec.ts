@@ -4,7 +4,17 @@ import { OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../support/eventually.js';
-import { applied, byAccount, deliveries, entriesOf, ledgerStarter, listening, Posted, post, query } from './batch-app.js';
+import {
+  applied,
+  byAccount,
+  deliveries,
+  entriesOf,
+  ledgerStarter,
+  listening,
+  Posted,
+  post,
+  query,
+} from './batch-app.js';
 import { useApplications } from './listener-app.js';
 
 const { start } = useApplications();
