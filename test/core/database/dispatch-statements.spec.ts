@@ -13,7 +13,6 @@ import { claimRequest } from '../../support/outbox-queue.js';
 /** Names that are right only when they are quoted wherever they stand. */
 const SCHEMA = 'Mess"aging select';
 const TABLES = { event: 'the "log"', delivery: 'Order', lane: 'select', aggregate: 'a.b', destination: "it's" };
-const COMPLETIONS = ['delete', 'keep', 'archive'];
 const SQL_FOLDER = new URL('../../../libs/outbox/src/', import.meta.url);
 
 const schema = resolveSchema(SCHEMA);
@@ -32,33 +31,42 @@ interface Statement {
   readonly text: string;
 }
 
-/** What a function of the folder makes of the names, with each completion where it asks for one. */
-function textsOf(name: string, make: (...args: unknown[]) => unknown): Statement[] {
-  if (/\btable = ['"]destination/.test(String(make))) {
-    return ['destination', 'receiver'].map((table) => ({ name: `${name} ${table}`, text: String(make(names, table)) }));
-  }
-  if (make.length < 2) return [{ name, text: String(make(names)) }];
-  return COMPLETIONS.map((completion) => ({ name: `${name} ${completion}`, text: String(make(names, completion)) }));
+const each = (...variants: unknown[]) => variants.map((variant) => [names, variant]);
+const RECEIVER_TABLES = each('destination', 'receiver');
+
+/** The argument lists for a function, by its name. Any other function is called with `names`. */
+const ARGUMENTS: Readonly<Record<string, readonly unknown[][]>> = {
+  claimDeliveriesSql: each('all', 'narrow', 'unordered'),
+  finalizeDeliveredSql: each('delete', 'keep', 'archive'),
+  compareStartsSql: each('queue', 'archive'),
+  tripBreakerSql: RECEIVER_TABLES,
+  closeBreakerSql: RECEIVER_TABLES,
+  giveProbeBackSql: RECEIVER_TABLES,
+  noteFailureSql: RECEIVER_TABLES,
+  noteDeliverySql: RECEIVER_TABLES,
+  clearOwnFaultSql: RECEIVER_TABLES,
+};
+
+/** PostgreSQL cannot prepare these commands. */
+const UTILITY_COMMAND = /^(alter|close|create|declare|drop|explain|fetch|lock|set) /;
+
+function statementsOf(name: string, value: unknown): Statement[] {
+  if (typeof value !== 'function') return [{ name, text: String(value) }];
+  const lists = ARGUMENTS[name] ?? [[names]];
+  return lists.map((list, index) => ({ name: `${name} #${index + 1}`, text: String(value(...list)) }));
 }
 
+/** An export is a whole statement if its name ends in `Sql` or `_SQL`. The others are fragments and parameters. */
 async function allStatements(): Promise<Statement[]> {
   const statements: Statement[] = [];
   const files = await readdir(SQL_FOLDER, { recursive: true });
   for (const file of files.filter((name) => name.endsWith('.sql.ts'))) {
     const module: Record<string, unknown> = await import(new URL(file, SQL_FOLDER).href);
-    const made = Object.entries(module).flatMap(([name, value]) =>
-      // Every function of this folder takes the names, and a completion at most, and returns SQL; where it may be
-      // told another table, it takes one of the names by itself. What needs no names is a text.
-      typeof value === 'function' && !name.includes('OnSqlite')
-        ? textsOf(name, value as (...args: unknown[]) => unknown)
-        : typeof value === 'string' && name.endsWith('_SQL')
-          ? [{ name, text: value }]
-          : [],
-    );
-    if (made.length === 0) throw new Error(`${file} makes no statement`);
-    statements.push(...made);
+    for (const [name, value] of Object.entries(module)) {
+      if (/(Sql|_SQL)$/.test(name) && !name.endsWith('OnSqliteSql')) statements.push(...statementsOf(name, value));
+    }
   }
-  return statements;
+  return statements.filter(({ text }) => !UTILITY_COMMAND.test(text));
 }
 
 describe('the statements of the store', () => {
