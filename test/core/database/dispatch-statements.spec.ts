@@ -45,6 +45,10 @@ const ARGUMENTS: Readonly<Record<string, readonly unknown[][]>> = {
   noteFailureSql: RECEIVER_TABLES,
   noteDeliverySql: RECEIVER_TABLES,
   clearOwnFaultSql: RECEIVER_TABLES,
+  createPublicationSql: each('publication'),
+  dropPublicationSql: [['publication']],
+  // The form that creates a failover slot needs PostgreSQL 17.
+  createSlotSql: [[{ copiesSlots: false }]],
 };
 
 /** PostgreSQL cannot prepare these commands. */
