@@ -1,5 +1,5 @@
 import type { Completion } from '../../../libs/outbox/src/core/config/module-options.js';
-import { FAILURES_IN_A_ROW } from '../../../libs/outbox/src/core/database/sql-fragments.js';
+import { FAILURES_IN_A_ROW } from '../../../libs/outbox/src/core/database/fragments.sql.js';
 import type {
   Claim,
   ClaimAnswer,

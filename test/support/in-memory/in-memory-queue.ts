@@ -1,4 +1,4 @@
-import { LANES, SHARED_LANE } from '../../../libs/outbox/src/core/database/sql-fragments.js';
+import { LANES, SHARED_LANE } from '../../../libs/outbox/src/core/database/fragments.sql.js';
 import { type EventEnvelope, orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
 
 /** Milliseconds since 1970; what the database's clock is to PostgreSQL. */

@@ -1,4 +1,4 @@
-import { DEAD, DONE, PENDING } from '../core/database/sql-fragments.js';
+import { DEAD, DONE, PENDING } from '../core/database/fragments.sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 
 /**

@@ -1,7 +1,7 @@
 import { literal } from '../core/database/sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
-import { isPublished } from './control/relay-ddl.js';
-import { OWN_SLOTS, slotNameOf } from './control/slot-identity.js';
+import { isPublished } from './control/relay-ddl.sql.js';
+import { OWN_SLOTS, slotNameOf } from './control/slot-identity.sql.js';
 
 /**
  * Reads the relay mode, the reader's lease and position, and the state of the slot. One row, also for an empty table.

@@ -1,6 +1,6 @@
 import type { Relay } from '../core/config/module-options.js';
+import { relayOfMode } from '../core/database/fragments.sql.js';
 import type { SqlClient, SqlRow } from '../core/database/sql.js';
-import { relayOfMode } from '../core/database/sql-fragments.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { findRelayRowSql, readRelayModeSql, readRelaySql, restoreRelayRowSql } from './read-relay.sql.js';
 import { SWITCH_TO_POLLING } from './reader/reader-lease.sql.js';

@@ -6,7 +6,7 @@ import type { DispatcherPool } from '../core/database/dispatcher-pool.js';
 import type { SqlRow } from '../core/database/sql.js';
 import { type ApplicationStatement, statementOf } from '../core/database/statement.js';
 import type { OutboxNames } from '../core/database/table-names.js';
-import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.js';
+import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.sql.js';
 import type { EventRelay, PendingEmit, RunningRelay } from '../core/emit/store/event-relay.js';
 import type { LocalNotifier } from '../core/support/background.js';
 import { logLine, suggestedCommand } from '../core/support/log-text.js';

@@ -1,4 +1,4 @@
-import { milliseconds } from '../database/sql-fragments.js';
+import { milliseconds } from '../database/fragments.sql.js';
 import type { OutboxNames } from '../database/table-names.js';
 
 /**

@@ -1,4 +1,4 @@
-import { APPLICATION_CANCEL } from '../../core/database/sql-fragments.js';
+import { APPLICATION_CANCEL } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
 /** The newest $1 operator actions, without their `RetentionHold`. Locks nothing. */

@@ -1,8 +1,8 @@
+import { isUnread } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
-import { isUnread } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
-import { BACKFILLED, isArchivedDelivery, wasBackfilled, wasGiven } from './backfill-records.js';
+import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { BACKFILLED, isArchivedDelivery, wasBackfilled, wasGiven } from './backfill-records.sql.js';
 
 const WEBHOOK_MESSAGES = 'customer-webhooks';
 

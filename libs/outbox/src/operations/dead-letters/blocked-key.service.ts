@@ -1,5 +1,5 @@
+import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import { SqlClient } from '../../core/database/sql.js';
-import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { BLOCKED_KEY_FILTER, checkFilter } from '../../core/manual-changes/filters.js';
 import { type Confirmed, changedIn, checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';

@@ -1,4 +1,4 @@
-import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
+import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';

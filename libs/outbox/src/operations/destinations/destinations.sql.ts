@@ -1,5 +1,5 @@
+import { hasPendingDelivery, IS_FAILING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
-import { hasPendingDelivery, IS_FAILING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 

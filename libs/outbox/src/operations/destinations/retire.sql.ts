@@ -1,4 +1,3 @@
-import { namedParameters } from '../../core/database/sql.js';
 import {
   APPLICATION_CANCEL,
   CANCELED_COLUMNS,
@@ -8,9 +7,10 @@ import {
   isUnread,
   mayBeUnread,
   PENDING,
-} from '../../core/database/sql-fragments.js';
+} from '../../core/database/fragments.sql.js';
+import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
+import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 
 const BATCH = { destination: 'text', operation: 'int', limit: 'int' } as const;
 

@@ -1,4 +1,4 @@
-import { dropSlotAdvice } from '../../wal/control/slot-identity.js';
+import { dropSlotAdvice } from '../../wal/control/slot-identity.sql.js';
 import { ExaminedDebezium } from './examined.js';
 import { type Check, CheckResult, ok, problem, warning } from './finding.js';
 import { bytesInWords, durationInWords, namesInWords } from './in-words.js';

@@ -1,5 +1,5 @@
+import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import { literal } from '../../core/database/sql.js';
-import { DEAD, PENDING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 
 /** The session's default schema, whether the server is a standby, and a text that identifies the database among running servers. One row; locks nothing. */

@@ -1,4 +1,4 @@
-import { MAY_REPLICATE } from '../../core/database/sql-fragments.js';
+import { MAY_REPLICATE } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 
 // These statements need no privileges and lock nothing. Columns added after PostgreSQL 14 are read through `to_jsonb`,

@@ -1,13 +1,13 @@
+import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID, DONE, isUnread } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
-import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID, DONE, isUnread } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.js';
+import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { UNTRACED } from '../../core/event/origin.js';
 import { MARKS_HEADER, ORIGIN_MARK } from '../../core/event/sensitive.js';
 import { ERASED } from '../../core/manual-changes/erasure.js';
 import { AUDIT_TYPES } from '../audit/record-operation.js';
 import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
-import { allDestinations } from '../backfill/backfill-records.js';
+import { allDestinations } from '../backfill/backfill-records.sql.js';
 
 // Results are text, because the caller's connection may have custom type parsers.
 

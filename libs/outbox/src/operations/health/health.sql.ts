@@ -8,7 +8,7 @@ import {
   OWN_FAULT,
   PENDING,
   POLL,
-} from '../../core/database/sql-fragments.js';
+} from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
 

@@ -1,6 +1,6 @@
-import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/sql-fragments.js';
+import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { isArchivedDelivery } from '../backfill/backfill-records.js';
+import { isArchivedDelivery } from '../backfill/backfill-records.sql.js';
 
 /**
  * Reads the partitions of the event log $1 (qualified) with their bounds on `id`. A log without partitions yields one

@@ -1,4 +1,4 @@
-import { PENDING, POLL, WAL } from '../../core/database/sql-fragments.js';
+import { PENDING, POLL, WAL } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 
 const APPLIES = `p.polrelid = c.oid and p.polcmd::text in ('*', command.code)

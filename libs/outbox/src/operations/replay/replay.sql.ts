@@ -1,11 +1,11 @@
+import { DONE, isUnread, PENDING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
-import { DONE, isUnread, PENDING } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
+import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { IS_APPLICATION_EVENT } from '../backfill/backfill.sql.js';
-import { allDestinations, isArchivedDelivery, wasGiven } from '../backfill/backfill-records.js';
+import { allDestinations, isArchivedDelivery, wasGiven } from '../backfill/backfill-records.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const PREVIEW_REPLAY = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean' });

@@ -1,5 +1,5 @@
+import { DONE, isUnread, milliseconds } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
-import { DONE, isUnread, milliseconds } from '../../core/database/sql-fragments.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
 import { READ_TABLE_STATES_SQL } from '../recovery/recovery.sql.js';

@@ -1,4 +1,4 @@
-import { APPLICATION_CANCEL, DONE, isUnread } from '../../core/database/sql-fragments.js';
+import { APPLICATION_CANCEL, DONE, isUnread } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 
 // These statements use now(), because an index cannot serve a comparison with the volatile clock_timestamp().

@@ -1,9 +1,9 @@
-import { PENDING } from '../../core/database/sql-fragments.js';
+import { PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
-import { queueState } from './expressions.js';
+import { queueState } from './expressions.sql.js';
 
 /** Why a destination does not get due deliveries. `breaker` includes the circuit breakers of its endpoints and hosts. */
 export interface Hold {

@@ -6,13 +6,13 @@ import {
   DONE,
   isUnread,
   PENDING,
-} from '../../core/database/sql-fragments.js';
+} from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 import { EVENT_FILTER } from '../../core/manual-changes/filters.js';
-import { allDestinations, isArchivedDelivery, wasBackfilled } from '../backfill/backfill-records.js';
+import { allDestinations, isArchivedDelivery, wasBackfilled } from '../backfill/backfill-records.sql.js';
 import { filterParameters } from '../filter-parameters.js';
-import { headerKey, queueState } from './expressions.js';
+import { headerKey, queueState } from './expressions.sql.js';
 
 /** Where a search starts. Scheduled and canceled events are outside the log, and all others are in it. */
 export type SearchStart = 'log' | 'queue' | 'archive' | 'parked' | 'scheduled' | 'canceled';

@@ -5,7 +5,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { waitFor } from '../../core/support/timing.js';
 import { unlessDropped } from '../partitions/log-layout.js';
-import { headerKey } from './expressions.js';
+import { headerKey } from './expressions.sql.js';
 import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-events.sql.js';
 
 interface IndexPart {

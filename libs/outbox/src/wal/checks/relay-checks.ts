@@ -3,7 +3,7 @@ import type { Replication } from '../../operations/doctor/database-inspection.js
 import { type Check, ok, problem, warning } from '../../operations/doctor/finding.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import { replicationObstacles } from '../control/relay-slots.js';
-import { dropSlotAdvice, foreignSlotAdvice } from '../control/slot-identity.js';
+import { dropSlotAdvice, foreignSlotAdvice } from '../control/slot-identity.sql.js';
 
 const GIB = 1_073_741_824;
 

@@ -1,8 +1,8 @@
 import type { DataSource } from 'typeorm';
 import { DataSourceClient } from '../../core/database/application-clients.js';
+import { POLL, WAL, WAL_ONLY } from '../../core/database/fragments.sql.js';
 import { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import type { SqlClient } from '../../core/database/sql.js';
-import { POLL, WAL, WAL_ONLY } from '../../core/database/sql-fragments.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { byTheRelay, type ManualChange } from '../../core/manual-changes/manual-change.js';
@@ -21,7 +21,7 @@ import { lsnText, parseLsn, type RelayState, readRelay, readRelayForChange } fro
 import { type Flush, RelayCatchUp } from './relay-catch-up.js';
 import type { DestinationTally, LostEvents, RelayChange, SwitchTimeouts } from './relay-change.js';
 import * as sql from './relay-control.sql.js';
-import { blockRowEmitsSql } from './relay-ddl.js';
+import { blockRowEmitsSql } from './relay-ddl.sql.js';
 import { RelaySlots } from './relay-slots.js';
 import { FLUSH_WAL_SQL, READ_WAL_END_SQL } from './replication-slot.sql.js';
 

@@ -1,6 +1,6 @@
 import { literal, namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { publicationOf } from './relay-ddl.js';
+import { publicationOf } from './relay-ddl.sql.js';
 
 /** Sets the relay mode to $1. A sequence is not transactional, so every transaction sees the change at once. */
 export function setRelayModeSql(names: OutboxNames): string {

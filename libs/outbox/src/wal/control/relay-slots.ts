@@ -5,9 +5,9 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { RelayNotChangedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, pause } from '../../core/support/timing.js';
-import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.js';
+import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.sql.js';
 import * as sql from './replication-slot.sql.js';
-import { dropSlotAdvice } from './slot-identity.js';
+import { dropSlotAdvice } from './slot-identity.sql.js';
 
 /** Creating a slot waits at most this long for open write transactions. */
 const SLOT_TIMEOUT_MS = 60_000;

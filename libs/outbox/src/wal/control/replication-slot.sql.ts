@@ -1,7 +1,7 @@
-import { MAY_REPLICATE } from '../../core/database/sql-fragments.js';
+import { MAY_REPLICATE } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { publicationOf } from './relay-ddl.js';
-import { alternateSlotNameOf, OWN_SLOTS, slotNameOf } from './slot-identity.js';
+import { publicationOf } from './relay-ddl.sql.js';
+import { alternateSlotNameOf, OWN_SLOTS, slotNameOf } from './slot-identity.sql.js';
 
 /** Returns one row with the settings and privileges that logical replication needs. */
 export const READ_REPLICATION_SETTINGS_SQL = `select current_setting('wal_level') as wal_level,

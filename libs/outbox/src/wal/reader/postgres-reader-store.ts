@@ -5,7 +5,7 @@ import { orderingKey } from '../../core/event/envelope.js';
 import { describeError, storableText } from '../../core/support/log-text.js';
 import { monotonicMs } from '../../core/support/timing.js';
 import type { RelayChange } from '../control/relay-change.js';
-import { CLOSE_UNREAD_SQL, NEXT_UNREAD_SQL, openUnreadSql } from '../control/relay-ddl.js';
+import { CLOSE_UNREAD_SQL, NEXT_UNREAD_SQL, openUnreadSql } from '../control/relay-ddl.sql.js';
 import type { EventMessage } from '../event-message.js';
 import { type Lsn, lsnText, parseLsn } from '../relay-state.js';
 import * as sql from './queue-events.sql.js';

@@ -1,7 +1,7 @@
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
-import { isPublished } from '../control/relay-ddl.js';
+import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { isPublished } from '../control/relay-ddl.sql.js';
 
 const SHARED_PARAMETERS = {
   epoch: 'bigint',

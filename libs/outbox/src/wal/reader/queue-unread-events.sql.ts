@@ -1,6 +1,6 @@
-import { isRestored, isUnread } from '../../core/database/sql-fragments.js';
+import { isRestored, isUnread } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.js';
+import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
 
 /** The current snapshot, and a time that is not earlier than any event in it. */
 export const READ_SNAPSHOT_SQL = 'select pg_current_snapshot()::text as snapshot, clock_timestamp()::text as at';

@@ -1,5 +1,5 @@
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { OWN_SLOTS } from '../control/slot-identity.js';
+import { OWN_SLOTS } from '../control/slot-identity.sql.js';
 
 /** The `owner` while a switch to polling holds the reader's lease; see `RelayState.isEnding`. */
 export const SWITCH_TO_POLLING = 'switch to polling';

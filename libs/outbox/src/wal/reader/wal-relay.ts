@@ -13,7 +13,7 @@ import { fullJitterMs, monotonicMs, systemRandom, waitFor } from '../../core/sup
 import { PostgresRelayControl } from '../control/postgres-relay-control.js';
 import { milestoneOf } from '../control/relay-catch-up.js';
 import type { RelayChange } from '../control/relay-change.js';
-import { foreignSlotAdvice } from '../control/slot-identity.js';
+import { foreignSlotAdvice } from '../control/slot-identity.sql.js';
 import { eventPrefixOf } from '../event-message.js';
 import { lsnText, type RelayState } from '../relay-state.js';
 import { PostgresReaderStore, type ReaderLease, RestoredEvents } from './postgres-reader-store.js';

@@ -8,7 +8,7 @@ import { warnAboutVersions } from '../../core/support/optional-packages.js';
 import { copyPoolOptions } from '../../core/support/pool-options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { DEFAULT_TYPES } from '../../core/transaction/connection/default-types.js';
-import { dropSlotAdvice } from '../control/slot-identity.js';
+import { dropSlotAdvice } from '../control/slot-identity.sql.js';
 import { type Lsn, lsnText, parseLsn } from '../relay-state.js';
 
 /** One decoded WAL record. `commitLsn` is where the record of the commit begins, `endLsn` where it ends. */

@@ -1,5 +1,5 @@
+import { DEAD, inMs, PENDING } from '../../database/fragments.sql.js';
 import { literal } from '../../database/sql.js';
-import { DEAD, inMs, PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-expressions.js';
 import { TIMEOUT_PHRASE } from '../queue/delivery-store.js';

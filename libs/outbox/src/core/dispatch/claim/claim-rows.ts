@@ -1,5 +1,5 @@
+import { DEAD } from '../../database/fragments.sql.js';
 import type { TextRow } from '../../database/sql.js';
-import { DEAD } from '../../database/sql-fragments.js';
 import type { EventEnvelope, EventHeaders } from '../../event/envelope.js';
 import { parseStoredJson } from '../../event/json.js';
 import { splitMarks } from '../../event/sensitive.js';

@@ -1,5 +1,5 @@
+import { inMs, LANES, milliseconds, PENDING, SHARED_LANE } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
-import { inMs, LANES, milliseconds, PENDING, SHARED_LANE } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from '../queue/delivery-expressions.js';
 import type { WindowRequest } from '../queue/delivery-store.js';

@@ -1,5 +1,5 @@
+import { PENDING, SHARED_LANE } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
-import { PENDING, SHARED_LANE } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
 export const RENEW_LEASES = namedParameters({

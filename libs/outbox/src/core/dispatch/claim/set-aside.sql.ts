@@ -1,5 +1,5 @@
+import { PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
-import { PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, ofAggregate, timeOfUs } from '../queue/delivery-expressions.js';
 

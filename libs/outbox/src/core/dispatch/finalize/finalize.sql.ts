@@ -1,6 +1,6 @@
 import type { Completion } from '../../config/module-options.js';
+import { DEAD, DONE, inMs, milliseconds, PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
-import { DEAD, DONE, inMs, milliseconds, PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { lastAttemptMs, ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
 

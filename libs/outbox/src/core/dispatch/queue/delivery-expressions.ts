@@ -1,4 +1,4 @@
-import { PENDING } from '../../database/sql-fragments.js';
+import { PENDING } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
 /** The predicate of the index `…_unordered` (destination, available_at, id), for the alias `d`. */

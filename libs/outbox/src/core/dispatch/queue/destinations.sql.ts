@@ -1,4 +1,4 @@
-import { LANES, milliseconds, PENDING } from '../../database/sql-fragments.js';
+import { LANES, milliseconds, PENDING } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { IS_UNORDERED } from './delivery-expressions.js';
 

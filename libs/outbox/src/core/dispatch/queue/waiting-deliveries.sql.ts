@@ -1,5 +1,5 @@
+import { FAILURES_IN_A_ROW, PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
-import { FAILURES_IN_A_ROW, PENDING } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
 

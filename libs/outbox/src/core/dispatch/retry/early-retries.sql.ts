@@ -1,5 +1,5 @@
+import { milliseconds, PENDING, timeOfMs } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
-import { milliseconds, PENDING, timeOfMs } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { lastAttemptMs } from '../queue/delivery-expressions.js';
 

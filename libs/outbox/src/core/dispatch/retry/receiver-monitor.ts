@@ -1,4 +1,4 @@
-import { FAILURES_IN_A_ROW } from '../../database/sql-fragments.js';
+import { FAILURES_IN_A_ROW } from '../../database/fragments.sql.js';
 import { storableText } from '../../support/log-text.js';
 import type { ClaimPlanner } from '../claim/claim-planner.js';
 import { type NextClaim, RESUME } from '../claim/claim-state.js';

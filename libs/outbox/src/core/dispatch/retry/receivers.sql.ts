@@ -1,5 +1,5 @@
+import { FAILURES_IN_A_ROW, inMs, milliseconds, OWN_FAULT, PENDING, timeOfMs } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
-import { FAILURES_IN_A_ROW, inMs, milliseconds, OWN_FAULT, PENDING, timeOfMs } from '../../database/sql-fragments.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { ERASED } from '../../manual-changes/erasure.js';
 import { SHORTEST_OUTAGE_MS } from './receiver-store.js';

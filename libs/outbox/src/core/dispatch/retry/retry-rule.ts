@@ -1,5 +1,5 @@
 import { type ResolvedDestination, retryDelayMs } from '../../config/resolve-destination.js';
-import { FAILURES_IN_A_ROW } from '../../database/sql-fragments.js';
+import { FAILURES_IN_A_ROW } from '../../database/fragments.sql.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
 
 // To follow one failing call through the source, read these files of core in order:

@@ -1,6 +1,6 @@
-import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../database/sql-fragments.js';
+import { APPLICATION_CANCEL, CANCELED_COLUMNS, CANCELLATION_DETAILS } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { releaseDedupeKeys } from './release-dedupe-keys.js';
+import { releaseDedupeKeys } from './release-dedupe-keys.sql.js';
 
 /** Audit log ids are 32-bit. Cancellations are not recorded above this id, to leave ids for operator actions. */
 const LAST_CANCELLATION_ID = 2_000_000_000;

@@ -1,6 +1,6 @@
 import type { DispatcherPool } from '../../database/dispatcher-pool.js';
+import { POLL, WAL } from '../../database/fragments.sql.js';
 import type { SqlRow } from '../../database/sql.js';
-import { POLL, WAL } from '../../database/sql-fragments.js';
 import type { ApplicationStatement } from '../../database/statement.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
@@ -27,7 +27,7 @@ export type Takeover = 'nothing' | 'deliveries' | 'events';
 
 export interface PendingEmit {
   readonly hasDedupeKey: boolean;
-  /** Runs a statement in the caller's transaction, with the parameters of emitted-input.ts, and returns its row. */
+  /** Runs a statement in the caller's transaction, with the parameters of emitted-input.sql.ts, and returns its row. */
   execute(statement: ApplicationStatement): Promise<SqlRow>;
 }
 

@@ -1,7 +1,7 @@
 import type { OutboxNames } from '../../database/table-names.js';
-import { ALL_EMITTED, type EmittedInput, IS_SAME_TRANSACTION, unlessDuplicate } from './emitted-input.js';
+import { ALL_EMITTED, type EmittedInput, IS_SAME_TRANSACTION, unlessDuplicate } from './emitted-input.sql.js';
 import { RELAYED_XID, selectTakeover } from './event-relay.js';
-import { insertDeliveries } from './insert-deliveries.js';
+import { insertDeliveries } from './insert-deliveries.sql.js';
 
 const UNLESS_TAKEN_OVER = "(select takeover from relay) <> 'events'";
 
@@ -47,7 +47,7 @@ ${SELECT_RESULT}${emitted.columns} from input`;
 
 /**
  * As insertUnorderedEventsSql, for one event. It has no list to take apart, so it is cheaper to plan and to run.
- * $2 is the transaction's id, as in emitted-input.ts. The other parameters are the event's columns.
+ * $2 is the transaction's id, as in emitted-input.sql.ts. The other parameters are the event's columns.
  */
 export function insertOneEventSql(names: OutboxNames): string {
   const insert = insertDeliveries(names, {
@@ -122,7 +122,7 @@ ${SELECT_RESULT}${emitted.columns} from input`;
 }
 
 /**
- * Stores events (emitted-input.ts, $1 to $4) that are due at $5, or else in $6 ms, under the cancel key $7.
+ * Stores events (emitted-input.sql.ts, $1 to $4) that are due at $5, or else in $6 ms, under the cancel key $7.
  * Creates missing counters of ordered aggregates and locks no existing one: a dispatcher can skip a locked counter, but
  * would have to wait for an uncommitted one. A relay that has taken over events is the only writer of counters.
  * Returns one row; `stored` is 0 for a duplicate or in another transaction.

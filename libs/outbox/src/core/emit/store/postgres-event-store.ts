@@ -6,7 +6,7 @@ import type { PgResult } from '../../transaction/connection/pg-client.js';
 import type { TransactionClient } from '../../transaction/connection/transaction-client.js';
 import { endedError } from '../../transaction/transaction-errors.js';
 import { cancelEventsSql, lockCancelKeySql, recordCancellationsSql } from './cancel-events.sql.js';
-import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.js';
+import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.sql.js';
 import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
 import * as sql from './insert-events.sql.js';
@@ -17,7 +17,7 @@ type Values = (transactionId: string | null) => unknown[];
 
 interface Insert {
   readonly statement: ApplicationStatement;
-  /** Default: the parameters of emitted-input.ts. */
+  /** Default: the parameters of emitted-input.sql.ts. */
   readonly values?: Values;
 }
 

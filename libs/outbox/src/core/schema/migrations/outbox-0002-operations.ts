@@ -1,7 +1,7 @@
 import type { OutboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../component.js';
-import { statusViewBeforeRelay } from '../status-view.js';
 import { firstStatusView } from './outbox-0001-event-log-and-delivery-queue.js';
+import { statusViewBeforeRelay } from './status-view.js';
 
 /** Adds what operators need: pauses, throughput counters, the history of attempts, discarded deliveries and the audit log. */
 export function operations(names: OutboxNames): SchemaStep {

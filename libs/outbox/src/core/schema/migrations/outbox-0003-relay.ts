@@ -1,6 +1,6 @@
 import type { OutboxNames } from '../../database/table-names.js';
 import type { SchemaStep } from '../component.js';
-import { statusView, statusViewBeforeRelay } from '../status-view.js';
+import { statusView, statusViewBeforeRelay } from './status-view.js';
 
 /**
  * Adds the WAL relay. The relay mode is a sequence, because every transaction sees its current value, whatever its

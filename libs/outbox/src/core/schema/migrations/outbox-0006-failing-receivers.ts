@@ -9,7 +9,7 @@ const EVIDENCE_COLUMNS = {
   failed_at: 'timestamptz',
   /** Failures since `failing_since`. */
   failed_count: 'integer not null default 0',
-  /** Holds OWN_FAULT of database/sql-fragments.ts if the last failure was the sender's own fault. */
+  /** Holds OWN_FAULT of database/fragments.sql.ts if the last failure was the sender's own fault. */
   only_failed_id: 'bigint',
   /** The last failure cannot have been caused by its event. */
   is_down: 'boolean not null default false',

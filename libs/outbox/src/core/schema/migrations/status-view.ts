@@ -1,4 +1,4 @@
-import type { OutboxNames } from '../database/table-names.js';
+import type { OutboxNames } from '../../database/table-names.js';
 
 /** A view with one row for each event and destination. An event that is in neither the queue nor the archive was delivered. */
 export function statusViewBeforeRelay(names: OutboxNames): string {
@@ -7,7 +7,7 @@ export function statusViewBeforeRelay(names: OutboxNames): string {
 
 /** Adds the state `unread` for events that the WAL reader has not queued. That state can lag briefly behind the reader. */
 export function statusView(names: OutboxNames): string {
-  // A frozen copy of `isUnread` from sql-fragments.ts, because a released migration must not change.
+  // A frozen copy of `isUnread` from fragments.sql.ts, because a released migration must not change.
   const isUnread = `(e.wal_xid is not null and not coalesce((
       select pg_visible_in_snapshot(e.wal_xid, r.horizon) and e.created_at <= r.horizon_at from ${names.relay} r), false))`;
   return viewOf(names, `\n    when d.id is null and a.id is null and ${isUnread} then 'unread'`);

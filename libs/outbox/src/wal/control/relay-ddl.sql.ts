@@ -1,5 +1,5 @@
+import { WAL_ONLY } from '../../core/database/fragments.sql.js';
 import { literal } from '../../core/database/sql.js';
-import { WAL_ONLY } from '../../core/database/sql-fragments.js';
 import { type OutboxNames, quoteIdentifier } from '../../core/database/table-names.js';
 import { findUnreadEventsSql } from '../reader/queue-unread-events.sql.js';
 

@@ -1,4 +1,4 @@
-import { DEAD, DONE } from '../../core/database/sql-fragments.js';
+import { DEAD, DONE } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
 

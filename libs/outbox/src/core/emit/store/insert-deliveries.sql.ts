@@ -1,4 +1,4 @@
-import { LANES } from '../../database/sql-fragments.js';
+import { LANES } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 
 /** The SQL expression for each column of a new delivery. */
