@@ -7,6 +7,7 @@ import { CLAIM_COLUMNS } from '../../../libs/outbox/src/core/dispatch/claim/clai
 import { claimValues } from '../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';
 import { inboxSchemaSql, resolveInboxNames } from '../../../libs/outbox/src/core/schema/inbox-schema.js';
 import { outboxSchemaSql } from '../../../libs/outbox/src/core/schema/outbox-schema.js';
+import { attemptTable, endpointTable, webhookSchemaSql } from '../../../libs/outbox/src/webhooks/endpoint-migration.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { claimRequest } from '../../support/outbox-queue.js';
 
@@ -33,8 +34,12 @@ interface Statement {
 
 const each = (...variants: unknown[]) => variants.map((variant) => [names, variant]);
 const RECEIVER_TABLES = each('destination', 'receiver');
+const ENDPOINTS = endpointTable({ schema: SCHEMA });
+const ATTEMPTS = attemptTable({ schema: SCHEMA });
+const IDENTITY = [[{ table: names.delivery, column: 'id', storedIn: [names.delivery, names.archive] }]];
+const ID = '00000000-0000-0000-0000-000000000000';
 
-/** The argument lists for a function, by its name. Any other function is called with `names`. */
+/** The argument lists for a function, by its name or else by its file. Any other function is called with `names`. */
 const ARGUMENTS: Readonly<Record<string, readonly unknown[][]>> = {
   claimDeliveriesSql: each('all', 'narrow', 'unordered'),
   finalizeDeliveredSql: each('delete', 'keep', 'archive'),
@@ -49,14 +54,30 @@ const ARGUMENTS: Readonly<Record<string, readonly unknown[][]>> = {
   dropPublicationSql: [['publication']],
   // The form that creates a failover slot needs PostgreSQL 17.
   createSlotSql: [[{ copiesSlots: false }]],
+  isBehindSql: IDENTITY,
+  isUnusedSql: IDENTITY,
+  advanceSql: IDENTITY,
+  addBoundSql: each(ID),
+  attachLegacySql: [[names, 'legacy', ID]],
+  attachPartitionSql: [[names, 'partition', ID, ID]],
+  readComponentsSql: [[names.table('outbox_schema_version')]],
+  'webhooks/endpoints.sql.ts': [[ENDPOINTS]],
+  insertEndpointSql: [[ENDPOINTS, ['id', 'tenant', 'url', 'types', 'description', 'secrets', 'headers']]],
+  recordOwnFaultSql: [true, false].map((isReported) => [ENDPOINTS, { isReported }]),
+  findTenantsSql: [[ENDPOINTS]],
+  'webhooks/attempts.sql.ts': [[ATTEMPTS]],
+  readBodySql: [[names.event]],
+  appendAttemptsSql: [true, false].map((hasResponse) => [ATTEMPTS, names.event, { hasResponse }]),
+  eraseAttemptsSql: [[ATTEMPTS]],
+  pruneAttemptsSql: [[ATTEMPTS, names]],
 };
 
 /** PostgreSQL cannot prepare these commands. */
 const UTILITY_COMMAND = /^(alter|close|create|declare|drop|explain|fetch|lock|set) /;
 
-function statementsOf(name: string, value: unknown): Statement[] {
+function statementsOf(file: string, name: string, value: unknown): Statement[] {
   if (typeof value !== 'function') return [{ name, text: String(value) }];
-  const lists = ARGUMENTS[name] ?? [[names]];
+  const lists = ARGUMENTS[name] ?? ARGUMENTS[file] ?? [[names]];
   return lists.map((list, index) => ({ name: `${name} #${index + 1}`, text: String(value(...list)) }));
 }
 
@@ -67,7 +88,8 @@ async function allStatements(): Promise<Statement[]> {
   for (const file of files.filter((name) => name.endsWith('.sql.ts'))) {
     const module: Record<string, unknown> = await import(new URL(file, SQL_FOLDER).href);
     for (const [name, value] of Object.entries(module)) {
-      if (/(Sql|_SQL)$/.test(name) && !name.endsWith('OnSqliteSql')) statements.push(...statementsOf(name, value));
+      if (/(Sql|_SQL)$/.test(name) && !name.endsWith('OnSqliteSql'))
+        statements.push(...statementsOf(file, name, value));
     }
   }
   return statements.filter(({ text }) => !UTILITY_COMMAND.test(text));
@@ -79,12 +101,13 @@ describe('the statements of the store', () => {
     database = await createTestDatabase();
     await database.query(outboxSchemaSql({ schema: SCHEMA, tables: TABLES }));
     await database.query(inboxSchemaSql({ schema: SCHEMA, table: 'pro"cessed' }));
+    await database.query(webhookSchemaSql({ schema: SCHEMA }));
   });
   afterAll(() => database.drop());
 
   it('are all valid for the migrated schema, whatever the schema and table names', async () => {
     const statements = await allStatements();
-    expect(statements.length).toBeGreaterThanOrEqual(108);
+    expect(statements.length).toBeGreaterThanOrEqual(300);
     const refused: string[] = [];
     // The search path finds nothing: every table must be named with its schema.
     for (const { name, text } of statements) {

@@ -3,6 +3,7 @@ import { quoteIdentifier } from '../core/database/table-names.js';
 import { latestVersion, type SchemaComponent } from '../core/schema/component.js';
 import { readVersion } from '../core/schema/migrate.js';
 import { namesInWords } from '../operations/doctor/in-words.js';
+import { LIMIT_LOCK_WAIT_SQL, readComponentsSql, VERSION_TABLES_SQL } from './other-tables.sql.js';
 
 /** An outbox or inbox that the database has in place of the one that a command looked for. */
 export interface OtherTables {
@@ -11,14 +12,6 @@ export interface OtherTables {
   readonly found: string;
   readonly advice: string;
 }
-
-/** The version tables that this role can read, in the schema $1 or, if that is null, in all schemas. Locks nothing. */
-const VERSION_TABLES_SQL = `select n.nspname::text as schema, format('%I.%I', n.nspname, c.relname) as name
-from pg_class c join pg_namespace n on n.oid = c.relnamespace
-where c.relname = 'outbox_schema_version' and n.nspname = coalesce($1, n.nspname)
-  and exists (select from pg_attribute where attrelid = c.oid and attname = 'component')
-  and has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and not row_security_active(c.oid)
-order by 1`;
 
 /** Undefined if the expected tables exist, or if no version table records others. */
 export async function findOtherTables(
@@ -57,8 +50,8 @@ export async function findOtherTables(
 function readComponents(dataSource: DataSource, table: string, name: string): Promise<{ component: string }[]> {
   return dataSource
     .transaction(async (manager) => {
-      await manager.query("set local lock_timeout = '1s'");
-      return manager.query(`select component from ${table} where split_part(component, ' ', 1) = $1`, [name]);
+      await manager.query(LIMIT_LOCK_WAIT_SQL);
+      return manager.query(readComponentsSql(table), [name]);
     })
     .catch(() => []);
 }

@@ -1,8 +1,7 @@
 import { literal } from '../core/database/sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput } from '../core/emit/store/emitted-input.sql.js';
-import { selectTakeover } from '../core/emit/store/event-relay.js';
-import { insertOrderedEventsSql } from '../core/emit/store/insert-events.sql.js';
+import { insertOrderedEventsSql, selectTakeover } from '../core/emit/store/insert-events.sql.js';
 import { alternateSlotNameOf, OWN_SLOTS, slotNameOf } from './control/slot-identity.sql.js';
 import { eventPrefixOf, MESSAGE_FORMAT, sendersOf } from './event-message.js';
 

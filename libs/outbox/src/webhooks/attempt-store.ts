@@ -1,11 +1,18 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import type { EventLogService } from '../index.js';
+import {
+  appendAttemptsSql,
+  findRequestSql,
+  KEPT_ATTEMPTS,
+  MAY_LOCK_EVENTS_SQL,
+  markRequestedSql,
+  readAttemptsSql,
+  readBodySql,
+} from './attempts.sql.js';
 import type { WebhookAttempt } from './webhook-attempt.js';
 import type { WebhookTables } from './webhook-tables.js';
 
-/** Of one message, as in the outbox's history. An endpoint that is down is probed thousands of times. */
-export const KEPT_ATTEMPTS = 20;
 const GATHER_MS = 25;
 const MAX_UNWRITTEN = 10_000;
 const LONGEST_FLUSH_MS = 2000;
@@ -55,7 +62,7 @@ export class AttemptStore {
   async read(messageIds: readonly string[]): Promise<Map<string, StoredAttempt[]>> {
     if (messageIds.length === 0 || !(await this.tables.areCurrent())) return new Map();
     await this.flush();
-    const sql = `select message_id::text as id, attempts::text from ${this.tables.attempts} where message_id = any ($1::uuid[])`;
+    const sql = readAttemptsSql(this.tables.attempts);
     const rows = await this.query<Record<'id' | 'attempts', string>>(sql, [messageIds]).catch((error: unknown) => {
       this.logger.error(`could not read the attempts: ${error}`);
       return [];
@@ -65,22 +72,21 @@ export class AttemptStore {
 
   /** Undefined if the message has been removed. */
   async readBody(messageId: string): Promise<string | undefined> {
-    const sql = `select payload ->> 'body' as body from ${this.eventTable} where id = $1`;
+    const sql = readBodySql(this.eventTable);
     return (await this.query<{ body: string }>(sql, [messageId]))[0]?.body;
   }
 
   /** Records that the customer asked for this message, although the endpoint no longer receives its type. */
   async markRequested(messageId: string): Promise<void> {
     if (!(await this.tables.areCurrent())) return;
-    const sql = `insert into ${this.tables.attempts} (message_id, event_table, is_requested) values ($1, $2, true)
-      on conflict (message_id) do update set is_requested = true`;
+    const sql = markRequestedSql(this.tables.attempts);
     await this.query(sql, [messageId, this.eventTable]);
   }
 
   /** Without the table, a request cannot be ruled out. */
   async mayBeRequested(messageId: string): Promise<boolean> {
     if (!(await this.tables.areCurrent())) return true;
-    const sql = `select from ${this.tables.attempts} where message_id = $1 and is_requested`;
+    const sql = findRequestSql(this.tables.attempts);
     return (await this.query(sql, [messageId])).length > 0;
   }
 
@@ -94,7 +100,9 @@ export class AttemptStore {
       if (!(await this.tables.areCurrent())) return;
       const omitsResponses = hasResponse && !(await this.mayKeepResponses());
       const json = JSON.stringify(messages, omitsResponses ? withoutResponse : undefined);
-      const sql = this.appendSql({ hasResponse: hasResponse && !omitsResponses });
+      const sql = appendAttemptsSql(this.tables.attempts, this.eventTable, {
+        hasResponse: hasResponse && !omitsResponses,
+      });
       await this.events.awaitedStatements.query(sql, [json, this.eventTable]);
       this.isLosing = false;
     } catch (error) {
@@ -104,27 +112,14 @@ export class AttemptStore {
     }
   }
 
-  /** The lock of `appendSql` needs a privilege that a role with an append-only event log lacks. */
+  /** The lock of `appendAttemptsSql` needs a privilege that a role with an append-only event log lacks. */
   private async mayKeepResponses(): Promise<boolean> {
     if (this.mayLockEvents !== undefined) return this.mayLockEvents;
-    const sql = "select where has_any_column_privilege($1::text, 'update')";
-    this.mayLockEvents = (await this.events.awaitedStatements.query(sql, [this.eventTable])).rows.length > 0;
+    const { rows } = await this.events.awaitedStatements.query(MAY_LOCK_EVENTS_SQL, [this.eventTable]);
+    this.mayLockEvents = rows.length > 0;
     if (!this.mayLockEvents)
       this.logger.warn(`responses are not kept. Grant update on ${this.eventTable} to this role, and restart.`);
     return this.mayLockEvents;
-  }
-
-  /**
-   * Skips a message that was erased during its request. A response can contain personal data, so its event is locked: an
-   * erasure has then either deleted the event, even if it has not committed, or waits and deletes this row too.
-   */
-  private appendSql({ hasResponse }: { readonly hasResponse: boolean }): string {
-    return `insert into ${this.tables.attempts} as kept (message_id, event_table, attempts)
-      select m.id, $2, m.attempts from jsonb_to_recordset($1::jsonb) as m(id uuid, attempts jsonb),
-        lateral (select from ${this.eventTable} e where e.id = m.id limit 1 ${hasResponse ? 'for key share skip locked' : ''}) e
-      order by m.id
-      on conflict (message_id) do update
-      set attempts = jsonb_path_query_array(kept.attempts || excluded.attempts, '$[last - ${KEPT_ATTEMPTS - 1} to last]')`;
   }
 
   private reportLoss(cause: unknown): void {

@@ -6,7 +6,8 @@ import {
   type EventState,
   type FoundEvent,
 } from '../index.js';
-import { type AttemptStore, KEPT_ATTEMPTS, type StoredAttempt } from './attempt-store.js';
+import type { AttemptStore, StoredAttempt } from './attempt-store.js';
+import { KEPT_ATTEMPTS } from './attempts.sql.js';
 import {
   describeFailure,
   type Failure,

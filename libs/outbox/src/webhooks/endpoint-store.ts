@@ -1,7 +1,8 @@
 import type { OnApplicationBootstrap, OnModuleInit } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { ConfigurationError, type EventLogService } from '../index.js';
-import { EndpointVisibility, POLICY_VERSION } from './endpoint-visibility.js';
+import { EndpointVisibility } from './endpoint-visibility.js';
+import * as queries from './endpoints.sql.js';
 import type { KeyRing, SealedHeaders } from './key-ring.js';
 import { isTestMessage, MESSAGE_PREFIX } from './webhook-events.js';
 import type { WebhookTables } from './webhook-tables.js';
@@ -51,12 +52,6 @@ export interface Subscriber extends Pick<WebhookEndpoint, 'id' | 'tenant' | 'typ
   readonly now: Date;
 }
 
-/**
- * The row `e` as text, so that the application's type parsers do not change it. It names no column, so it works before the
- * last migration, and never misses headers that another process has stored since.
- */
-const STORED = "json_strip_nulls(json_build_object('row', e, 'now', clock_timestamp()))::text as stored";
-
 /** The table of endpoints. Its statements join the ambient transaction, and find rows by id or by tenant. */
 export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   readonly visibility: EndpointVisibility;
@@ -88,24 +83,21 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   }
 
   byIds(ids: readonly string[]): Promise<StoredEndpoint[]> {
-    return this.select('id = any ($1::uuid[])', [ids]);
+    return this.select(queries.findEndpointsSql(this.table), [ids]);
   }
 
   async find(id: string): Promise<StoredEndpoint | undefined> {
-    return (await this.selectForCaller('id = $1', [id]))[0];
+    return (await this.selectForCaller(queries.findEndpointSql(this.table), [id]))[0];
   }
 
   ofTenant(tenant: string): Promise<StoredEndpoint[]> {
-    return this.selectForCaller('tenant = $1 order by created_at, id', [tenant]);
+    return this.selectForCaller(queries.listTenantEndpointsSql(this.table), [tenant]);
   }
 
   /** Oldest first. */
   async ofTenants(tenants: readonly string[]): Promise<Subscriber[]> {
-    // The outer join returns the policies' version even if there is no endpoint.
     const rows: { readonly json: string; readonly id: unknown; readonly version: string | null }[] = await this.query(
-      `select json_strip_nulls(json_build_object('id', id, 'tenant', tenant, 'types', types,
-        'receivesFrom', to_jsonb(e) -> 'receives_from', 'now', clock_timestamp()))::text as json, id, ${POLICY_VERSION} as version
-      from (select) one left join ${this.table} e on tenant = any ($2::text[]) order by created_at, id`,
+      queries.listSubscribersSql(this.table),
       [this.table, tenants],
     );
     if (rows[0]?.id === null) {
@@ -119,21 +111,18 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   }
 
   all(): Promise<StoredEndpoint[]> {
-    return this.select('true', []);
+    return this.select(queries.listEndpointsSql(this.table), []);
   }
 
   /** Locks the row until the transaction ends. */
   async lock(tenant: string, id: string): Promise<StoredEndpoint | undefined> {
-    return (await this.select('tenant = $1 and id = $2 for no key update', [tenant, id]))[0];
+    return (await this.select(queries.lockEndpointSql(this.table), [tenant, id]))[0];
   }
 
   /** Other transactions that count the tenant's endpoints wait until this one ends. */
   async lockAndCount(tenant: string): Promise<number> {
-    await this.query('select pg_advisory_xact_lock(hashtext($1), hashtext($2))', [this.table, tenant]);
-    const [{ count }] = await this.query<[{ count: string }]>(
-      `select count(*)::text from ${this.table} where tenant = $1`,
-      [tenant],
-    );
+    await this.query(queries.LOCK_TENANT_SQL, [this.table, tenant]);
+    const [{ count }] = await this.query<[{ count: string }]>(queries.countTenantEndpointsSql(this.table), [tenant]);
     return Number(count);
   }
 
@@ -141,50 +130,48 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   async insert(endpoint: NewEndpoint, secret: SealedSecret, headers: SealedHeaders | undefined): Promise<void> {
     const row = { ...endpoint, secrets: JSON.stringify([secret]), headers: JSON.stringify(headers) };
     const given = Object.entries(row).filter(([, value]) => value !== undefined);
-    const columns = given.map(([column]) => column).join(', ');
-    const places = given.map((_, index) => `$${index + 1}`).join(', ');
+    const columns = given.map(([column]) => column);
     const values = given.map(([, value]) => value);
-    await this.query(`insert into ${this.table} (${columns}) values (${places})`, values);
+    await this.query(queries.insertEndpointSql(this.table, columns), values);
   }
 
   async delete(id: string): Promise<void> {
-    await this.query(`delete from ${this.table} where id = $1`, [id]);
+    await this.query(queries.deleteEndpointSql(this.table), [id]);
   }
 
   /** The failures of the old URL do not count against a new one. */
   async setUrl(id: string, url: string): Promise<void> {
-    await this.update('url = $2, failing_since = null where id = $1 and url <> $2', [id, url]);
+    await this.update(queries.setUrlSql(this.table), [id, url]);
   }
 
   async setTypes(id: string, types: readonly string[] | undefined): Promise<void> {
-    await this.update('types = $2 where id = $1', [id, types]);
+    await this.update(queries.setTypesSql(this.table), [id, types]);
   }
 
   async setDescription(id: string, description: string | undefined): Promise<void> {
-    await this.update('description = $2 where id = $1', [id, description]);
+    await this.update(queries.setDescriptionSql(this.table), [id, description]);
   }
 
   async setHeaders(id: string, headers: SealedHeaders | undefined): Promise<void> {
-    await this.update('headers = $2 where id = $1', [id, JSON.stringify(headers)]);
+    await this.update(queries.setHeadersSql(this.table), [id, JSON.stringify(headers)]);
   }
 
   async setSecrets(id: string, secrets: readonly SealedSecret[]): Promise<void> {
-    await this.update('secrets = $2 where id = $1', [id, JSON.stringify(secrets)]);
+    await this.update(queries.setSecretsSql(this.table), [id, JSON.stringify(secrets)]);
   }
 
   async enable(id: string): Promise<void> {
-    await this.update('disabled_at = null, disabled_reason = null, failing_since = null where id = $1', [id]);
+    await this.update(queries.enableEndpointSql(this.table), [id]);
   }
 
   /** @returns false if it is already disabled, or has another URL by now. */
   async disable({ id, url }: WebhookEndpoint, reason: WebhookEndpoint['disabledReason']): Promise<boolean> {
-    const change = 'disabled_at = now(), disabled_reason = $3 where id = $1 and url = $2 and disabled_at is null';
-    return (await this.update(change, [id, url, reason])) !== undefined;
+    return (await this.update(queries.disableEndpointSql(this.table), [id, url, reason])) !== undefined;
   }
 
   /** @returns undefined if it was not failing. */
   recordSuccess({ id, url }: WebhookEndpoint): Promise<StoredEndpoint | undefined> {
-    return this.update('failing_since = null where id = $1 and url = $2 and failing_since is not null', [id, url]);
+    return this.update(queries.recordSuccessSql(this.table), [id, url]);
   }
 
   /**
@@ -193,10 +180,7 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
    * @returns undefined if it has another URL by now.
    */
   recordFailure({ id, url }: WebhookEndpoint): Promise<StoredEndpoint | undefined> {
-    const change = `failed_at = now(),
-      failing_since = coalesce(case when failed_at > now() - interval '2 days' then failing_since end, now())
-      where id = $1 and url = $2`;
-    return this.update(change, [id, url]);
+    return this.update(queries.recordFailureSql(this.table), [id, url]);
   }
 
   /**
@@ -204,38 +188,33 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
    * reported is not reported again.
    */
   async recordOwnFault({ id }: WebhookEndpoint, { isReported }: { readonly isReported: boolean }): Promise<void> {
-    const times = isReported ? ['failing_since', 'reported_at'] : ['failing_since'];
-    const moved = times.map((time) => `${time} = ${time} + (now() - failed_at)`).join(', ');
-    await this.update(`${moved}, failed_at = now() where id = $1 and failed_at >= failing_since`, [id]);
+    await this.update(queries.recordOwnFaultSql(this.table, { isReported }), [id]);
   }
 
   /** Without `failed_at`, the next `recordFailure()` starts the count again. */
   async recordFailedTest({ id, url }: WebhookEndpoint): Promise<void> {
-    const change = 'failing_since = now(), failed_at = null where id = $1 and url = $2 and failing_since is null';
-    await this.update(change, [id, url]);
+    await this.update(queries.recordFailedTestSql(this.table), [id, url]);
   }
 
   /** @returns false if the current incident is already reported, or has ended. */
   async markReported({ id, url }: WebhookEndpoint): Promise<boolean> {
-    const change = `reported_at = clock_timestamp()
-      where id = $1 and url = $2 and disabled_at is null and coalesce(reported_at, '-infinity') < failing_since`;
-    return (await this.tables.areCurrent()) && (await this.update(change, [id, url])) !== undefined;
+    const sql = queries.markReportedSql(this.table);
+    return (await this.tables.areCurrent()) && (await this.update(sql, [id, url])) !== undefined;
   }
 
   /** @returns false if no incident is reported. */
   async clearReport({ id, url }: WebhookEndpoint): Promise<boolean> {
-    const change = 'reported_at = null where id = $1 and url = $2 and reported_at is not null and disabled_at is null';
-    return (await this.update(change, [id, url])) !== undefined;
+    return (await this.update(queries.clearReportSql(this.table), [id, url])) !== undefined;
   }
 
   /** With the wrong keys, no webhook would leave. */
   private async checkKeys(): Promise<void> {
-    const newest = await this.select("secrets <> '[]' order by created_at desc limit 100", []);
+    const newest = await this.select(queries.listNewestWithSecretsSql(this.table), []);
     const opens = ({ endpoint, secrets }: StoredEndpoint): boolean =>
       secrets.some(({ sealed }) => this.keys.open(sealed, endpoint.id) !== undefined);
     if (newest.length === 0 || newest.some(opens)) return;
     // The advice must spare older secrets that a key still opens.
-    const all = await this.select("secrets <> '[]'", []);
+    const all = await this.select(queries.listAllWithSecretsSql(this.table), []);
     const lost = all.filter((stored) => !opens(stored)).map(({ endpoint }) => `'${endpoint.id}'`);
     const [whose, where] =
       lost.length === all.length ? ['', ''] : [` of ${lost.length} endpoints`, ` where id in (${lost.join(', ')})`];
@@ -245,26 +224,22 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
   }
 
   /** Without an ambient transaction, the caller may still hold a connection, as in `dataSource.transaction()`. */
-  private async selectForCaller(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {
-    if (this.dataSource.manager.queryRunner !== undefined) return this.select(condition, values);
-    const { rows } = await this.tables.explained(this.events.statements.query(this.selectSql(condition), values));
+  private async selectForCaller(sql: string, values: unknown[]): Promise<StoredEndpoint[]> {
+    if (this.dataSource.manager.queryRunner !== undefined) return this.select(sql, values);
+    const { rows } = await this.tables.explained(this.events.statements.query(sql, values));
     return rows.map(({ stored }) => parseRow({ stored: String(stored) }));
   }
 
-  private async select(condition: string, values: unknown[]): Promise<StoredEndpoint[]> {
-    return (await this.query<StoredRow[]>(this.selectSql(condition), values)).map(parseRow);
+  private async select(sql: string, values: unknown[]): Promise<StoredEndpoint[]> {
+    return (await this.query<StoredRow[]>(sql, values)).map(parseRow);
   }
 
   private query<Result>(sql: string, values: unknown[]): Promise<Result> {
     return this.tables.explained(this.dataSource.query(sql, values));
   }
 
-  private selectSql(condition: string): string {
-    return `select ${STORED} from ${this.table} e where ${condition}`;
-  }
-
-  private async update(change: string, values: unknown[]): Promise<StoredEndpoint | undefined> {
-    const [rows] = await this.query<[StoredRow[]]>(`update ${this.table} e set ${change} returning ${STORED}`, values);
+  private async update(sql: string, values: unknown[]): Promise<StoredEndpoint | undefined> {
+    const [rows] = await this.query<[StoredRow[]]>(sql, values);
     return rows.map(parseRow)[0];
   }
 }

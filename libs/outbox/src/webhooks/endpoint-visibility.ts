@@ -1,22 +1,11 @@
 import { ALLOW_ENDPOINTS, findHiddenEndpoints } from '../core/database/hidden-endpoints.js';
 import { isInaccessible } from '../core/database/sql-state.js';
 import { DestinationUnavailableError, type EventLogService, RetryLaterError } from '../index.js';
+import { FIND_LOCK_WAITS_SQL, findVisibleEndpointSql, READ_POLICY_VERSION_SQL } from './endpoints.sql.js';
 
 const RECHECK_DELAY_MS = 1000;
 /** Less than the listener's timeout, after which further calls start. */
 const SLOW_CHECK_MS = 5000;
-
-/** A row for each statement that waits for a lock on the table $1. */
-const FIND_LOCK_WAITS_SQL = `select 1 from pg_locks l join pg_database d on d.oid = l.database
-where l.relation = $1::regclass and d.datname = current_database() and not l.granted`;
-
-/**
- * An expression: a text that changes with the row-level security of the table $1, or null if that is disabled. It does not
- * depend on the role, because an `aroundHandler` may set another.
- */
-export const POLICY_VERSION = `(select concat(c.relowner, c.relforcerowsecurity,
-    array(select p.xmin::text from pg_policy p where p.polrelid = c.oid order by p.oid))
-  from pg_class c where c.oid = $1::regclass and c.relrowsecurity)`;
 
 /**
  * Keeps the fan-out from dropping events while row-level security hides every endpoint.
@@ -65,7 +54,7 @@ export class EndpointVisibility {
     this.busySinceMs ??= performance.now();
     try {
       if (await this.isStillVisible()) return undefined;
-      const version = (await this.client.query(`select ${POLICY_VERSION} as version`, [this.table])).rows[0]?.version;
+      const version = (await this.client.query(READ_POLICY_VERSION_SQL, [this.table])).rows[0]?.version;
       const problem = version === null ? undefined : await this.findProblem();
       if (problem !== undefined) return problem;
       this.passed = version;
@@ -85,8 +74,7 @@ export class EndpointVisibility {
   /** Settles the usual case with one statement, because each may wait for the pool. */
   private async isStillVisible(): Promise<boolean> {
     if (typeof this.passed !== 'string') return false;
-    const sql = `select 1 from ${this.table} where ${POLICY_VERSION} = $2 limit 1`;
-    return this.findsRow(sql, [this.table, this.passed]);
+    return this.findsRow(findVisibleEndpointSql(this.table), [this.table, this.passed]);
   }
 
   /** False if the statement fails, because the full check then reports the error. */

@@ -1,4 +1,5 @@
 import { describeError } from '../support/log-text.js';
+import { explainScanSql, FIND_SECURED_SQL } from './hidden-endpoints.sql.js';
 import type { SqlClient } from './sql.js';
 
 /** The members of a node of `explain (analyze, format json)` that are read here. */
@@ -9,10 +10,6 @@ interface PlanNode {
   readonly 'Rows Removed by Filter'?: number;
   readonly Plans?: readonly PlanNode[];
 }
-
-/** One row if row-level security applies to this role on the table $1, which has or recently had rows. */
-const FIND_SECURED_SQL = `select quote_ident(current_user) as role
-where row_security_active($1::regclass) and pg_relation_size($1::regclass) > 0`;
 
 export const ALLOW_ENDPOINTS =
   'Allow every row to the role that delivers events: create policy <role> on <table> to <role> using (true). A restrictive policy must also exempt that role. WebhookEndpoints separates the tenants by itself.';
@@ -31,8 +28,7 @@ export async function findHiddenEndpoints(
 ): Promise<string | undefined> {
   const [secured] = (await client.query(FIND_SECURED_SQL, [table])).rows;
   if (secured === undefined) return undefined;
-  // Only the plan tells hidden rows from deleted ones. The sample rules out an index scan, which would not count the hidden rows.
-  const sql = `explain (analyze, format json) select from ${table} tablesample system (100) ${hidden === 'all' ? 'limit 1' : ''}`;
+  const sql = explainScanSql(table, hidden);
   try {
     const explained = (await client.query(sql, [])).rows[0]?.['QUERY PLAN'];
     const plan: PlanNode = (typeof explained === 'string' ? JSON.parse(explained) : explained)[0].Plan;

@@ -275,3 +275,10 @@ export function recordErasureSql(names: OutboxNames): string {
   return `insert into ${names.operation} (actor, action, reason, details, affected)
 values (${p.actor}, 'erase', ${p.reason}, ${p.details}, ${p.affected})`;
 }
+
+/** Takes the lock $1 until the transaction ends. Erasures share it, and wait only for a replay or a backfill. */
+export const SHARE_ERASURE_LOCK_SQL = 'select from pg_advisory_xact_lock_shared(hashtextextended($1, 0))';
+
+/** Waits until nobody holds the lock $1. If the process then stops, the server frees the lock after ten seconds. */
+export const EXCLUSIVE_LOCK_SQL = `select set_config('idle_in_transaction_session_timeout', '10s', true)
+from pg_advisory_xact_lock(hashtextextended($1, 0))`;

@@ -223,20 +223,13 @@ export async function withCaused(
 // One advisory lock for each event log keeps a replay or a backfill from queuing an event that is being erased. Locking the
 // events would need the UPDATE privilege, which a role with an append-only log lacks.
 
-/** Takes the lock $1 until the transaction ends. Erasures share it, and wait only for a replay or a backfill. */
-const SHARE_ERASURE_LOCK_SQL = 'select from pg_advisory_xact_lock_shared(hashtextextended($1, 0))';
-
-/** Waits until nobody holds the lock $1. If the process then stops, the server frees the lock after ten seconds. */
-const EXCLUSIVE_LOCK_SQL = `select set_config('idle_in_transaction_session_timeout', '10s', true)
-from pg_advisory_xact_lock(hashtextextended($1, 0))`;
-
 function erasureLockOf(names: OutboxNames): string {
   return `erasure of ${names.event}`;
 }
 
 /** Keeps replays and backfills from queuing events until the client's transaction ends. */
 export async function shareErasureLock(client: SqlClient, names: OutboxNames): Promise<void> {
-  await client.query(SHARE_ERASURE_LOCK_SQL, [erasureLockOf(names)]);
+  await client.query(queries.SHARE_ERASURE_LOCK_SQL, [erasureLockOf(names)]);
 }
 
 /** Runs each statement in its own transaction while no erasure is open, so that it sees every finished erasure. */
@@ -251,7 +244,7 @@ export class BetweenErasuresClient implements SqlClient {
   query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
     return inLibraryTransaction(this.dataSource, async (client) => {
       for (const lock of [erasureLockOf(this.names), ...this.otherLocks])
-        await client.query(EXCLUSIVE_LOCK_SQL, [lock]);
+        await client.query(queries.EXCLUSIVE_LOCK_SQL, [lock]);
       return client.query(text, values);
     });
   }

@@ -1,18 +1,11 @@
 import type { LockAttempt, MaintenanceLock } from '../../core/database/maintenance-lock.js';
-import { literal, type SqlClient, type SqlRow } from '../../core/database/sql.js';
+import type { SqlClient, SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { pruneWebhookAttempts } from '../webhook-attempts.js';
-import {
-  BOUND_CONSTRAINT,
-  CARRY_OVER_SQL,
-  findOtherIdSql,
-  isEmptySql,
-  LOG_OBSTACLES_SQL,
-  READ_BOUND_SQL,
-} from './convert-log.sql.js';
+import { CARRY_OVER_SQL, findOtherIdSql, isEmptySql, LOG_OBSTACLES_SQL, READ_BOUND_SQL } from './convert-log.sql.js';
 import {
   coversDay,
   dayName,
@@ -23,6 +16,21 @@ import {
   readLogLayout,
   unlessDropped,
 } from './log-layout.js';
+import {
+  addBoundSql,
+  attachLegacySql,
+  attachPartitionSql,
+  createDefaultSql,
+  createPartitionSql,
+  dropBoundSql,
+  dropPartitionSql,
+  EMPTY_SEARCH_PATH_SQL,
+  lockDefaultSql,
+  lockLogSql,
+  lockPartitionSql,
+  replaceLogSql,
+  validateBoundSql,
+} from './partition-ddl.sql.js';
 import * as sql from './partitions.sql.js';
 
 /** Moving this many events blocks inserts into the default partition for some tenths of a second. */
@@ -285,78 +293,4 @@ function statementsOf(rows: readonly SqlRow[]): string[] {
 
 async function inOrder(client: SqlClient, statements: readonly string[]): Promise<void> {
   for (const statement of statements) await client.query(statement, []);
-}
-
-// DDL and lock statements. They cannot be prepared, so they are not in a `.sql.ts` file.
-
-/** Creates a standalone table, because attaching it later does not block emits. */
-function createPartitionSql(names: OutboxNames, partition: string): string {
-  return `create table ${partition} (like ${names.event} including all)`;
-}
-
-/** Makes inserts into the default partition wait until the new partition is attached. */
-function lockDefaultSql(defaultPartition: string): string {
-  return `lock table only ${defaultPartition} in access exclusive mode`;
-}
-
-/** Blocks only the default partition, which PostgreSQL scans for rows in the new range. */
-function attachPartitionSql(names: OutboxNames, partition: string, fromId: string, toId: string): string {
-  return `alter table ${names.event} attach partition ${partition} for values from (${literal(fromId)}) to (${literal(toId)})`;
-}
-
-/** Locks the parent first, as every other statement does, to avoid deadlocks. */
-function lockPartitionSql(names: OutboxNames, partition: string): string {
-  return `lock table only ${names.event}, only ${partition} in access exclusive mode`;
-}
-
-/** Needs the locks of `lockPartitionSql`. */
-function dropPartitionSql(partition: string): string {
-  return `drop table ${partition}`;
-}
-
-// The conversion of an unpartitioned log.
-
-/** Locks the log exclusively for a moment, and reads no rows. Replaces an earlier bound. */
-function addBoundSql({ event }: OutboxNames, untilId: string): string {
-  return `alter table ${event} drop constraint if exists ${BOUND_CONSTRAINT},
-  add constraint ${BOUND_CONSTRAINT} check (id < ${literal(untilId)}) not valid`;
-}
-
-/** Scans the log without blocking emits. */
-function validateBoundSql({ event }: OutboxNames): string {
-  return `alter table ${event} validate constraint ${BOUND_CONSTRAINT}`;
-}
-
-/** Locks the log exclusively for a moment. */
-function dropBoundSql(table: string): string {
-  return `alter table ${table} drop constraint if exists ${BOUND_CONSTRAINT}`;
-}
-
-/** Blocks all access to the log until the transaction ends, so the transaction must not scan the log afterwards. */
-function lockLogSql({ event }: OutboxNames): string {
-  return `lock table ${event} in access exclusive mode`;
-}
-
-/** Makes `pg_get_viewdef` qualify every name. */
-const EMPTY_SEARCH_PATH_SQL = `set local search_path = ''`;
-
-/** @param legacy the old log's new name, qualified. @param legacyName that name, quoted but not qualified. */
-function replaceLogSql({ event }: OutboxNames, legacy: string, legacyName: string): readonly string[] {
-  return [
-    `alter table ${event} rename to ${legacyName}`,
-    `create table ${event} (like ${legacy} including all) partition by range (id)`,
-    dropBoundSql(event),
-  ];
-}
-
-/** Needs no scan, because the bound constraint has been validated. */
-function attachLegacySql({ event }: OutboxNames, legacy: string, untilId: string): readonly string[] {
-  return [
-    `alter table ${event} attach partition ${legacy} for values from (minvalue) to (${literal(untilId)})`,
-    dropBoundSql(legacy),
-  ];
-}
-
-function createDefaultSql({ event }: OutboxNames, partition: string): string {
-  return `create table ${partition} partition of ${event} default`;
 }

@@ -41,6 +41,48 @@ join pg_class c on c.oid = to_regclass(t.name)
 left join pg_attribute a on a.attrelid = c.oid and a.attidentity <> '' and not a.attisdropped
 left join pg_class s on s.oid = to_regclass(pg_get_serial_sequence(t.name, a.attname))`;
 
+/** The tables of $1 in which row-level security may hide rows from this role. Reads only the catalog. */
+export const FIND_HIDING_TABLES_SQL = `select name from (${READ_TABLE_STATES_SQL}) states where hidden > 0`;
+
+/** The tables of $1 in which the command $2 finds no row, because no policy has a USING clause. Reads only the catalog. */
+export const FIND_TABLES_WITHOUT_USING_SQL = `select name from (${READ_TABLE_STATES_SQL}) states where $2 = any (without_using)`;
+
+/** An identity column. */
+export interface Identity {
+  readonly table: string;
+  readonly column: string;
+  /** The tables that store its values. */
+  readonly storedIn: readonly string[];
+}
+
+/**
+ * One row: whether a stored value is ahead of the sequence of table $1. The sequence is read after the snapshot, so a
+ * concurrent insert never appears to be ahead. Uses the index if the column is the primary key.
+ */
+export function isBehindSql({ column, storedIn }: Identity): string {
+  const last = `(select coalesce(pg_sequence_last_value(pg_get_serial_sequence($1, '${column}')), 0))`;
+  const firstAhead = (table: string): string =>
+    `(select ${column} from ${table} where ${column} > ${last} order by ${column} limit 1) is not null`;
+  return `select ${storedIn.map(firstAhead).join(' or ')} as is_behind`;
+}
+
+/** As isBehindSql, for a column without an index: finds only a sequence that was never used, and reads at most one row. */
+export function isUnusedSql({ table, column }: Identity): string {
+  return `select pg_sequence_last_value(pg_get_serial_sequence($1, '${column}')) is null
+  and exists (select from ${table}) as is_behind`;
+}
+
+/** Moves the sequence of table $1 past every stored value, and never back. The caller has locked the table. */
+export function advanceSql({ column, storedIn }: Identity): string {
+  const highest = storedIn.map((table) => `(select max(${column}) from ${table})`).join(', ');
+  return `select setval(name, greatest(nextval(name), ${highest})) from pg_get_serial_sequence($1, '${column}') as name`;
+}
+
+/** Blocks writers, and `select … for update`, to the end of the transaction. */
+export function lockSql({ table }: Identity): string {
+  return `lock table ${table} in exclusive mode`;
+}
+
 /**
  * Returns a row if the tables were copied from a server with a WAL relay, but the relay mode sequence was not. Emits
  * then queue new events ahead of unread ones. Skipped on a standby, which cannot see its primary's slot.

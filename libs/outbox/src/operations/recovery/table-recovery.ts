@@ -5,6 +5,7 @@ import type { SqlClient } from '../../core/database/sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { pause } from '../../core/support/timing.js';
+import type { Identity } from './recovery.sql.js';
 import * as queries from './recovery.sql.js';
 
 /** How long a repair waits for its locks. Other writers queue behind that request for at most this long. */
@@ -138,8 +139,8 @@ export class TableRecovery {
     if (behind.length === 0 && !hasWrongIds) return { advanced, reordered: 0 };
 
     const reordered = await this.underLock(async (client) => {
-      for (const identity of identities) await client.query(lockSql(identity), []);
-      for (const identity of identities) await client.query(advanceSql(identity), [identity.table]);
+      for (const identity of identities) await client.query(queries.lockSql(identity), []);
+      for (const identity of identities) await client.query(queries.advanceSql(identity), [identity.table]);
       if (outbox === undefined) return 0;
       return Number((await client.query(queries.restoreOrderSql(outbox), [])).rows[0]?.count);
     });
@@ -181,7 +182,7 @@ export class TableRecovery {
     const behind: Identity[] = [];
     for (const identity of identities) {
       const isIndexed = identity.column === 'id';
-      const sql = depth === 'quick' && !isIndexed ? isUnusedSql(identity) : isBehindSql(identity);
+      const sql = depth === 'quick' && !isIndexed ? queries.isUnusedSql(identity) : queries.isBehindSql(identity);
       const { rows } = await this.client.query(sql, [identity.table]);
       if (rows[0]?.is_behind === true) behind.push(identity);
     }
@@ -191,42 +192,6 @@ export class TableRecovery {
 
 function isReadable(rows: readonly StateRow[], table: string): boolean {
   return rows.some((row) => row.name === table && row.is_readable);
-}
-
-/** An identity column. Its statements take table names, so they are not in a `.sql.ts` file. */
-interface Identity {
-  readonly table: string;
-  readonly column: string;
-  /** The tables that store its values. */
-  readonly storedIn: readonly string[];
-}
-
-/**
- * One row: whether a stored value is ahead of the sequence of table $1. The sequence is read after the snapshot, so a
- * concurrent insert never appears to be ahead. Uses the index if the column is the primary key.
- */
-function isBehindSql({ column, storedIn }: Identity): string {
-  const last = `(select coalesce(pg_sequence_last_value(pg_get_serial_sequence($1, '${column}')), 0))`;
-  const firstAhead = (table: string): string =>
-    `(select ${column} from ${table} where ${column} > ${last} order by ${column} limit 1) is not null`;
-  return `select ${storedIn.map(firstAhead).join(' or ')} as is_behind`;
-}
-
-/** As isBehindSql, for a column without an index: finds only a sequence that was never used, and reads at most one row. */
-function isUnusedSql({ table, column }: Identity): string {
-  return `select pg_sequence_last_value(pg_get_serial_sequence($1, '${column}')) is null
-  and exists (select from ${table}) as is_behind`;
-}
-
-/** Moves the sequence of table $1 past every stored value, and never back. The caller has locked the table. */
-function advanceSql({ column, storedIn }: Identity): string {
-  const highest = storedIn.map((table) => `(select max(${column}) from ${table})`).join(', ');
-  return `select setval(name, greatest(nextval(name), ${highest})) from pg_get_serial_sequence($1, '${column}') as name`;
-}
-
-/** Blocks writers, and `select … for update`, to the end of the transaction. */
-function lockSql({ table }: Identity): string {
-  return `lock table ${table} in exclusive mode`;
 }
 
 export interface StateTable {
@@ -282,10 +247,9 @@ export const POLICY_ADVICE =
 
 /** @throws ConfigurationError if row-level security may hide rows, which an erasure would silently miss. */
 export async function requireVisibleRows(manager: EntityManager, { tables }: TableSet): Promise<void> {
-  const hidden: { name: string }[] = await manager.query(
-    `select name from (${queries.READ_TABLE_STATES_SQL}) states where hidden > 0`,
-    [tables.map(({ name }) => name)],
-  );
+  const hidden: { name: string }[] = await manager.query(queries.FIND_HIDING_TABLES_SQL, [
+    tables.map(({ name }) => name),
+  ]);
   if (hidden.length === 0) return;
   throw new ConfigurationError(
     `row-level security may hide rows of ${hidden.map(({ name }) => name).join(', ')} from this role, so the erasure was refused. Erase as the owner of the tables, or ${POLICY_ADVICE}`,
@@ -298,10 +262,7 @@ export async function requireUsingPolicy(
   command: RowCommand,
   tables: readonly string[],
 ): Promise<void> {
-  const lacking: { name: string }[] = await manager.query(
-    `select name from (${queries.READ_TABLE_STATES_SQL}) states where $2 = any (without_using)`,
-    [tables, command],
-  );
+  const lacking: { name: string }[] = await manager.query(queries.FIND_TABLES_WITHOUT_USING_SQL, [tables, command]);
   if (lacking.length === 0) return;
   throw new ConfigurationError(
     `row-level security lets this role ${command} no rows of ${lacking.map(({ name }) => name).join(', ')}, so the erasure was refused. Erase as the owner of the tables, or ${POLICY_ADVICE}`,

@@ -98,3 +98,8 @@ select (select count(*) from events)::int as events,
   ((select count(*) from kept) + (select count(*) from archived))::int as deliveries,
   coalesce((select chain from decided where number = cardinality(${p.places}) and not may_go), '') as held_chain`;
 }
+
+/** Waits for partition maintenance, and keeps it from locking the log until the transaction ends. Blocks no emit. */
+export function shareLogSql(names: OutboxNames): string {
+  return `lock table ${names.event} in access share mode`;
+}

@@ -14,6 +14,7 @@ import {
   READ_PAGE,
   readPageSql,
   SETTINGS_SQL,
+  shareLogSql,
 } from './aggregate-type-pruning.sql.js';
 
 /** Bounds the memory. If more events of the listed types have reached their age, the log is read again for each such number. */
@@ -149,7 +150,7 @@ export class AggregateTypePruning {
   ): Promise<Row> {
     await client.query(SETTINGS_SQL, [`${lockTimeoutMs}ms`]);
     // A statement that itself waited for partition maintenance would miss the events that were moved to a new partition.
-    await client.query(`lock table ${this.names.event} in access share mode`, []);
+    await client.query(shareLogSql(this.names), []);
     const [row] = await queryRows<Row>(client, sql, values);
     return row as Row; // both statements always return one row
   }

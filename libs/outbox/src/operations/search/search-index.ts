@@ -1,39 +1,12 @@
 import type { MaintenanceLock } from '../../core/database/maintenance-lock.js';
-import { literal, type SqlClient } from '../../core/database/sql.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { waitFor } from '../../core/support/timing.js';
 import { unlessDropped } from '../partitions/log-layout.js';
-import { headerKey } from './expressions.sql.js';
 import { HAS_INDEXES_SQL, LACKING_INDEX_SQL } from './search-events.sql.js';
-
-interface IndexPart {
-  readonly definition: string;
-  /** A LIKE pattern for the index's definition, as `pg_get_indexdef` returns it. */
-  readonly pattern: string;
-}
-
-const PARTS: readonly IndexPart[] = [
-  { definition: '(aggregateid, created_at)', pattern: '% USING btree (aggregateid, created_at)' },
-  ...['correlation-id', 'causation-id'].map((header) => ({
-    definition: `(${headerKey(header)}) where ${headerKey(header)} is not null`,
-    pattern: `% USING btree ("left"((headers ->> '${header}'::text), 255)) WHERE %`,
-  })),
-];
-
-/** The events of one destination by correlation id, in the order of a search. Other emits do not write to it. */
-function partOf(destination: string): IndexPart {
-  const name = literal(destination);
-  return {
-    definition: `(${headerKey('correlation-id')}, created_at, id, type) where ${name} = any (destinations)`,
-    pattern: `% USING btree ("left"((headers ->> 'correlation-id'::text), 255), created_at, id, type) WHERE (${name.replaceAll(/[%_]/g, '\\$&')}::text = ANY (destinations))`,
-  };
-}
-
-function partsFor(destination: string | undefined): readonly IndexPart[] {
-  return destination === undefined ? PARTS : [partOf(destination)];
-}
+import { buildIndexSql, createParentIndexSql, dropIndexSql, type IndexPart, partsFor } from './search-index.sql.js';
 
 const LOCK_TIMEOUT_MS = 50;
 const LOCK_ATTEMPTS = 120;
@@ -86,13 +59,13 @@ export class SearchIndex {
       if (!(await this.attach(part))) await waitFor(LOCK_PAUSE_MS, new AbortController().signal);
       return 'attach';
     }
-    if (table.invalid) await builder.query(`drop index concurrently ${table.invalid}`, []);
+    if (table.invalid) await builder.query(dropIndexSql(String(table.invalid)), []);
     else await this.build(String(table.name), part, builder);
     return 'build';
   }
 
   private async build(table: string, { definition, pattern }: IndexPart, builder: SqlClient): Promise<void> {
-    await builder.query(`create index concurrently on ${table} ${definition}`, []);
+    await builder.query(buildIndexSql(table, definition), []);
     const { rows: lacking } = await this.client.query(LACKING_INDEX_SQL, [table, pattern]);
     if (!lacking.some(({ name }) => name === table)) return;
     // Continuing would build the same index forever.
@@ -106,7 +79,7 @@ export class SearchIndex {
     try {
       const { isOurs } = await this.lock.take(LOCK_TIMEOUT_MS, async (client) => {
         const [table] = (await client.query(LACKING_INDEX_SQL, [this.names.event, pattern])).rows;
-        if (table?.is_parent) await client.query(`create index on ${this.names.event} ${definition}`, []);
+        if (table?.is_parent) await client.query(createParentIndexSql(this.names, definition), []);
       });
       return isOurs;
     } catch (error) {

@@ -3,7 +3,7 @@ import { literal } from '../../core/database/sql.js';
 import { type OutboxNames, quoteIdentifier } from '../../core/database/table-names.js';
 import { findUnreadEventsSql } from '../reader/queue-unread-events.sql.js';
 
-// DDL, locks, cursors and expressions. They cannot be prepared, so they are not in a *.sql.ts file.
+// DDL, locks, cursors and expressions.
 
 /** Publishes only inserts, and reports those into a partition under the name of the event log. */
 export function createPublicationSql(names: OutboxNames, name: string): string {

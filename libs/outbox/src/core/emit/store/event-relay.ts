@@ -1,8 +1,6 @@
 import type { DispatcherPool } from '../../database/dispatcher-pool.js';
-import { POLL, WAL } from '../../database/fragments.sql.js';
 import type { SqlRow } from '../../database/sql.js';
 import type { ApplicationStatement } from '../../database/statement.js';
-import type { OutboxNames } from '../../database/table-names.js';
 
 /**
  * All that emit and dispatch know about the optional relay, which `wal/` implements.
@@ -34,16 +32,4 @@ export interface PendingEmit {
 export interface RunningRelay {
   /** Finishes the current write and lets another process continue. */
   stop(): Promise<void>;
-}
-
-/** The column of the log that has the emitting transaction's id if the relay writes the event's deliveries. */
-export const RELAYED_XID = 'wal_xid';
-
-/**
- * A query for one row with the current `takeover`. It reads a sequence, which is seen as it is now. A table row would
- * be seen through the caller's snapshot, which may be older than a switch.
- */
-export function selectTakeover(names: OutboxNames): string {
-  return `select case last_value when ${POLL} then 'nothing' when ${WAL} then 'deliveries' else 'events' end as takeover
-  from ${names.relayMode}`;
 }

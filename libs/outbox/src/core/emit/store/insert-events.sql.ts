@@ -1,7 +1,19 @@
+import { POLL, WAL } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, IS_SAME_TRANSACTION, unlessDuplicate } from './emitted-input.sql.js';
-import { RELAYED_XID, selectTakeover } from './event-relay.js';
 import { insertDeliveries } from './insert-deliveries.sql.js';
+
+/** The column of the log that has the emitting transaction's id if the relay writes the event's deliveries. */
+const RELAYED_XID = 'wal_xid';
+
+/**
+ * A query for one row with the current `takeover`. It reads a sequence, which is seen as it is now. A table row would
+ * be seen through the caller's snapshot, which may be older than a switch.
+ */
+export function selectTakeover(names: OutboxNames): string {
+  return `select case last_value when ${POLL} then 'nothing' when ${WAL} then 'deliveries' else 'events' end as takeover
+  from ${names.relayMode}`;
+}
 
 const UNLESS_TAKEN_OVER = "(select takeover from relay) <> 'events'";
 

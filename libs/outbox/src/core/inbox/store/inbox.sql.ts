@@ -114,3 +114,21 @@ function upsertBoth({ sequence }: InboxNames): string {
   return `insert into ${sequence} as s (consumer_name, aggregate_digest, sequence) values ($1, $2, $3), ($4, $5, $6)
 on conflict (consumer_name, aggregate_digest) do update set sequence =`;
 }
+
+// The statements for SQLite. Each uses the primary key.
+
+/** Records an event. Parameters: consumer, event id, type and digest. No row: a record already exists. */
+export function recordProcessedEventOnSqliteSql(names: InboxNames): string {
+  return `insert into ${names.processed} (consumer_name, event_id, event_type, content_digest) values (?, ?, ?, ?)
+on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`;
+}
+
+/** The record of an event. Parameters: consumer and event id. No row: never processed, or pruned. */
+export function findProcessedEventOnSqliteSql(names: InboxNames): string {
+  return `select content_digest, result from ${names.processed} where consumer_name = ? and event_id = ?`;
+}
+
+/** Adds a result to a record. Parameters: result, aggregate digest, consumer and event id. */
+export function keepProcessedResultOnSqliteSql(names: InboxNames): string {
+  return `update ${names.processed} set result = ?, aggregate_digest = ? where consumer_name = ? and event_id = ?`;
+}

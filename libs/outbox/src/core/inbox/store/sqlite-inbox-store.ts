@@ -9,7 +9,13 @@ import {
   positionFromRows,
   positionValues,
 } from './applied-position.js';
-import { lockPositionSql, savePositionSql } from './inbox.sql.js';
+import {
+  findProcessedEventOnSqliteSql,
+  keepProcessedResultOnSqliteSql,
+  lockPositionSql,
+  recordProcessedEventOnSqliteSql,
+  savePositionSql,
+} from './inbox.sql.js';
 import type { InboxStore, ProcessedEntry, ProcessedEvent, RecordOutcome } from './inbox-store.js';
 
 /** Another connection held the write lock beyond the busy timeout, or the file cannot be written at present. */
@@ -25,11 +31,12 @@ export class SqliteInboxStore implements InboxStore {
 
   async record(manager: EntityManager, entry: ProcessedEntry): Promise<RecordOutcome> {
     const { consumer, eventId, eventType, contentDigest } = entry;
-    const rows: unknown[] = await manager.query(
-      `insert into ${this.names.processed} (consumer_name, event_id, event_type, content_digest) values (?, ?, ?, ?)
-on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
-      [consumer, eventId, eventType, contentDigest],
-    );
+    const rows: unknown[] = await manager.query(recordProcessedEventOnSqliteSql(this.names), [
+      consumer,
+      eventId,
+      eventType,
+      contentDigest,
+    ]);
     return rows.length === 1 ? { isRecorded: true } : { isRecorded: false, earlier: undefined };
   }
 
@@ -41,7 +48,7 @@ on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
 
   async find(manager: EntityManager, consumer: string, eventId: string): Promise<ProcessedEvent | undefined> {
     const [row]: { content_digest: Uint8Array; result: string | null }[] = await manager.query(
-      `select content_digest, result from ${this.names.processed} where consumer_name = ? and event_id = ?`,
+      findProcessedEventOnSqliteSql(this.names),
       [consumer, eventId],
     );
     if (row === undefined) return undefined;
@@ -58,10 +65,12 @@ on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`,
     resultJson: string,
     aggregateDigest?: string,
   ): Promise<void> {
-    await manager.query(
-      `update ${this.names.processed} set result = ?, aggregate_digest = ? where consumer_name = ? and event_id = ?`,
-      [resultJson, aggregateDigest ?? null, consumer, eventId],
-    );
+    await manager.query(keepProcessedResultOnSqliteSql(this.names), [
+      resultJson,
+      aggregateDigest ?? null,
+      consumer,
+      eventId,
+    ]);
   }
 
   async lockPosition(manager: EntityManager, key: PositionKey): Promise<AppliedPosition> {

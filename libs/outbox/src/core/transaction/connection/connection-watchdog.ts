@@ -4,6 +4,15 @@ import { ConnectionError, DatabaseUnreachableError } from '../../support/errors.
 import { resolvesWithin } from '../../support/timing.js';
 import { cancelAndClose, requestCancel } from './cancel-request.js';
 import { ConnectionState, discardIfReadOnly } from './connection-state.js';
+import {
+  CANCEL_LOCK_WAIT_SQL,
+  CANCEL_WAIT_SQL,
+  END_IDLE_TRANSACTION_SQL,
+  FIND_WAIT_SQL,
+  READ_OWN_PID_SQL,
+  READ_STATE_SQL,
+  TERMINATE_SQL,
+} from './connection-watchdog.sql.js';
 import { databaseTimeoutMs } from './database-timeout.js';
 import { DEFAULT_TYPES } from './default-types.js';
 import {
@@ -140,32 +149,6 @@ class Watchdog {
  */
 type BackendState = 'working' | 'locked' | 'stranded' | 'unreachable' | 'unknown';
 
-const BACKEND = 'from pg_stat_activity where pid = $1 and datname = current_database() and usename = session_user';
-
-/** A backend counts as stranded only after one idle second, because its response may still be in transit. */
-const READ_STATE_SQL = `select pg_backend_pid() as own_pid, coalesce((select case
-    when state like 'idle%' and state_change < clock_timestamp() - interval '1 second' then 'stranded'
-    when wait_event_type = 'Lock' then 'locked'
-    when state is null or state = 'disabled' then 'unknown'
-    else 'working' end
-  ${BACKEND}), 'stranded') as state`;
-
-/**
- * Follows the chain of waiters, because another session may be ahead in the queue for the same lock. Behind a pooler, the
- * statement is recognized by its text, which the server may have truncated.
- */
-const FIND_WAIT_SQL = `with recursive
-    waiting as (select pid, query from pg_stat_activity where wait_event_type = 'Lock'),
-    blocked as (
-      select pid, query from waiting where pg_blocking_pids(pid) && $2
-      union select waiting.pid, waiting.query from waiting join blocked on blocked.pid = any(pg_blocking_pids(waiting.pid)))
-  select pid from blocked where coalesce(starts_with($3, query), pid = $1)`;
-
-/** A text identifies a statement only if no other backend is running it. */
-const CANCEL_WAIT_SQL = `select pg_cancel_backend(pid) from (${FIND_WAIT_SQL}) found
-  where not exists (select from pg_stat_activity other where other.pid <> found.pid and datname = current_database()
-    and state = 'active' and query <> '' and starts_with($3, query))`;
-
 /** Inspects the backend of a silent connection through a temporary connection outside the pool. Never rejects. */
 export class BackendProbe {
   private readonly client: SeparateClient;
@@ -190,7 +173,7 @@ export class BackendProbe {
   }
 
   async cancelLockWait(): Promise<void> {
-    await this.query(`select pg_cancel_backend(pid) ${BACKEND} and wait_event_type = 'Lock'`);
+    await this.query(CANCEL_LOCK_WAIT_SQL);
   }
 
   /** Cancels the silent connection's statement if it waits for a lock held by a transaction of `holders`. */
@@ -203,13 +186,13 @@ export class BackendProbe {
 
   /** Frees the locks of a stranded backend, which cannot notice that its client is gone. */
   async endTransaction(): Promise<void> {
-    await this.query(`select pg_terminate_backend(pid) ${BACKEND} and state like 'idle in transaction%'`);
+    await this.query(END_IDLE_TRANSACTION_SQL);
   }
 
   /** Ends the backend whatever it is doing, unless a pooler hides it. Closes the probe. */
   async terminate(): Promise<void> {
     const state = await this.read();
-    if (state === 'working' || state === 'locked') await this.query(`select pg_terminate_backend(pid) ${BACKEND}`);
+    if (state === 'working' || state === 'locked') await this.query(TERMINATE_SQL);
     if (state === 'stranded') await this.endTransaction();
     this.close();
   }
@@ -244,7 +227,7 @@ export class BackendProbe {
 
 async function askForPid(client: PgClient): Promise<unknown> {
   try {
-    return ((await client.query('select pg_backend_pid()::text as pid')) as PgResult).rows[0]?.pid;
+    return ((await client.query(READ_OWN_PID_SQL)) as PgResult).rows[0]?.pid;
   } catch {
     return null; // its transaction has failed
   }
