@@ -15,7 +15,7 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveOptions } from '../../libs/outbox/src/core/config/resolved-options.js';
-import { ShutdownHooksCheck } from '../../libs/outbox/src/core/dispatch/shutdown-hooks-check.js';
+import { ShutdownHooksCheck } from '../../libs/outbox/src/core/dispatch/diagnostics/shutdown-hooks-check.js';
 import { ItemSold, Mail } from '../core/listeners/listener-app.js';
 import { captureLog } from '../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';

@@ -40,7 +40,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'wal/reader/wal-reader.ts: extends Error': 'FencedOffError ends a read and is not rethrown.',
   'core/dispatch/publish/publish-chains.ts: new DOMException':
     'The documented abort reason, as from AbortSignal.timeout().',
-  'core/dispatch/claim/claim-rows.ts: new TypeError':
+  'core/dispatch/store/claim-rows.ts: new TypeError':
     'Narrows a type. The columns are NOT NULL, or the error becomes the text of a dead letter.',
   'operations/partitions/postgres-partition-store.ts: new TypeError':
     'Narrows a type. The caller skips unbounded partitions.',

@@ -24,9 +24,7 @@ const STATEMENT = new RegExp(`^[\\s(]*(${BEGINNINGS.map(({ source }) => source).
 /** Each entry allows SQL in one other file, and gives the reason. */
 const ALLOWED: Readonly<Record<string, string>> = {
   'core/database/dispatcher-pool.ts': 'Begins transactions, and applies the settings of its sessions.',
-  'core/dispatch/claim/claim-steps.ts': 'Holds only fragments of the claim.',
-  'core/dispatch/queue/delivery-expressions.ts': 'Holds only fragments.',
-  'core/dispatch/queue/postgres-delivery-store.ts': 'Puts "explain" before a statement of finalize.sql.ts.',
+  'core/dispatch/store/postgres-delivery-store.ts': 'Puts "explain" before a statement of finalize.sql.ts.',
   'core/dispatch/wake-up/wake-up-listener.ts': 'Subscribes its session to channels, and tests the connection.',
   'core/support/detect-pooler.ts': "Asks for the session's process id.",
   'core/transaction/connection/commit-proof.ts': 'Asks for the id and the status of the transaction.',

@@ -3,7 +3,7 @@ import type { DestinationOptions, OutboxHooks } from 'nestjs-transactional-outbo
 import { resolveDestination } from '../../libs/outbox/src/core/config/resolve-destination.js';
 import { MemoryBudget } from '../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
 import { DestinationDispatch } from '../../libs/outbox/src/core/dispatch/destination-dispatch.js';
-import { DispatchLog } from '../../libs/outbox/src/core/dispatch/dispatch-log.js';
+import { DispatchLog } from '../../libs/outbox/src/core/dispatch/diagnostics/dispatch-log.js';
 import type { DispatchSummary } from '../../libs/outbox/src/core/dispatch/dispatch-summary.js';
 import { PublishTimeLimiter } from '../../libs/outbox/src/core/dispatch/publish/publish-time-limiter.js';
 import type { OnDead } from '../../libs/outbox/src/core/event/definition.js';

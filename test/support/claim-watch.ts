@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { vi } from 'vitest';
 import { DispatcherPool } from '../../libs/outbox/src/core/database/dispatcher-pool.js';
 import type { StepResult } from '../../libs/outbox/src/core/database/sql.js';
-import { isDelivery } from '../../libs/outbox/src/core/dispatch/claim/claim-rows.js';
+import { isDelivery } from '../../libs/outbox/src/core/dispatch/store/claim-rows.js';
 import { gapMs } from '../../libs/outbox/src/core/dispatch/wake-up/wake-up.js';
 import { eventually } from './eventually.js';
 

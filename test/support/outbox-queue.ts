@@ -8,9 +8,9 @@ import type {
   DispatchStore,
   Finalization,
   WindowRequest,
-} from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import { PostgresReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
-import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+} from '../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { PostgresReceiverStore } from '../../libs/outbox/src/core/dispatch/store/postgres-receiver-store.js';
+import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import type { DeliveryStore } from '../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from './outbox-app.js';
 import { TestDeliveryStore } from './test-delivery-store.js';

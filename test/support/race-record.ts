@@ -1,5 +1,5 @@
 import type { OutgoingEvent } from 'nestjs-transactional-outbox';
-import type { Claim, Finalization } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { Claim, Finalization } from '../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { StoreWitness } from './unreliable-store.js';
 
 interface Publication {

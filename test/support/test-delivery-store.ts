@@ -3,8 +3,8 @@ import type {
   ClaimAnswer,
   ClaimRequest,
   Finalization,
-} from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import { PostgresDeliveryStore } from '../../libs/outbox/src/core/dispatch/queue/postgres-delivery-store.js';
+} from '../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { PostgresDeliveryStore } from '../../libs/outbox/src/core/dispatch/store/postgres-delivery-store.js';
 import type { DeliveryStore } from '../../libs/outbox/src/testing/store-contract/store-under-test.js';
 
 /** Adds the single-claim methods of the store contract. Each calls the method that the dispatcher uses. */

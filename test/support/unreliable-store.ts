@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Claim, Finalization } from '../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { Claim, Finalization } from '../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { QueueStore } from './outbox-queue.js';
 import type { SeededRandom } from './seeded-random.js';
 

@@ -38,10 +38,10 @@ import { describeDataSource, nameOfToken, outboxToken } from './core/config/toke
 import { DataSourceClient } from './core/database/application-clients.js';
 import { OUTBOX_NAMES, type OutboxNames, outboxNames } from './core/database/table-names.js';
 import { TableOwnership } from './core/database/table-ownership.js';
+import { ShutdownHooksCheck } from './core/dispatch/diagnostics/shutdown-hooks-check.js';
+import { markUnconfigured } from './core/dispatch/diagnostics/unconfigured.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
-import { markExternalSql } from './core/dispatch/queue/destinations.sql.js';
-import { ShutdownHooksCheck } from './core/dispatch/shutdown-hooks-check.js';
-import { markUnconfigured } from './core/dispatch/unconfigured.js';
+import { markExternalSql } from './core/dispatch/store/destinations.sql.js';
 import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
 import { OutboxService } from './core/emit/outbox.service.js';
 import { OutboxQueue } from './core/emit/outbox-queue.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { CrashSuspectScheduler } from '../../../libs/outbox/src/core/dispatch/publish/crash-suspect-scheduler.js';
-import type { ClaimedDelivery } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { ClaimedDelivery } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import { sleep } from '../../support/skipping-clock.js';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/dispatch-log.js';
+import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/diagnostics/dispatch-log.js';
 import { RecordingLogger } from '../../support/bare-dispatcher.js';
 
 interface Question {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Claim } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { Claim } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../../support/bare-dispatcher.js';
 import {

@@ -1,4 +1,4 @@
-import type { BreakerStore, TripRequest } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { BreakerStore, TripRequest } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import type { InMemoryQueue } from './in-memory-queue.js';
 
 export class InMemoryBreakerStore implements BreakerStore {

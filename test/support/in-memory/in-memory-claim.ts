@@ -1,4 +1,4 @@
-import type { WindowRequest } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { WindowRequest } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
 /** Stored as the error of a delivery whose last attempt ended without an outcome. */

@@ -8,7 +8,7 @@ import type {
   Finalization,
   ReapedDelivery,
   WindowRequest,
-} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+} from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { DeliveryStore } from '../../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import { passBreaker } from './in-memory-breaker-store.js';
 import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';

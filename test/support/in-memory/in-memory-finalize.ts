@@ -4,7 +4,7 @@ import type {
   DeadLettered,
   Finalization,
   Rescheduled,
-} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+} from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
 /**

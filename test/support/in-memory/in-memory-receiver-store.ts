@@ -1,4 +1,4 @@
-import type { FailureNote, FailureStreak } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { FailureNote, FailureStreak } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import { InMemoryBreakerStore } from './in-memory-breaker-store.js';
 import type { InMemoryDestination } from './in-memory-queue.js';
 

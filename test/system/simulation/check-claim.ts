@@ -3,7 +3,7 @@ import type {
   ClaimedDelivery,
   ClaimRequest,
   ReapedDelivery,
-} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+} from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
 import { changedRows, isLaneTaken, type QueueSnapshot } from './queue-snapshot.js';
 

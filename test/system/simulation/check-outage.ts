@@ -1,4 +1,4 @@
-import type { Claim, Finalization } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { Claim, Finalization } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { Effect } from './check-claim.js';
 import type { Ledger } from './ledger.js';
 import type { Scenario } from './scenario.js';

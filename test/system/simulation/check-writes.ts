@@ -1,5 +1,5 @@
-import type { Claim, Finalization } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import type { TripRequest } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { Claim, Finalization } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import type { TripRequest } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import type { Effect } from './check-claim.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
 import { changedRows, isLaneTaken } from './queue-snapshot.js';

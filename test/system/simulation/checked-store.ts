@@ -5,15 +5,15 @@ import type {
   DispatchStore,
   Finalized,
   WindowRequest,
-} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import { deliveryIdsOf } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+} from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { deliveryIdsOf } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type {
   FailureNote,
   FailureStreak,
   ReceiverState,
   ReceiverStore,
   TripRequest,
-} from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+} from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import type { DeliveryStore } from '../../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import type { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import { checkClaim, type Effect } from './check-claim.js';

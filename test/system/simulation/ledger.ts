@@ -1,4 +1,4 @@
-import type { Claim } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { Claim } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import type { InMemoryDelivery } from '../../support/in-memory/in-memory-queue.js';
 

@@ -2,10 +2,10 @@ import { LeaseKeeper } from '../../../libs/outbox/src/core/dispatch/claim/held-c
 import { LowWater } from '../../../libs/outbox/src/core/dispatch/claim/low-water.js';
 import { OutcomeWriter } from '../../../libs/outbox/src/core/dispatch/finalize/outcome-writer.js';
 import { PublishWindow } from '../../../libs/outbox/src/core/dispatch/publish/publish-window.js';
-import type { Finalization } from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
 import { Breakers } from '../../../libs/outbox/src/core/dispatch/retry/breakers.js';
 import { ReceiverMonitor } from '../../../libs/outbox/src/core/dispatch/retry/receiver-monitor.js';
-import { destinationReceiver } from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+import type { Finalization } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { destinationReceiver } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import type { InMemoryDelivery, InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import type { Store } from './checked-store.js';
 

@@ -7,14 +7,14 @@ import type {
   Finalization,
   Finalized,
   WindowRequest,
-} from '../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+} from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type {
   FailureNote,
   FailureStreak,
   ReceiverState,
   ReceiverStore,
   TripRequest,
-} from '../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+} from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import type { ClaimRecord, Ledger, LedgerEntry } from './ledger.js';
 import type { Network } from './network.js';

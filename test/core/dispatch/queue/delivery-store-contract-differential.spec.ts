@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Completion } from '../../../../libs/outbox/src/core/config/module-options.js';
-import type { ClaimAnswer } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { ClaimAnswer } from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import {
   DESTINATION,
   OTHER_DESTINATION,

@@ -11,8 +11,8 @@ import type {
   ClaimOutcomes,
   ClaimRequest,
   DispatchStore,
-} from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
+} from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/store/postgres-receiver-store.js';
 import type { StorableEvent } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
 import { insertOrderedEventsSql } from '../../../../libs/outbox/src/core/emit/store/insert-events.sql.js';
 import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/postgres-event-store.js';

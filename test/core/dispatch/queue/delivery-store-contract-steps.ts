@@ -2,7 +2,7 @@ import type {
   Claim,
   Finalization,
   WindowRequest,
-} from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+} from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import {
   claimRequest,
   DESTINATION,

@@ -1,9 +1,9 @@
 import { PartitionService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SESSION_SETTINGS } from '../../../../libs/outbox/src/core/database/dispatcher-pool.js';
-import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
-import { claimValues } from '../../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';
-import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/claim/leases.sql.js';
+import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/store/claim-deliveries.sql.js';
+import { claimValues } from '../../../../libs/outbox/src/core/dispatch/store/claim-steps.sql.js';
+import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/store/leases.sql.js';
 import {
   claimRequest,
   type OutboxQueue,

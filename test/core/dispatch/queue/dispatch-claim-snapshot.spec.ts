@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/claim/claim-deliveries.sql.js';
-import { claimValues } from '../../../../libs/outbox/src/core/dispatch/claim/claim-steps.js';
-import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/claim/leases.sql.js';
+import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/store/claim-deliveries.sql.js';
+import { claimValues } from '../../../../libs/outbox/src/core/dispatch/store/claim-steps.sql.js';
+import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/store/leases.sql.js';
 import { eventually } from '../../../support/eventually.js';
 import {
   claimRequest,

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import {
   destinationReceiver,
   type ReceiverStore,
-} from '../../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+} from '../../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import {
   claimRequest,
   DESTINATION,

@@ -6,7 +6,7 @@ import {
   nextClaim,
   WHEN_WOKEN,
 } from '../../../../libs/outbox/src/core/dispatch/claim/claim-state.js';
-import type { Claim, ClaimAnswer } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+import type { Claim, ClaimAnswer } from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 
 const CONTEXT: ClaimContext = {
   wasFullScan: true,

@@ -1,6 +1,6 @@
 import { DeadLetterService } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { setAsideSql } from '../../../../libs/outbox/src/core/dispatch/claim/set-aside.sql.js';
+import { setAsideSql } from '../../../../libs/outbox/src/core/dispatch/store/set-aside.sql.js';
 import { byHand } from '../../../support/by-hand.js';
 import { eventually } from '../../../support/eventually.js';
 import {

@@ -1,6 +1,6 @@
 import { EventLogService } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/retry/postgres-receiver-store.js';
+import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/store/postgres-receiver-store.js';
 import { byHand } from '../../../support/by-hand.js';
 import { LOOP, openSender, startReceiver } from './receiver-app.js';
 

@@ -4,7 +4,7 @@ import type { DispatcherOptions } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resolveOptions } from '../../../../libs/outbox/src/core/config/resolved-options.js';
-import { DispatchSchedule } from '../../../../libs/outbox/src/core/dispatch/wake-up/dispatch-schedule.js';
+import { DispatchSchedule } from '../../../../libs/outbox/src/core/dispatch/schedule/dispatch-schedule.js';
 import { captureLog } from '../../../support/capture-log.js';
 import { type ClaimWatch, watchClaims } from '../../../support/claim-watch.js';
 import { createMigratedDatabase, type TestDatabase } from '../../../support/database.js';

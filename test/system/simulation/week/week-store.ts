@@ -3,13 +3,13 @@ import type {
   DispatchStore,
   EarlyRetries,
   WindowRequest,
-} from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
-import { deliveryIdsOf } from '../../../../libs/outbox/src/core/dispatch/queue/delivery-store.js';
+} from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { deliveryIdsOf } from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type {
   FailureNote,
   ReceiverStore,
   TripRequest,
-} from '../../../../libs/outbox/src/core/dispatch/retry/receiver-store.js';
+} from '../../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import { InMemoryDeliveryStore } from '../../../support/in-memory/in-memory-delivery-store.js';
 import type { InMemoryQueue } from '../../../support/in-memory/in-memory-queue.js';
 import { InMemoryReceiverStore } from '../../../support/in-memory/in-memory-receiver-store.js';

@@ -1,4 +1,4 @@
-import { readTicks } from '../../core/dispatch/wake-up/cron-package.js';
+import { readTicks } from '../../core/dispatch/schedule/cron-package.js';
 import type { DestinationState } from '../../operations/destinations/destination.service.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import type { DestinationBacklog } from '../../operations/health/backlog.service.js';

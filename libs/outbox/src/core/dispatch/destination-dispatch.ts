@@ -2,7 +2,7 @@ import { capabilitiesOf } from '../config/resolve-destination.js';
 import { runIsolated } from '../support/background.js';
 import { monotonicMs } from '../support/timing.js';
 import { ClaimPlanner } from './claim/claim-planner.js';
-import type { DispatchLog } from './dispatch-log.js';
+import type { DispatchLog } from './diagnostics/dispatch-log.js';
 import type { DispatchParts } from './dispatch-parts.js';
 import { DispatchRun } from './dispatch-run.js';
 import type { DispatchSummary } from './dispatch-summary.js';

@@ -4,12 +4,12 @@ import type { OnDead } from '../event/definition.js';
 import type { Random } from '../support/timing.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { MemoryBudget } from './claim/memory-budget.js';
-import type { DispatchLog } from './dispatch-log.js';
+import type { DispatchLog } from './diagnostics/dispatch-log.js';
+import type { OverlapWatch } from './diagnostics/overlap-watch.js';
 import type { CrashSuspectScheduler } from './publish/crash-suspect-scheduler.js';
-import type { OverlapWatch } from './publish/overlap-watch.js';
 import type { PublishTimeLimiter } from './publish/publish-time-limiter.js';
-import type { DispatchStore } from './queue/delivery-store.js';
-import type { ReceiverStore } from './retry/receiver-store.js';
+import type { DispatchStore } from './store/delivery-store.js';
+import type { ReceiverStore } from './store/receiver-store.js';
 
 export interface DispatchParts {
   readonly destination: ResolvedDestination;

@@ -9,10 +9,10 @@ import { type Group, OutcomeWriter, reportReaped } from './finalize/outcome-writ
 import type { Published } from './finalize/settle-outcomes.js';
 import { publishChains, releaseChains } from './publish/publish-chains.js';
 import { type Job, PublishWindow } from './publish/publish-window.js';
-import type { Claim, ClaimAnswer } from './queue/delivery-store.js';
-import { destinationReceiver } from './retry/receiver-store.js';
 import { failureOf } from './retry/retry-rule.js';
 import type { RunOptions, RunParts } from './run-parts.js';
+import type { Claim, ClaimAnswer } from './store/delivery-store.js';
+import { destinationReceiver } from './store/receiver-store.js';
 
 const AFTER_FAILED_CLAIM: NextClaim = { kind: 'back-off', ms: 100 };
 const AFTER_FAULT: NextClaim = { kind: 'back-off', ms: 1000 };

@@ -12,15 +12,15 @@ import { monotonicMs, systemRandom } from '../support/timing.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { MemoryBudget } from './claim/memory-budget.js';
 import { DestinationDispatch } from './destination-dispatch.js';
-import { DispatchLog } from './dispatch-log.js';
+import { DispatchLog } from './diagnostics/dispatch-log.js';
+import { OverlapWatch } from './diagnostics/overlap-watch.js';
+import { ProgressMeter } from './diagnostics/progress-meter.js';
 import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
-import { ProgressMeter } from './progress-meter.js';
 import { CrashSuspectScheduler } from './publish/crash-suspect-scheduler.js';
-import { OverlapWatch } from './publish/overlap-watch.js';
 import { PublishTimeLimiter } from './publish/publish-time-limiter.js';
-import { PostgresDeliveryStore } from './queue/postgres-delivery-store.js';
-import { PostgresReceiverStore } from './retry/postgres-receiver-store.js';
+import { PostgresDeliveryStore } from './store/postgres-delivery-store.js';
+import { PostgresReceiverStore } from './store/postgres-receiver-store.js';
 
 /** A transport that hangs while closing must not delay the shutdown for longer than this. */
 const CLOSE_TIMEOUT_MS = 2000;

@@ -17,10 +17,10 @@ import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import type { TransportHost } from '../transport/transport.js';
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
-import { Drain } from './drain.js';
-import { readTicks } from './wake-up/cron-package.js';
-import { CronTicks } from './wake-up/cron-ticks.js';
-import { DispatchSchedule } from './wake-up/dispatch-schedule.js';
+import { readTicks } from './schedule/cron-package.js';
+import { CronTicks } from './schedule/cron-ticks.js';
+import { DispatchSchedule } from './schedule/dispatch-schedule.js';
+import { Drain } from './schedule/drain.js';
 import { WakeUp } from './wake-up/wake-up.js';
 
 /** Hooks and interrupted listeners get this long, even if publishes have used up the grace period. */
@@ -52,7 +52,7 @@ export interface OutboxDispatcherParts {
  * 2. dispatcher-engine.ts wakes the run of the event's destination.
  * 3. dispatch-run.ts starts each of the following steps.
  * 4. claim/claim-planner.ts builds the claim request.
- * 5. queue/postgres-delivery-store.ts leases the delivery.
+ * 5. store/postgres-delivery-store.ts leases the delivery.
  * 6. publish/publish-chains.ts calls the transport.
  * 7. finalize/settle-outcomes.ts turns the outcome into what is stored.
  * 8. finalize/outcome-writer.ts writes that through the store.

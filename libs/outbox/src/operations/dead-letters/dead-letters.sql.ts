@@ -1,6 +1,6 @@
 import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
+import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';

@@ -3,7 +3,7 @@ import { DataSourceClient } from '../../core/database/application-clients.js';
 import { findHiddenEndpoints } from '../../core/database/hidden-endpoints.js';
 import { SqlRow } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { type DestinationMarks, listMarks } from '../../core/dispatch/unconfigured.js';
+import { type DestinationMarks, listMarks } from '../../core/dispatch/diagnostics/unconfigured.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { type FoundIndex, findByDefinition, findIndex } from '../../core/schema/find-index.js';
 import type { IndexBuild } from '../../core/schema/step-plan.js';

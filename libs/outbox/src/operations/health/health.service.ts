@@ -1,7 +1,7 @@
 import type { DataSourceClient } from '../../core/database/application-clients.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { type FirstTickAge, readTicks } from '../../core/dispatch/wake-up/cron-package.js';
+import { type FirstTickAge, readTicks } from '../../core/dispatch/schedule/cron-package.js';
 import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { type RelayHealth, readRelay, relayHealthOf } from '../../wal/relay-state.js';

@@ -10,7 +10,7 @@ import {
   POLL,
 } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
-import { headOf, IS_READY } from '../../core/dispatch/queue/delivery-expressions.js';
+import { headOf, IS_READY } from '../../core/dispatch/store/delivery-expressions.sql.js';
 
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;

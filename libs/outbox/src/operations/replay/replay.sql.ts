@@ -1,7 +1,7 @@
 import { DONE, isUnread, PENDING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { withRedrive } from '../../core/dispatch/queue/delivery-expressions.js';
+import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { IS_APPLICATION_EVENT } from '../backfill/backfill.sql.js';

@@ -2,7 +2,7 @@ import { causeOf, patternOf } from '../../core/database/failure-cause.js';
 import { CANCELED_COLUMNS, CANCELLATION_DETAILS, DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { IS_READY, IS_UNORDERED } from '../../core/dispatch/queue/delivery-expressions.js';
+import { IS_READY, IS_UNORDERED } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';

@@ -1,6 +1,6 @@
 import { DEAD, DONE } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
+import { headOf } from '../../core/dispatch/store/delivery-expressions.sql.js';
 
 /** An expression: the state of the delivery `d`. A redrive keeps the last error, but has not failed yet. */
 export function queueState(names: OutboxNames): string {

@@ -8,7 +8,7 @@ import {
   PENDING,
 } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { headOf } from '../../core/dispatch/queue/delivery-expressions.js';
+import { headOf } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { EVENT_FILTER } from '../../core/manual-changes/filters.js';
 import { allDestinations, isArchivedDelivery, wasBackfilled } from '../backfill/backfill-records.sql.js';
 import { filterParameters } from '../filter-parameters.js';

@@ -12,8 +12,8 @@ export type {
   Finalization,
   ReapedDelivery,
   Rescheduled,
-} from '../../core/dispatch/queue/delivery-store.js';
-export type { BreakerStore, TripRequest } from '../../core/dispatch/retry/receiver-store.js';
+} from '../../core/dispatch/store/delivery-store.js';
+export type { BreakerStore, TripRequest } from '../../core/dispatch/store/receiver-store.js';
 export type { ChangedDeliveries, ManualChange } from '../../core/manual-changes/manual-change.js';
 export type {
   DeadLetter,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Claim, Finalization } from '../../core/dispatch/queue/delivery-store.js';
-import type { TripRequest } from '../../core/dispatch/retry/receiver-store.js';
+import type { Claim, Finalization } from '../../core/dispatch/store/delivery-store.js';
+import type { TripRequest } from '../../core/dispatch/store/receiver-store.js';
 import type { ContractCase } from '../transport-contract/index.js';
 import { assertHas, assertSame, CaseList } from './case-list.js';
 import {

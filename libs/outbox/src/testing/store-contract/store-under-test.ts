@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Claim, ClaimAnswer, ClaimRequest, Finalization } from '../../core/dispatch/queue/delivery-store.js';
-import type { BreakerStore } from '../../core/dispatch/retry/receiver-store.js';
+import type { Claim, ClaimAnswer, ClaimRequest, Finalization } from '../../core/dispatch/store/delivery-store.js';
+import type { BreakerStore } from '../../core/dispatch/store/receiver-store.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { DeadLetterStore } from '../../operations/dead-letters/dead-letter.service.js';
 

@@ -1,4 +1,4 @@
-import type { Claim, ClaimAnswer } from '../queue/delivery-store.js';
+import type { Claim, ClaimAnswer } from '../store/delivery-store.js';
 
 /** An event that became due within this time is recent. One that has been failing for longer belongs to an incident. */
 const RECENT_MS = 60_000;

@@ -1,10 +1,10 @@
 import { busyMs, monotonicMs } from '../../support/timing.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../queue/delivery-store.js';
 import type { Breakers } from '../retry/breakers.js';
 import { EarlyRetrier } from '../retry/early-retrier.js';
 import type { EndpointGate } from '../retry/endpoint-gate.js';
-import { destinationReceiver } from '../retry/receiver-store.js';
+import type { ClaimAnswer, ClaimedDelivery, Finalization, WindowRequest } from '../store/delivery-store.js';
+import { destinationReceiver } from '../store/receiver-store.js';
 import { CatchUp } from './catch-up.js';
 import { type NextClaim, nextClaim, WHEN_WOKEN } from './claim-state.js';
 import { LowWater, type ScanStart } from './low-water.js';

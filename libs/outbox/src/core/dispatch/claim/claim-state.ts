@@ -1,5 +1,5 @@
 import { monotonicMs } from '../../support/timing.js';
-import type { ClaimAnswer } from '../queue/delivery-store.js';
+import type { ClaimAnswer } from '../store/delivery-store.js';
 
 /** A pause is checked this often at least, because another process or an operator may have ended it. */
 const LONGEST_PAUSE_MS = 1000;

@@ -2,8 +2,8 @@ import { setMaxListeners } from 'node:events';
 import { DeliveryError } from '../../support/errors.js';
 import { busyMs, monotonicMs } from '../../support/timing.js';
 import type { Published } from '../finalize/settle-outcomes.js';
-import type { Claim, ClaimedDelivery, DispatchStore } from '../queue/delivery-store.js';
-import type { Visit } from '../retry/receiver-store.js';
+import type { Claim, ClaimedDelivery, DispatchStore } from '../store/delivery-store.js';
+import type { Visit } from '../store/receiver-store.js';
 
 /** A claim, from its arrival until its last outcome is written. */
 export interface HeldClaim {

@@ -1,5 +1,5 @@
 import type { ResolvedDestination } from '../../config/resolve-destination.js';
-import type { WindowRequest } from '../queue/delivery-store.js';
+import type { WindowRequest } from '../store/delivery-store.js';
 
 /** An unused rate limit accumulates for this long, so that claims at a high rate take several events. */
 const LONGEST_BURST_MS = 50;

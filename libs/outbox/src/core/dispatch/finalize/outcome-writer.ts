@@ -5,6 +5,7 @@ import { fullJitterMs, monotonicMs, waitFor } from '../../support/timing.js';
 import type { HeldClaim } from '../claim/held-claim.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { type DispatchSummary, nothingDispatched } from '../dispatch-summary.js';
+import type { RunParts } from '../run-parts.js';
 import {
   type Claim,
   type ClaimAnswer,
@@ -13,8 +14,7 @@ import {
   deliveryIdsOf,
   type Finalization,
   type WindowRequest,
-} from '../queue/delivery-store.js';
-import type { RunParts } from '../run-parts.js';
+} from '../store/delivery-store.js';
 import { deliveryReport, failureReport, type Published, settleOutcomes } from './settle-outcomes.js';
 
 /** How long an outcome waits for others, to be written with them. */

@@ -6,15 +6,15 @@ import { DeliveryError, NonRetryableError } from '../../support/errors.js';
 import { describeError, storableText } from '../../support/log-text.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
+import type { Postponement } from '../retry/endpoint-gate.js';
+import { deferralMs, type RetryDecision } from '../retry/retry-rule.js';
 import {
   type ClaimedDelivery,
   type DeadLettered,
   type Finalization,
   type Rescheduled,
   waitedMs,
-} from '../queue/delivery-store.js';
-import type { Postponement } from '../retry/endpoint-gate.js';
-import { deferralMs, type RetryDecision } from '../retry/retry-rule.js';
+} from '../store/delivery-store.js';
 
 const LONGEST_BACKOFF_MS = 30 * 86_400_000;
 /** The delay of a postponed delivery. It only elapses if all dispatchers are of a release too old to resume it. */

@@ -1,5 +1,5 @@
 import { monotonicMs, untilAborted } from '../../support/timing.js';
-import type { ClaimedDelivery } from '../queue/delivery-store.js';
+import type { ClaimedDelivery } from '../store/delivery-store.js';
 
 /** A reservation ends after this long, so that a call that hangs does not hold up the other destinations. */
 const LONGEST_RESERVATION_MS = 60_000;

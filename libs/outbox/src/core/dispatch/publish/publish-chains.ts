@@ -19,9 +19,9 @@ import type { OutgoingEvent, Transport } from '../../transport/transport.js';
 import type { NextClaim } from '../claim/claim-state.js';
 import { type Chain, type HeldClaim, LeaseLost } from '../claim/held-claim.js';
 import type { CallOutcome, Published } from '../finalize/settle-outcomes.js';
-import type { ClaimedDelivery } from '../queue/delivery-store.js';
 import type { Admission, Postponement } from '../retry/endpoint-gate.js';
 import type { RunOptions, RunParts } from '../run-parts.js';
+import type { ClaimedDelivery } from '../store/delivery-store.js';
 import type { PublishTimeLimits } from './publish-time-limiter.js';
 
 const NOT_TRIED: CallOutcome = { outcome: held, isUnclassified: false };

@@ -3,7 +3,7 @@ import type { StatedLimit } from '../../support/abandonment.js';
 import type { LongRunLimiter } from '../../support/long-run-limiter.js';
 import { halfJitterMs, type Random } from '../../support/timing.js';
 import type { PublishOutcome } from '../../transport/publish-outcome.js';
-import { type ClaimedDelivery, TIMEOUT_PHRASE, waitedMs } from '../queue/delivery-store.js';
+import { type ClaimedDelivery, TIMEOUT_PHRASE, waitedMs } from '../store/delivery-store.js';
 
 const HARD_LIMIT_FACTOR = 6;
 /** The hard limits of an event after its first and second timeout, and after any further one. */

@@ -5,7 +5,7 @@ import { halfJitterMs } from '../../support/timing.js';
 import type { Endpoint } from '../../transport/transport.js';
 import { rateOf } from '../claim/rate-limit.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import { destinationReceiver, type TripRequest, type Visit } from './receiver-store.js';
+import { destinationReceiver, type TripRequest, type Visit } from '../store/receiver-store.js';
 import { type CallFailure, deferralMs } from './retry-rule.js';
 
 const MOST_REPORTED = 10_000;

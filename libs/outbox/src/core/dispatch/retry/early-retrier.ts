@@ -1,7 +1,7 @@
 import { DEFAULT_ATTEMPT_TIMES_MS, hasDefaultSchedule, isListener } from '../../config/resolve-destination.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import type { EarlyRetries } from '../queue/delivery-store.js';
-import { destinationReceiver } from './receiver-store.js';
+import type { EarlyRetries } from '../store/delivery-store.js';
+import { destinationReceiver } from '../store/receiver-store.js';
 
 const RETRIES_PER_PASS = 1000;
 /** This many delays of the default schedule are at most 15 minutes long. */

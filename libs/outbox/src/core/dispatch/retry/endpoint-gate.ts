@@ -4,9 +4,9 @@ import { halfJitterMs, within } from '../../support/timing.js';
 import { held, type PublishOutcome } from '../../transport/publish-outcome.js';
 import type { Endpoint, OutgoingEvent } from '../../transport/transport.js';
 import type { DispatchParts } from '../dispatch-parts.js';
-import type { ClaimedDelivery, Resume } from '../queue/delivery-store.js';
+import type { ClaimedDelivery, Resume } from '../store/delivery-store.js';
+import { type Receiver, type ReceiverState, receiversOf, type Visit } from '../store/receiver-store.js';
 import type { Breakers } from './breakers.js';
-import { type Receiver, type ReceiverState, receiversOf, type Visit } from './receiver-store.js';
 
 const MAX_LABEL_LENGTH = 200;
 

@@ -4,9 +4,9 @@ import type { ClaimPlanner } from '../claim/claim-planner.js';
 import { type NextClaim, RESUME } from '../claim/claim-state.js';
 import type { DispatchParts } from '../dispatch-parts.js';
 import { attemptsSpent, type DecidedRetry, type Published } from '../finalize/settle-outcomes.js';
-import { type Claim, waitedMs } from '../queue/delivery-store.js';
+import { type Claim, waitedMs } from '../store/delivery-store.js';
+import { type FailureStreak, SHORTEST_OUTAGE_MS, type Visit } from '../store/receiver-store.js';
 import type { Breakers } from './breakers.js';
-import { type FailureStreak, SHORTEST_OUTAGE_MS, type Visit } from './receiver-store.js';
 import { type CallFailure, decideRetry, failureOf, type RetryDecision } from './retry-rule.js';
 
 const MOST_SINGLED_OUT = 10_000;

@@ -76,7 +76,7 @@ export interface RetryDecision {
  * - A listener's error after its signal has aborted arrives as an ordinary failure, unless it is a NonRetryableError
  *   (listeners/transport/in-process-transport.ts).
  * - A listener whose inbox tables are inaccessible arrives as an outage (listeners/listener.ts).
- * - The attempts that crashes interrupted are refunded with the next outcome (dispatch/finalize/finalize.sql.ts), and
+ * - The attempts that crashes interrupted are refunded with the next outcome (dispatch/store/finalize.sql.ts), and
  *   `attempt` does not count them (dispatch/finalize/settle-outcomes.ts).
  * - A startup or a recovery can shorten the delay afterwards (dispatch/retry/early-retrier.ts).
  */

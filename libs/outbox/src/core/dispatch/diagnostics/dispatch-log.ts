@@ -1,12 +1,12 @@
 import type { Logger } from '@nestjs/common';
-import { maskText } from '../event/sensitive.js';
-import { valuesToMask } from '../event/values-to-mask.js';
-import { describeError, logLine, shellWord } from '../support/log-text.js';
-import { LogThrottle } from '../support/log-throttle.js';
-import { monotonicMs } from '../support/timing.js';
-import type { Claim, ClaimedDelivery, Rescheduled, WaitingRetries } from './queue/delivery-store.js';
-import type { Receiver } from './retry/receiver-store.js';
-import type { CallFailure } from './retry/retry-rule.js';
+import { maskText } from '../../event/sensitive.js';
+import { valuesToMask } from '../../event/values-to-mask.js';
+import { describeError, logLine, shellWord } from '../../support/log-text.js';
+import { LogThrottle } from '../../support/log-throttle.js';
+import { monotonicMs } from '../../support/timing.js';
+import type { CallFailure } from '../retry/retry-rule.js';
+import type { Claim, ClaimedDelivery, Rescheduled, WaitingRetries } from '../store/delivery-store.js';
+import type { Receiver } from '../store/receiver-store.js';
 
 /** Later attempts share a throttle, which bounds the lines of a schedule with many quick attempts. */
 const SEPARATELY_LOGGED_ATTEMPTS = 12;

@@ -1,7 +1,7 @@
 import { FAILURES_IN_A_ROW, PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.js';
+import { headOf, IS_READY, IS_UNORDERED } from './delivery-expressions.sql.js';
 
 export const RESUME_CHOSEN = namedParameters({ destination: 'text', resumes: 'json' });
 export const RESUME_ALL = namedParameters({ destination: 'text', perReceiver: 'int' });

@@ -1,5 +1,5 @@
 import { Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
-import type { ResolvedOptions } from '../config/resolved-options.js';
+import type { ResolvedOptions } from '../../config/resolved-options.js';
 
 /** Many applications register their signal handlers after `listen()`. */
 const DELAY_MS = 3000;

@@ -2,7 +2,7 @@ import type { Completion } from '../../config/module-options.js';
 import { DEAD, DONE, inMs, milliseconds, PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { lastAttemptMs, ofAggregate, withFailedAttempt } from '../queue/delivery-expressions.js';
+import { lastAttemptMs, ofAggregate, withFailedAttempt } from './delivery-expressions.sql.js';
 
 export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });
 const delivered = FINALIZE_DELIVERED.placeholders;

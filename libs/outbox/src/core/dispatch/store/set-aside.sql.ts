@@ -1,7 +1,7 @@
 import { PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { headOf, IS_READY, ofAggregate, timeOfUs } from '../queue/delivery-expressions.js';
+import { headOf, IS_READY, ofAggregate, timeOfUs } from './delivery-expressions.sql.js';
 
 export const SET_ASIDE = namedParameters({
   destination: 'text',

@@ -4,7 +4,7 @@ import type { EventEnvelope, EventHeaders } from '../../event/envelope.js';
 import { parseStoredJson } from '../../event/json.js';
 import { splitMarks } from '../../event/sensitive.js';
 import { describeError } from '../../support/log-text.js';
-import type { Claim, ClaimAnswer, ClaimedDelivery, ReapedDelivery } from '../queue/delivery-store.js';
+import type { Claim, ClaimAnswer, ClaimedDelivery, ReapedDelivery } from './delivery-store.js';
 
 /** What a claim reports besides its deliveries. Empty for a destination that was never prepared. */
 export interface ClaimFacts {

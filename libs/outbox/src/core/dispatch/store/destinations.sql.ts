@@ -1,6 +1,6 @@
 import { LANES, milliseconds, PENDING } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { IS_UNORDERED } from './delivery-expressions.js';
+import { IS_UNORDERED } from './delivery-expressions.sql.js';
 
 /** Creates the rows of destination $1 and its lanes if they are missing. Neither locks nor waits for existing rows. */
 export function prepareDestinationSql(names: OutboxNames): string {

@@ -1,7 +1,7 @@
 import { milliseconds, PENDING, timeOfMs } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { lastAttemptMs } from '../queue/delivery-expressions.js';
+import { lastAttemptMs } from './delivery-expressions.sql.js';
 
 export const COUNT_WAITING_RETRIES = namedParameters({ destination: 'text', attemptTimesMs: 'float8[]' });
 export const RETRY_EARLY = namedParameters({

@@ -1,6 +1,6 @@
 import type { RouteTable } from '../../config/resolve-routing.js';
 import type { EventEnvelope } from '../../event/envelope.js';
-import type { DispatchLog } from '../dispatch-log.js';
+import type { DispatchLog } from './dispatch-log.js';
 
 /**
  * Warns once if two events of one aggregate run at the same time for a destination, and a class leaves `ordered` unset.

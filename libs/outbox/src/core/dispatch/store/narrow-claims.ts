@@ -1,5 +1,5 @@
-import type { ClaimAnswer, WindowRequest } from '../queue/delivery-store.js';
 import type { ClaimFacts } from './claim-rows.js';
+import type { ClaimAnswer, WindowRequest } from './delivery-store.js';
 
 const CHAIN_LENGTH = 8;
 const SHORTEST_MEAN_LENGTH = 6;

@@ -1,6 +1,6 @@
-import type { SqlClient } from '../database/sql.js';
-import type { OutboxNames } from '../database/table-names.js';
-import { listMarksSql, markUnconfiguredSql } from './queue/destinations.sql.js';
+import type { SqlClient } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { listMarksSql, markUnconfiguredSql } from '../store/destinations.sql.js';
 
 /** Destinations that exist in the database, but were missing from the configuration of a starting dispatcher. */
 export interface DestinationMarks {

@@ -1,7 +1,7 @@
-import type { ScheduledEvents } from '../scheduled/scheduled-events.js';
-import type { LocalNotifier } from '../support/background.js';
-import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
-import type { DispatcherEngine } from './dispatcher-engine.js';
+import type { ScheduledEvents } from '../../scheduled/scheduled-events.js';
+import type { LocalNotifier } from '../../support/background.js';
+import { addSummaries, type DispatchSummary, nothingDispatched } from '../dispatch-summary.js';
+import type { DispatcherEngine } from '../dispatcher-engine.js';
 
 export const MOST_FOLLOW_UP_ROUNDS = 20;
 export const FOLLOW_UP_MS = 10_000;

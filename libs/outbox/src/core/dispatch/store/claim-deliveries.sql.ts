@@ -1,8 +1,6 @@
 import { DEAD, inMs, PENDING } from '../../database/fragments.sql.js';
 import { literal } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { IS_READY, IS_UNORDERED, withFailedAttempt } from '../queue/delivery-expressions.js';
-import { TIMEOUT_PHRASE } from '../queue/delivery-store.js';
 import {
   type ClaimVariant,
   chainCandidates,
@@ -22,7 +20,9 @@ import {
   pacing,
   runningBytes,
   TAKEN,
-} from './claim-steps.js';
+} from './claim-steps.sql.js';
+import { IS_READY, IS_UNORDERED, withFailedAttempt } from './delivery-expressions.sql.js';
+import { TIMEOUT_PHRASE } from './delivery-store.js';
 
 /** Stored as `last_error` of a delivery whose process died (or hung) in its last attempt. */
 const REAPED_ERROR = 'the lease of the last attempt ended without an outcome (process died or hung)';

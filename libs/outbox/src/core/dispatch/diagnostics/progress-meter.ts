@@ -1,6 +1,6 @@
-import type { SqlClient } from '../database/sql.js';
-import type { OutboxNames } from '../database/table-names.js';
-import { noteProgressSql } from './queue/destinations.sql.js';
+import type { SqlClient } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import { noteProgressSql } from '../store/destinations.sql.js';
 
 const WRITE_PROGRESS_EVERY_MS = 1000;
 

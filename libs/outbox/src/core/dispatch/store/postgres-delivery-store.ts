@@ -9,21 +9,9 @@ import {
 } from '../../database/sql.js';
 import { isInaccessible, withAsciiFallback } from '../../database/sql-state.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { claimDeliveriesSql } from '../claim/claim-deliveries.sql.js';
-import { type ClaimFacts, factsOf, toClaimResult } from '../claim/claim-rows.js';
-import { claimValues } from '../claim/claim-steps.js';
-import {
-  MARK_ISOLATED,
-  markIsolatedSql,
-  RENEW_LEASES,
-  renewLeasesSql,
-  SHARE_LANES,
-  shareLanesSql,
-} from '../claim/leases.sql.js';
-import { NarrowClaims } from '../claim/narrow-claims.js';
-import { SET_ASIDE, setAsideSql } from '../claim/set-aside.sql.js';
-import * as finalizeSql from '../finalize/finalize.sql.js';
-import * as earlySql from '../retry/early-retries.sql.js';
+import { claimDeliveriesSql } from './claim-deliveries.sql.js';
+import { type ClaimFacts, factsOf, toClaimResult } from './claim-rows.js';
+import { claimValues } from './claim-steps.sql.js';
 import {
   type Claim,
   type ClaimAnswer,
@@ -36,6 +24,18 @@ import {
   type WindowRequest,
 } from './delivery-store.js';
 import { findBusySql, prepareDestinationSql, refundRateSql } from './destinations.sql.js';
+import * as earlySql from './early-retries.sql.js';
+import * as finalizeSql from './finalize.sql.js';
+import {
+  MARK_ISOLATED,
+  markIsolatedSql,
+  RENEW_LEASES,
+  renewLeasesSql,
+  SHARE_LANES,
+  shareLanesSql,
+} from './leases.sql.js';
+import { NarrowClaims } from './narrow-claims.js';
+import { SET_ASIDE, setAsideSql } from './set-aside.sql.js';
 import * as waitingSql from './waiting-deliveries.sql.js';
 
 /** setAsideSql examines this many rows per blocked delivery that a claim saw, because more usually follow. */

@@ -3,7 +3,7 @@ import type { ScheduledEvents } from '../../scheduled/scheduled-events.js';
 import type { LocalNotifier } from '../../support/background.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { DispatcherEngine } from '../dispatcher-engine.js';
-import { FOLLOW_UP_MS, MOST_FOLLOW_UP_ROUNDS } from '../drain.js';
+import { FOLLOW_UP_MS, MOST_FOLLOW_UP_ROUNDS } from './drain.js';
 
 /** How many further rounds of follow-ups may start, and the monotonic time until which they may claim. */
 interface FollowUpLimit {

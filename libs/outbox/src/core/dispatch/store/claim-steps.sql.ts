@@ -1,8 +1,8 @@
 import { inMs, LANES, milliseconds, PENDING, SHARED_LANE } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { headOf, IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from '../queue/delivery-expressions.js';
-import type { WindowRequest } from '../queue/delivery-store.js';
+import { headOf, IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from './delivery-expressions.sql.js';
+import type { WindowRequest } from './delivery-store.js';
 
 const PARAMETERS = namedParameters({
   destination: 'text',
