@@ -71,7 +71,7 @@ export type {
   SourceOptions,
   TimestampedSourceOptions,
 } from './core/inbox/inbox-source.js';
-export { Inbox, InboxConsumer, type InboxConsumerOptions } from './core/inbox/nest/consumer.decorator.js';
+export { Inbox, InboxConsumer, type InboxConsumerOptions } from './core/inbox/nest/inbox.decorator.js';
 export { InboxGuard } from './core/inbox/nest/inbox.guard.js';
 export { receivedEventOf } from './core/inbox/nest/inbox.interceptor.js';
 export type { BackgroundOptions, OnOutboxEventOptions } from './core/inbox/nest/listener-options.js';

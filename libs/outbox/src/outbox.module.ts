@@ -42,10 +42,10 @@ import { ShutdownHooksCheck } from './core/dispatch/diagnostics/shutdown-hooks-c
 import { markUnconfigured } from './core/dispatch/diagnostics/unconfigured.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 import { markExternalSql } from './core/dispatch/store/destinations.sql.js';
+import { SilentChangeDetector } from './core/emit/diagnostics/silent-change-detector.js';
 import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
 import { OutboxService } from './core/emit/outbox.service.js';
 import { OutboxQueue } from './core/emit/outbox-queue.js';
-import { SilentChangeDetector } from './core/emit/silent-change-detector.js';
 import { PostgresEventStore } from './core/emit/store/postgres-event-store.js';
 import { EVENT_QUEUE } from './core/event/handlers.js';
 import { ListenerExplorer } from './core/listeners/listener-explorer.js';

@@ -5,16 +5,16 @@ import fc from 'fast-check';
 import { InboxRefusedError } from 'nestjs-transactional-outbox';
 import { describe, expect, it, vi } from 'vitest';
 import { contentOf } from '../../../libs/outbox/src/brokers/kafka/consumer/kafka-server.js';
-import { declaredType } from '../../../libs/outbox/src/core/event/declared-type.js';
-import { instantiate } from '../../../libs/outbox/src/core/event/instantiate.js';
 import { parseExactJson, parseStoredJson } from '../../../libs/outbox/src/core/event/json.js';
-import { findViolations } from '../../../libs/outbox/src/core/event/violations.js';
+import { instantiate } from '../../../libs/outbox/src/core/event/validation/instantiate.js';
+import { findViolations } from '../../../libs/outbox/src/core/event/validation/violations.js';
 import { toProcessedEntry } from '../../../libs/outbox/src/core/inbox/inbox-message.js';
 import {
   isDead,
   toCloudEventMessage,
   toStructuredCloudEvent,
 } from '../../../libs/outbox/src/formats/cloud-event-message.js';
+import { declaredType } from '../../../libs/outbox/src/formats/declared-type.js';
 import { percentEncode } from '../../../libs/outbox/src/formats/message.js';
 import { readMessage } from '../../../libs/outbox/src/formats/read-message.js';
 import { outgoingEvent } from '../transport/transport-events.js';

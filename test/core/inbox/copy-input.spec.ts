@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { copyInput } from '../../../libs/outbox/src/core/inbox/copy-input.js';
+import { copyInput } from '../../../libs/outbox/src/brokers/shared/copy-input.js';
 
 it("a handler's changes to its copy of a message leave the original as it was", () => {
   const data = { items: ['a'], bytes: Buffer.from('b') };

@@ -1,17 +1,17 @@
 import { parseHeaders, parseSequence } from '../core/event/cloud-event.js';
+import type { ReceivedEvent } from '../core/event/envelope.js';
+import { memberAt, peekJson } from '../core/event/json.js';
+import { parseTimestamp } from '../core/event/validation/instantiate.js';
+import { UNTYPED, withDeclaredType } from '../core/inbox/inbox-source.js';
+import { InboxRefusedError } from '../core/support/errors.js';
+import { JSON_TYPE } from './cloud-event-message.js';
 import {
   declaredType,
   isEventBridgeEvent,
   isSnsNotification,
   type SnsNotification,
   snsAttributes,
-} from '../core/event/declared-type.js';
-import type { ReceivedEvent } from '../core/event/envelope.js';
-import { parseTimestamp } from '../core/event/instantiate.js';
-import { memberAt, peekJson } from '../core/event/json.js';
-import { UNTYPED, withDeclaredType } from '../core/inbox/inbox-source.js';
-import { InboxRefusedError } from '../core/support/errors.js';
-import { JSON_TYPE } from './cloud-event-message.js';
+} from './declared-type.js';
 import {
   decodeBody,
   decodeHeaderValue,

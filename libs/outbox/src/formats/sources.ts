@@ -1,6 +1,5 @@
-import { isEventBridgeEvent, isSnsNotification, snsAttributes } from '../core/event/declared-type.js';
-import { parseTimestamp } from '../core/event/instantiate.js';
 import { isObject, type JsonObject, memberAt, peekJson } from '../core/event/json.js';
+import { parseTimestamp } from '../core/event/validation/instantiate.js';
 import type {
   InboxSource,
   SignedSourceOptions,
@@ -11,6 +10,7 @@ import type {
 } from '../core/inbox/inbox-source.js';
 import { ConfigurationError, InboxRefusedError } from '../core/support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../core/support/options.js';
+import { isEventBridgeEvent, isSnsNotification, snsAttributes } from './declared-type.js';
 import { MESSAGE_ID_HEADER, parseSourceBody, requireSingleId } from './message.js';
 import { WebhookVerifier } from './webhook-verifier.js';
 

@@ -1,4 +1,4 @@
-import { warnAboutExcludedData } from '../core/event/excluded-properties.js';
+import { warnAboutExcludedData } from '../core/event/diagnostics/excluded-properties.js';
 import {
   AggregateId,
   createEvent,

@@ -1,7 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { isInHandlerOf, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/handlers.js';
-import { copyInput } from '../../core/inbox/copy-input.js';
 import type { HandlerFailure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
@@ -14,6 +13,7 @@ import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type RawMessage, withExactNumbers } from '../../formats/message.js';
 import { peekMessage } from '../../formats/read-message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, trySettle } from './broker-message.js';
+import { copyInput } from './copy-input.js';
 import { brokerServicesOf } from './parking/failed-messages.js';
 import { PoisonMessageDetector } from './poison-message-detector.js';
 

@@ -4,7 +4,7 @@ import {
   findEventDefinition,
   requireEventDefinition,
 } from '../event/definition.js';
-import { warnAboutUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
+import { warnAboutUnknownSensitivePaths } from '../event/diagnostics/unknown-sensitive-paths.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { Transport } from '../transport/transport.js';
 import type {

@@ -6,9 +6,9 @@ import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
-import type { TransactionMisuseDetector } from '../transaction/watch/transaction-misuse-detector.js';
-import type { WatchedCall } from '../transaction/watch/warnings.js';
-import { watchCall } from '../transaction/watch/watched-calls.js';
+import type { TransactionMisuseDetector } from '../transaction/diagnostics/transaction-misuse-detector.js';
+import type { WatchedCall } from '../transaction/diagnostics/warnings.js';
+import { watchCall } from '../transaction/diagnostics/watched-calls.js';
 import { type Emission, OutboxService } from './outbox.service.js';
 import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
 

@@ -18,13 +18,13 @@ import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
 import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
+import type { WatchedCall } from '../transaction/diagnostics/warnings.js';
+import { noteEvent, noteRemoval, watchCall } from '../transaction/diagnostics/watched-calls.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
-import type { WatchedCall } from '../transaction/watch/warnings.js';
-import { noteEvent, noteRemoval, watchCall } from '../transaction/watch/watched-calls.js';
+import type { SilentChangeDetector } from './diagnostics/silent-change-detector.js';
 import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, prepareEvents, storeOptionsOf } from './prepare-event.js';
-import type { SilentChangeDetector } from './silent-change-detector.js';
 import {
   type CancelTarget,
   type EventStore,

@@ -9,6 +9,8 @@ import {
   type EventDefinition,
   requireEventDefinition,
 } from '../event/definition.js';
+import { warnAboutExcludedFields } from '../event/diagnostics/excluded-properties.js';
+import { warnAboutRenamedSensitiveFields } from '../event/diagnostics/renamed-sensitive-fields.js';
 import {
   causationHeaders,
   currentOrigin,
@@ -20,12 +22,10 @@ import {
   type ReceivedEvent,
 } from '../event/envelope.js';
 import { runForEvent } from '../event/event-context.js';
-import { warnAboutExcludedFields } from '../event/excluded-properties.js';
 import { isObject } from '../event/json.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
-import { warnAboutRenamedSensitiveFields } from '../event/renamed-sensitive-fields.js';
-import { PropertyWarning } from '../event/schema-warnings.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
+import { PropertyWarning } from '../event/validation/schema-warnings.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import type { OptionNames } from '../support/options.js';

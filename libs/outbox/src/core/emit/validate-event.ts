@@ -1,12 +1,12 @@
 import { Logger } from '@nestjs/common';
-import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
+import { warnAboutUnknownSensitivePaths } from '../event/diagnostics/unknown-sensitive-paths.js';
 import type { StandardSchema } from '../event/event-schema.js';
-import { type Instantiated, instantiate } from '../event/instantiate.js';
 import { isComposite } from '../event/json.js';
-import { withDeclaredDates } from '../event/schema-dates.js';
-import { warnAboutUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
-import { findViolations, type Violation } from '../event/violations.js';
+import { declaresField } from '../event/validation/declared-fields.js';
+import { type Instantiated, instantiate } from '../event/validation/instantiate.js';
+import { withDeclaredDates } from '../event/validation/schema-dates.js';
+import { findViolations, type Violation } from '../event/validation/violations.js';
 import { InvalidEventError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 import { compareReceived, findFlatChanges } from './compare-received.js';

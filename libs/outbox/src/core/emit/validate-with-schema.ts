@@ -1,10 +1,10 @@
-import { applySchema } from '../event/apply-schema.js';
-import { declaresField } from '../event/declared-fields.js';
 import type { EventDefinition } from '../event/definition.js';
+import { warnAboutRepeatedTransform } from '../event/diagnostics/repeated-transform.js';
 import type { StandardSchema } from '../event/event-schema.js';
-import { warnAboutRepeatedTransform } from '../event/repeated-transform.js';
-import { keysOutsideOutput } from '../event/schema-shape.js';
-import { droppedKeys, PropertyWarning, shownPath } from '../event/schema-warnings.js';
+import { applySchema } from '../event/validation/apply-schema.js';
+import { declaresField } from '../event/validation/declared-fields.js';
+import { keysOutsideOutput } from '../event/validation/schema-shape.js';
+import { droppedKeys, PropertyWarning, shownPath } from '../event/validation/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
 
 const MOST_LISTED = 10;

@@ -2,9 +2,9 @@ import { Logger } from '@nestjs/common';
 import { hasErrorCode } from '../database/sql-state.js';
 import type { EventClass, EventDefinition } from '../event/definition.js';
 import type { ReceivedEvent } from '../event/envelope.js';
-import { instantiate } from '../event/instantiate.js';
 import { isObject } from '../event/json.js';
 import { type FieldPath, marksOf, maskText, sensitivePaths, sensitiveValues } from '../event/sensitive.js';
+import { instantiate } from '../event/validation/instantiate.js';
 import { valuesToMask } from '../event/values-to-mask.js';
 import {
   DestinationUnavailableError,

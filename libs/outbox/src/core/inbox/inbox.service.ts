@@ -24,10 +24,10 @@ import { interruptStatement } from '../transaction/connection/connection-watchdo
 import { explainFailure, withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
+import type { WatchedCall } from '../transaction/diagnostics/warnings.js';
+import { watchCall } from '../transaction/diagnostics/watched-calls.js';
 import { isTooLateToRollBack } from '../transaction/outer-transaction.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
-import type { WatchedCall } from '../transaction/watch/warnings.js';
-import { watchCall } from '../transaction/watch/watched-calls.js';
 import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
 import { type InboxMessage, type InboxResult, isSameContent, toProcessedEntry } from './inbox-message.js';

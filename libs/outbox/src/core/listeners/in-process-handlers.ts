@@ -17,13 +17,13 @@ import {
   standInFor,
 } from '../inbox/discovery/replaced-listeners.js';
 import type { HandlerCall, HandlerCaller } from '../inbox/nest/handler-caller.js';
-import { fromStoredEvent, isStoredEvent } from '../inbox/stored-event.js';
+import { fromStoredEvent, isStoredEvent } from '../inbox/routes/background-event.js';
 import { ConfigurationError, RetryLaterError } from '../support/errors.js';
 import { BatchRun } from './batch-run.js';
+import { warnAboutRequestScope } from './diagnostics/request-scoped.js';
 import { IsolatingBatchRun } from './isolating-batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';
-import { warnAboutRequestScope } from './request-scoped.js';
 
 /** The methods of one consumer. They all have the same `transaction` and `batch` options. */
 interface Consumer {

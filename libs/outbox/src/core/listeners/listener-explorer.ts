@@ -14,7 +14,7 @@ import {
   isSingleton,
   type ReplacedListener,
 } from '../inbox/discovery/replaced-listeners.js';
-import { findConsumer } from '../inbox/nest/consumer.decorator.js';
+import { findConsumer } from '../inbox/nest/inbox.decorator.js';
 import { isInProcessHandler } from '../inbox/nest/on-outbox-event.decorator.js';
 import { inboxParametersOf } from '../inbox/nest/parameter.decorators.js';
 import { ConfigurationError } from '../support/errors.js';

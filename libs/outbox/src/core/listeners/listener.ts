@@ -14,9 +14,9 @@ import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
 import { commitCheckOf } from '../transaction/outer-transaction.js';
 import { BatchEligibility } from './batch-eligibility.js';
-import { IdleTransactionWatch } from './idle-transaction-watch.js';
-import { ListenerFailureLog } from './listener-failure-log.js';
-import { REQUEST_SCOPE_RECIPE } from './request-scoped.js';
+import { IdleTransactionWatch } from './diagnostics/idle-transaction-watch.js';
+import { ListenerFailureLog } from './diagnostics/listener-failure-log.js';
+import { REQUEST_SCOPE_RECIPE } from './diagnostics/request-scoped.js';
 
 const UNFINISHED_AFTER_COMMIT = 'listener committed, but a callback of afterCommit() or an interceptor did not finish';
 

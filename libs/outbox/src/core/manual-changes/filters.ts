@@ -1,4 +1,4 @@
-import { parseTimestamp } from '../event/instantiate.js';
+import { parseTimestamp } from '../event/validation/instantiate.js';
 import { ConfigurationError } from '../support/errors.js';
 
 export type ConditionType = 'text' | 'time' | 'eventId' | 'eventIds' | 'rowIds';

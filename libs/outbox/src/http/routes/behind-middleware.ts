@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
-import { toUncommittedMessage, type UncommittedMessage } from '../../core/inbox/uncommitted-event.js';
+import { toUncommittedMessage, type UncommittedMessage } from '../../core/inbox/routes/uncommitted-event.js';
 import { InboxUnavailableError, TransactionNotCommittedError } from '../../core/support/errors.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import {

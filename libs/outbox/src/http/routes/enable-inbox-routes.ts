@@ -1,7 +1,7 @@
 import type { INestApplication } from '@nestjs/common';
 import { type AbstractHttpAdapter, MetadataScanner, ModulesContainer } from '@nestjs/core';
 import { methodOf } from '../../core/inbox/inbound-message.js';
-import { findConsumer } from '../../core/inbox/nest/consumer.decorator.js';
+import { findConsumer } from '../../core/inbox/nest/inbox.decorator.js';
 import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wrapMethod } from '../../core/support/wrap-method.js';

@@ -10,10 +10,10 @@ import { concernsEveryEvent, DatabaseOutageError, type HandlerFailure } from '..
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
-import { MAX_ROUTE_BYTES } from '../../core/inbox/nest/consumer.decorator.js';
+import { MAX_ROUTE_BYTES } from '../../core/inbox/nest/inbox.decorator.js';
 import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import { hasInboxInterceptor } from '../../core/inbox/nest/inbox.interceptor.js';
-import { storeForLater } from '../../core/inbox/stored-event.js';
+import { storeForLater } from '../../core/inbox/routes/background-event.js';
 import {
   ConfigurationError,
   InboxConflictError,

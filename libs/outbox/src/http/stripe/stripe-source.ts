@@ -1,5 +1,5 @@
 import Stripe from 'stripe';
-import { parseTimestamp } from '../../core/event/instantiate.js';
+import { parseTimestamp } from '../../core/event/validation/instantiate.js';
 import type { InboxSource, TimestampedSourceOptions } from '../../core/inbox/inbox-source.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { warnAboutUnknownOptions } from '../../core/support/options.js';

@@ -16,7 +16,7 @@ import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import { isRealType } from '../../core/inbox/inbox-source.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
-import { applyWithoutRequest, readUncommitted, sourceOfRoute } from '../../core/inbox/uncommitted-event.js';
+import { applyWithoutRequest, readUncommitted, sourceOfRoute } from '../../core/inbox/routes/uncommitted-event.js';
 import { checkFilter, PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';

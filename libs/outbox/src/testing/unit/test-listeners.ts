@@ -1,7 +1,7 @@
 import { type EmitOptions, perEventOptionsOf } from '../../core/emit/prepare-event.js';
 import { newEventId, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/handlers.js';
-import { fromStoredEvent } from '../../core/inbox/stored-event.js';
+import { fromStoredEvent } from '../../core/inbox/routes/background-event.js';
 import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import { runDetached } from '../../core/support/background.js';
 import { ConfigurationError, InboxConflictError, InboxRefusedError } from '../../core/support/errors.js';

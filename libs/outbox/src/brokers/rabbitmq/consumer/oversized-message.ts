@@ -1,6 +1,6 @@
-import { declaredType } from '../../../core/event/declared-type.js';
 import { memberAt } from '../../../core/event/json.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
+import { declaredType } from '../../../formats/declared-type.js';
 import { type AmqpMessage, toRawMessage } from '../../../formats/message.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
 import { mayTake } from '../../shared/parking/park-undecoded.js';

@@ -1,10 +1,10 @@
 import { Logger } from '@nestjs/common';
-import { declaredType } from '../../../core/event/declared-type.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { isClassNamed } from '../../../core/support/class-name.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
+import { declaredType } from '../../../formats/declared-type.js';
 import { type AmqpMessage, headerTexts, toRawMessage } from '../../../formats/message.js';
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
 import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js';

@@ -1,13 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import { type CustomTransportStrategy, type MessageHandler, Server } from '@nestjs/microservices';
 import { lastValueFrom } from 'rxjs';
-import { declaredType } from '../../../core/event/declared-type.js';
 import { peekJson } from '../../../core/event/json.js';
 import { runDetached } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { untilAborted, waitFor, withDeadline } from '../../../core/support/timing.js';
+import { declaredType } from '../../../formats/declared-type.js';
 import { encodedPacket } from '../../../formats/read-message.js';
 import type { NestHandler } from '../nest-servers/message-handler-group.js';
 import { type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';

@@ -5,8 +5,8 @@ import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type HandlerFailure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
+import type { UncommittedMessage } from '../../../core/inbox/routes/uncommitted-event.js';
 import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
-import type { UncommittedMessage } from '../../../core/inbox/uncommitted-event.js';
 import { detachHooks, type UnfinishedWork } from '../../../core/support/background.js';
 import {
   ConfigurationError,

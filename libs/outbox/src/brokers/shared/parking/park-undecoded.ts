@@ -1,6 +1,6 @@
-import { declaredType } from '../../../core/event/declared-type.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
+import { declaredType } from '../../../formats/declared-type.js';
 import { peekMessage } from '../../../formats/read-message.js';
 import { type BrokerMessage, type GuardedServer, trySettle } from '../broker-message.js';
 import { AggregateQueues, RetryLoop } from '../retry-loop.js';

@@ -2,7 +2,7 @@ import { isGeneratorFunction } from 'node:util/types';
 import { Logger } from '@nestjs/common';
 import { type DiscoveryService, HttpAdapterHost } from '@nestjs/core';
 import { ConfigurationError } from '../../support/errors.js';
-import { memberDeclarationsOf } from '../nest/consumer.decorator.js';
+import { memberDeclarationsOf } from '../nest/inbox.decorator.js';
 import { hasInboxInterceptor } from '../nest/inbox.interceptor.js';
 import { inboxParametersOf } from '../nest/parameter.decorators.js';
 import { consumerOf } from './describe-handler.js';

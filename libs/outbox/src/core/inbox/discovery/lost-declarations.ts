@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type EventClass, findEventDefinition } from '../../event/definition.js';
-import { findConsumer, type MemberDeclaration, memberDeclarationsOf } from '../nest/consumer.decorator.js';
+import { findConsumer, type MemberDeclaration, memberDeclarationsOf } from '../nest/inbox.decorator.js';
 import { inboxParametersOf } from '../nest/parameter.decorators.js';
 import { describeMethod, guardsOf, type HandlerMethod, isCalled, isClass, isInboxGuard } from './handler-method.js';
 

@@ -4,7 +4,7 @@ import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { EventClass } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
-import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './consumer.decorator.js';
+import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './inbox.decorator.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
 import {

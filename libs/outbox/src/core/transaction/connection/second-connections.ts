@@ -1,11 +1,11 @@
 import type { DataSource, Driver, QueryRunner } from 'typeorm';
 import { type Around, wrapMethod } from '../../support/wrap-method.js';
 import { ambient, currentContext, enclosingEntries } from '../ambient-context.js';
+import { noteStatement } from '../diagnostics/watched-calls.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
 import { markUnhooked, unfinishedRoot } from '../typeorm/runner-hooks.js';
-import { noteStatement } from '../watch/watched-calls.js';
 import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';

@@ -2,9 +2,9 @@ import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { whenSettled } from '../../support/timing.js';
 import { currentContext, runWith } from '../ambient-context.js';
+import type { TransactionMisuseDetector } from '../diagnostics/transaction-misuse-detector.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { commitInOperationError, overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
-import type { TransactionMisuseDetector } from '../watch/transaction-misuse-detector.js';
 import type { Savepoint } from './savepoint-stack.js';
 import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 

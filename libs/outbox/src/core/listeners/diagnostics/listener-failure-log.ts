@@ -1,11 +1,11 @@
 import { isDeepStrictEqual, types } from 'node:util';
 import { Logger } from '@nestjs/common';
-import { withoutVariables } from '../database/failure-cause.js';
-import type { ReceivedEvent } from '../event/envelope.js';
-import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../support/errors.js';
-import { describeErrorInDetail, logLine } from '../support/log-text.js';
-import { monotonicMs } from '../support/timing.js';
-import { withoutUrlPaths } from '../support/url-paths.js';
+import { withoutVariables } from '../../database/failure-cause.js';
+import type { ReceivedEvent } from '../../event/envelope.js';
+import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors.js';
+import { describeErrorInDetail, logLine } from '../../support/log-text.js';
+import { monotonicMs } from '../../support/timing.js';
+import { withoutUrlPaths } from '../../support/url-paths.js';
 
 const LOGGED_BY_THE_INBOX = [InboxConflictError, InboxRefusedError, InboxUnavailableError];
 const MINUTE_MS = 60_000;

@@ -1,6 +1,6 @@
 import { type ValidationError, validate } from 'class-validator';
-import { maskText, sensitivePaths, sensitiveValues } from './sensitive.js';
-import { validationRulesOf } from './validation-rules.js';
+import { maskText, sensitivePaths, sensitiveValues } from '../sensitive.js';
+import { validationRulesOf } from '../validation-rules.js';
 
 export interface Violation {
   /** Every segment ends with a dot: `lines.0.count.`. */

@@ -1,7 +1,7 @@
 import { types } from 'node:util';
-import { pathOf, type SchemaIssue, type SchemaResult } from './event-schema.js';
+import { pathOf, type SchemaIssue, type SchemaResult } from '../event-schema.js';
+import { copyJson, isPlainObject, memberAt } from '../json.js';
 import { parseTimestamp } from './instantiate.js';
-import { copyJson, isPlainObject, memberAt } from './json.js';
 import { type Side, shapeOf } from './schema-shape.js';
 
 type Path = readonly PropertyKey[];

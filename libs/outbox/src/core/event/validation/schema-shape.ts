@@ -1,4 +1,4 @@
-import { isObject, isPlainObject, memberAt } from './json.js';
+import { isObject, isPlainObject, memberAt } from '../json.js';
 
 /** What a schema takes or returns, as far as that can be seen without running it. Members, items and options are schemas. */
 export type Shape =

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
-import type { ReceivedEvent } from '../event/envelope.js';
-import type { EventQueue, QueuedEvent } from '../event/handlers.js';
-import { copyJson, isNestedWithin, isPlainObject, memberAt } from '../event/json.js';
-import { MAX_DEPTH } from '../event/payload-json.js';
-import { type FieldPath } from '../event/sensitive.js';
-import { trackCopy } from '../event/values-to-mask.js';
-import { traceThrough } from '../telemetry/inbox-telemetry.js';
-import type { ApplyEvent } from './apply-event.js';
-import { receivedPaths, toUnavailableError } from './failure.js';
-import { placeholderOf, toProcessedEntry } from './inbox-message.js';
-import { positionOf } from './stale-events.js';
+import type { ReceivedEvent } from '../../event/envelope.js';
+import type { EventQueue, QueuedEvent } from '../../event/handlers.js';
+import { copyJson, isNestedWithin, isPlainObject, memberAt } from '../../event/json.js';
+import { MAX_DEPTH } from '../../event/payload-json.js';
+import { type FieldPath } from '../../event/sensitive.js';
+import { trackCopy } from '../../event/values-to-mask.js';
+import { traceThrough } from '../../telemetry/inbox-telemetry.js';
+import type { ApplyEvent } from '../apply-event.js';
+import { receivedPaths, toUnavailableError } from '../failure.js';
+import { placeholderOf, toProcessedEntry } from '../inbox-message.js';
+import { positionOf } from '../stale-events.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;

@@ -1,9 +1,9 @@
+import type { EventClass } from '../definition.js';
+import { pathOf, type SchemaIssue, type StandardSchema } from '../event-schema.js';
+import { copyJson, isPlainObject, type JsonObject } from '../json.js';
+import { marksOf, maskText, sensitiveValues } from '../sensitive.js';
 import { declaresField, mayPredateSchemas } from './declared-fields.js';
-import type { EventClass } from './definition.js';
-import { pathOf, type SchemaIssue, type StandardSchema } from './event-schema.js';
-import { copyJson, isPlainObject, type JsonObject } from './json.js';
 import { type SchemaRun, validateWithDates, withDeclaredDates } from './schema-dates.js';
-import { marksOf, maskText, sensitiveValues } from './sensitive.js';
 
 /** The copy of a payload that a schema was given. */
 interface TrackedInput {

@@ -1,11 +1,11 @@
 import { TransformationType } from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
 import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
-import { isDecorated } from './declared-fields.js';
-import { type EventClass, type EventDefinition, fieldSourceOf, requireEventDefinition } from './definition.js';
-import { isComposite, isPlainObject } from './json.js';
-import { MAX_DEPTH } from './payload-json.js';
-import { PropertyWarning } from './schema-warnings.js';
+import { type EventClass, type EventDefinition, fieldSourceOf, requireEventDefinition } from '../definition.js';
+import { isComposite, isPlainObject } from '../json.js';
+import { MAX_DEPTH } from '../payload-json.js';
+import { isDecorated } from '../validation/declared-fields.js';
+import { PropertyWarning } from '../validation/schema-warnings.js';
 
 const STORED = new PropertyWarning(
   'a property with @Exclude() is stored and delivered, because an emit does not apply that decorator. Emit only the fields that receivers need',

@@ -1,11 +1,11 @@
-import type { ReceivedEvent } from '../event/envelope.js';
-import { NonRetryableError } from '../support/errors.js';
-import { applyLocalSettings, type SettingValues } from '../transaction/outer-transaction.js';
-import { type ApplyEvent, applyInTransaction, failUnlessDuplicate } from './apply-event.js';
-import type { RegisteredHandler } from './discovery/inbox-handlers.js';
-import { hasOtherInterceptors } from './nest/inbox.interceptor.js';
-import { parameterEntriesOf, readerOf } from './nest/parameter.decorators.js';
-import { fromStoredPayload } from './stored-event.js';
+import type { ReceivedEvent } from '../../event/envelope.js';
+import { NonRetryableError } from '../../support/errors.js';
+import { applyLocalSettings, type SettingValues } from '../../transaction/outer-transaction.js';
+import { type ApplyEvent, applyInTransaction, failUnlessDuplicate } from '../apply-event.js';
+import type { RegisteredHandler } from '../discovery/inbox-handlers.js';
+import { hasOtherInterceptors } from '../nest/inbox.interceptor.js';
+import { parameterEntriesOf, readerOf } from '../nest/parameter.decorators.js';
+import { fromStoredPayload } from './background-event.js';
 
 // An event that a route has acknowledged, and whose transaction middleware then did not commit, is parked. It is stored
 // as it was read, because the request's signature expires and its headers can hold credentials.

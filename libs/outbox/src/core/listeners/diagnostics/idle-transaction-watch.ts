@@ -1,7 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { whenSettled } from '../support/timing.js';
-import { statementActivityOf } from '../transaction/outer-transaction.js';
+import { whenSettled } from '../../support/timing.js';
+import { statementActivityOf } from '../../transaction/outer-transaction.js';
 
 const CHECK_EVERY_MS = 1000;
 const IDLE_CHECKS = 3;

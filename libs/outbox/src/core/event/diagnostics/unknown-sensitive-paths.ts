@@ -1,8 +1,8 @@
-import { declaresField } from './declared-fields.js';
-import type { EventDefinition } from './definition.js';
-import { mayHavePath } from './schema-shape.js';
-import { PropertyWarning } from './schema-warnings.js';
-import { marksOf } from './sensitive.js';
+import type { EventDefinition } from '../definition.js';
+import { marksOf } from '../sensitive.js';
+import { declaresField } from '../validation/declared-fields.js';
+import { mayHavePath } from '../validation/schema-shape.js';
+import { PropertyWarning } from '../validation/schema-warnings.js';
 
 const UNKNOWN_PATH = new PropertyWarning(
   '"sensitive" names a key that emitted payloads never have, so it masks nothing in them. Compare it with the schema',

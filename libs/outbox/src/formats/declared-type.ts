@@ -1,5 +1,5 @@
 import { unescape as unescapeHeader } from 'node:querystring';
-import { isObject, type JsonObject, memberAt, peekJson } from './json.js';
+import { isObject, type JsonObject, memberAt, peekJson } from '../core/event/json.js';
 
 /** The type headers of the CloudEvents bindings for AMQP and Kafka. */
 const TYPE_HEADERS = ['cloudEvents_type', 'cloudEvents:type', 'ce_type'];

@@ -1,6 +1,6 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource, EntitySubscriberInterface, EntityTarget, ObjectLiteral, QueryRunner } from 'typeorm';
-import { logLine } from '../support/log-text.js';
+import { logLine } from '../../support/log-text.js';
 
 /** The part of TypeORM's insert, update and remove events that is read here. */
 interface ChangeEvent {

@@ -1,7 +1,7 @@
-import type { EventDefinition } from './definition.js';
-import { isObject } from './json.js';
-import { PropertyWarning } from './schema-warnings.js';
-import { type FieldPath, marksOf } from './sensitive.js';
+import type { EventDefinition } from '../definition.js';
+import { isObject } from '../json.js';
+import { type FieldPath, marksOf } from '../sensitive.js';
+import { PropertyWarning } from '../validation/schema-warnings.js';
 
 const OTHER_KEY = new PropertyWarning(
   'a sensitive value is not masked, because a getter or toJSON() gives it another key in the stored payload. Mark this key with @Sensitive(), or add its full path to "sensitive" of @OutboxEvent',

@@ -8,9 +8,9 @@ import {
 } from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
 import { TransformOperationExecutor } from 'class-transformer/cjs/TransformOperationExecutor.js';
-import type { EventClass } from './definition.js';
-import { copyJson, isObject, isPlainObject, type JsonObject } from './json.js';
-import { validationRulesOf } from './validation-rules.js';
+import type { EventClass } from '../definition.js';
+import { copyJson, isObject, isPlainObject, type JsonObject } from '../json.js';
+import { validationRulesOf } from '../validation-rules.js';
 
 /** The members of class-transformer 0.5 that are overridden. */
 interface Executor {

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
+import { aggregateIdProperty, type EventClass, type EventDefinition } from '../definition.js';
+import type { JsonObject } from '../json.js';
 import type { AppliedSchema } from './apply-schema.js';
 import { declaresField, isRemovedField, mayPredateSchemas } from './declared-fields.js';
-import { aggregateIdProperty, type EventClass, type EventDefinition } from './definition.js';
 import { blankFactoryOf, instantiate } from './instantiate.js';
-import type { JsonObject } from './json.js';
 import { droppedKeys, PropertyWarning } from './schema-warnings.js';
 
 const STRIPPED_KEY = new PropertyWarning(

@@ -1,8 +1,8 @@
 import 'reflect-metadata';
 // @ts-expect-error The package has no declaration at this path.
 import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
-import { aggregateIdProperty, type EventClass } from './definition.js';
-import { extendsEventSchema } from './event-schema.js';
+import { aggregateIdProperty, type EventClass } from '../definition.js';
+import { extendsEventSchema } from '../event-schema.js';
 import { blankFactoryOf } from './instantiate.js';
 
 const INSTANCE_FIELDS = new WeakMap<EventClass, ReadonlySet<string>>();

@@ -1,8 +1,8 @@
 import { types } from 'node:util';
-import type { EventDefinition } from './definition.js';
-import { parseTimestamp } from './instantiate.js';
-import { isPlainObject } from './json.js';
-import { PropertyWarning } from './schema-warnings.js';
+import type { EventDefinition } from '../definition.js';
+import { isPlainObject } from '../json.js';
+import { parseTimestamp } from '../validation/instantiate.js';
+import { PropertyWarning } from '../validation/schema-warnings.js';
 
 const REPEATED_TRANSFORM = new PropertyWarning(
   `the schema transforms a value again for handlers. If the emitted value is already parsed, as by a request pipe, set "parsed: true" in @OutboxEvent; otherwise set "parsed: false"`,

@@ -1,7 +1,7 @@
 import { Logger, Scope } from '@nestjs/common';
 import { REQUEST } from '@nestjs/core';
-import { nameOfToken } from '../config/tokens.js';
-import type { ProviderWrapper } from '../inbox/discovery/overridden-class.js';
+import { nameOfToken } from '../../config/tokens.js';
+import type { ProviderWrapper } from '../../inbox/discovery/overridden-class.js';
 
 export const REQUEST_SCOPE_RECIPE = 'See "Request-scoped providers" in docs/guides/context.md of this package.';
 
