@@ -104,6 +104,12 @@ const rules = [
     to: { path: `${SOURCE}core/`, pathNot: `${SOURCE}core/(support|event|transport)/` },
   },
   {
+    name: 'dispatch-store-is-below-dispatch',
+    comment: "The dispatcher's store runs statements, and knows nothing of the code that calls it.",
+    from: { path: `${SOURCE}core/dispatch/store/` },
+    to: { path: `${SOURCE}core/dispatch/`, pathNot: `${SOURCE}core/dispatch/store/` },
+  },
+  {
     name: 'root-entry-loads-no-subpath',
     comment: 'An application loads a transport, a broker server or the dashboard only by importing its subpath.',
     from: { path: ROOT_FILES },

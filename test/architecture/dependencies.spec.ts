@@ -39,6 +39,7 @@ const PLANTED: Readonly<Record<string, Sources>> = {
   'known-folders-in-src/core/': chain('core/utilities/a.ts', 'core/event/b.ts'),
   'brokers-are-independent': chain('brokers/kafka/a.ts', 'brokers/nats/b.ts'),
   'transports-know-no-tables': chain('brokers/kafka/a.ts', 'core/database/b.ts'),
+  'dispatch-store-is-below-dispatch': chain('core/dispatch/store/a.ts', 'core/dispatch/claim/b.ts'),
   'root-entry-loads-no-subpath': chain('index.ts', 'http/routes/a.ts', 'http/transport/b.ts'),
   'root-entry-loads-no-client': chain('index.ts', 'cli/a.ts', 'commander'),
   'no-circular': { 'core/event/a.ts': "import './b.js';", 'core/event/b.ts': "import './a.js';" },
