@@ -15,9 +15,9 @@ import type { ShutdownOrder } from '../support/shutdown.js';
 import { monotonicMs } from '../support/timing.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import type { TransportHost } from '../transport/transport.js';
+import { warnAboutUnreadableSchedule } from './diagnostics/unreadable-schedule.js';
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
-import { readTicks } from './schedule/cron-package.js';
 import { CronTicks } from './schedule/cron-ticks.js';
 import { DispatchSchedule } from './schedule/dispatch-schedule.js';
 import { Drain } from './schedule/drain.js';
@@ -126,20 +126,11 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
             }
           : undefined,
       );
-      if (engine === undefined) return this.checkScheduleForHealth();
+      if (engine === undefined) return warnAboutUnreadableSchedule(options.dispatcher.schedule, this.logger);
       this.relay = relay.start(engine.pool);
       const schedule = options.dispatcher.schedule || 'none, call drain() or dispatchOnce()';
       this.logger.log(logLine('dispatcher started', { schedule, destinations: engine.destinations.join(', ') }));
     });
-  }
-
-  /** A disabled dispatcher creates no cron job, so nothing else would report an expression that cannot be read. */
-  private async checkScheduleForHealth(): Promise<void> {
-    const { schedule } = this.parts.options.dispatcher;
-    if (schedule === 'loop' || schedule === false || (await readTicks(schedule)) !== undefined) return;
-    this.logger.warn(
-      `Health ignores "dispatcher.schedule", because "${schedule}" cannot be read. Check the cron expression, and that @nestjs/schedule is installed.`,
-    );
   }
 
   /** Ends calls of `dispatchOnce()` and `drain()`, and closes the transports and connections. Called by Nest. */

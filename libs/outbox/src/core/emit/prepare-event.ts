@@ -15,7 +15,6 @@ import {
   causationHeaders,
   currentOrigin,
   type EventHeaders,
-  isPlaceholderId,
   newEventId,
   newEventIdAt,
   orderingKey,
@@ -25,13 +24,13 @@ import { runForEvent } from '../event/event-context.js';
 import { isObject } from '../event/json.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
-import { PropertyWarning } from '../event/validation/schema-warnings.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import type { OptionNames } from '../support/options.js';
 import { DAY_MS, wallClockMs } from '../support/timing.js';
 import { traceHeadersAfter } from '../telemetry/inbox-telemetry.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
+import { warnAboutPlaceholderId, warnAboutPlaceholderKeys } from './diagnostics/placeholder-ids.js';
 import type { CancelTarget, Schedule, StorableEvent, StoreOptions } from './store/event-store.js';
 import { readAsReceived, validateEvent } from './validate-event.js';
 
@@ -77,9 +76,6 @@ export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
 const MAX_ID_CHARACTERS = 255;
 const LONGEST_MS = 36_525 * DAY_MS;
 const YEAR_10000_MS = Date.UTC(10_000, 0);
-const PLACEHOLDER = new PropertyWarning(
-  'an id or key is blank or a placeholder, such as "undefined", so unrelated events share it. Check its source; TypeORM\'s remove() clears the key of an entity, so read that key first',
-);
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /**
@@ -89,10 +85,7 @@ const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
  */
 export function storeOptionsOf(events: readonly object[], options: EmitOptions): StoreOptions | undefined {
   const schedule = scheduleOf(options);
-  for (const name of ['cancelKey', 'dedupeKey'] as const) {
-    if (typeof options[name] !== 'string' || !isPlaceholderId(options[name])) continue;
-    for (const event of events) PLACEHOLDER.logOnce(definitionOf(event), [name]);
-  }
+  warnAboutPlaceholderKeys(events, options);
   const { dedupeKey, dedupeWindowMs: windowMs = DAY_MS } = options;
   requireDuration('dedupeWindowMs', windowMs, 1);
   if (dedupeKey === undefined) return schedule && { schedule };
@@ -306,7 +299,7 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
       `${definition.eventClass.name}.${String(property)} contains NUL or a lone surrogate, which PostgreSQL cannot store.`,
     );
   }
-  if (isPlaceholderId(text)) PLACEHOLDER.logOnce(definition, [String(property)]);
+  warnAboutPlaceholderId(definition, property, text);
   return text;
 }
 
