@@ -7,7 +7,7 @@ import { DispatchLog } from '../../libs/outbox/src/core/dispatch/diagnostics/dis
 import type { DispatchSummary } from '../../libs/outbox/src/core/dispatch/dispatch-summary.js';
 import { PublishTimeLimiter } from '../../libs/outbox/src/core/dispatch/publish/publish-time-limiter.js';
 import type { OnDead } from '../../libs/outbox/src/core/event/definition.js';
-import { systemRandom } from '../../libs/outbox/src/core/support/timing.js';
+import { monotonicMs, systemRandom } from '../../libs/outbox/src/core/support/timing.js';
 import { OutboxTelemetry } from '../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
 import { DESTINATION, type QueueStore } from './outbox-queue.js';
 
@@ -78,7 +78,9 @@ export class BareDispatcher {
 
   /** How long a loop would sleep; undefined for until it is woken. */
   dueInMs(): number | undefined {
-    return this.dispatch.dueInMs();
+    // biome-ignore lint/complexity/useLiteralKeys: the member is private, and only tests need this value.
+    const { dueAt } = this.dispatch['parts'].planner;
+    return Number.isFinite(dueAt) ? Math.max(0, dueAt - monotonicMs()) : undefined;
   }
 
   /** Starts nothing more, as a dispatcher that is shutting down. */

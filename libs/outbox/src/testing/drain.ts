@@ -1,6 +1,6 @@
 import { AssertionError } from 'node:assert';
 import type { INestApplicationContext } from '@nestjs/common';
-import type { DispatchSummary } from '../core/dispatch/dispatch-summary.js';
+import { addSummaries, type DispatchSummary } from '../core/dispatch/dispatch-summary.js';
 import { runDetached } from '../core/support/background.js';
 import { ConfigurationError } from '../core/support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../core/support/options.js';
@@ -70,7 +70,7 @@ export async function drain(app: INestApplicationContext, options: DrainOptions 
       await outbox.store.endOutageWaits();
       await outbox.store.makeRetriesDue();
       const round = await drainOnce();
-      total = add(total, round);
+      total = addSummaries(total, round);
       if (round.claimed === 0) await inTime(waitFor(ROUND_WAIT_MS, over.signal));
     }
     return { ...total, left: await outbox.store.unfinished() };
@@ -82,12 +82,6 @@ export async function drain(app: INestApplicationContext, options: DrainOptions 
 /** Deliveries in other states do not advance when retries are made due. */
 function isRetried({ state }: UnfinishedDelivery): boolean {
   return state === 'waiting' || state === 'due' || state === 'unreachable';
-}
-
-function add(one: DispatchSummary, other: DispatchSummary): DispatchSummary {
-  // Both summaries have the same keys, and every value is a number.
-  const counts = Object.entries(one).map(([name, count]) => [name, count + other[name as keyof DispatchSummary]]);
-  return Object.fromEntries(counts) as DispatchSummary;
 }
 
 function refuseInTransaction({ dataSource }: TestOutbox): void {

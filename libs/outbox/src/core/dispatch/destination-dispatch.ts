@@ -1,6 +1,5 @@
 import { capabilitiesOf } from '../config/resolve-destination.js';
 import { runIsolated } from '../support/background.js';
-import { monotonicMs } from '../support/timing.js';
 import { ClaimPlanner } from './claim/claim-planner.js';
 import type { DispatchLog } from './diagnostics/dispatch-log.js';
 import type { DispatchParts } from './dispatch-parts.js';
@@ -49,12 +48,6 @@ export class DestinationDispatch {
   get needsPoll(): boolean {
     const { connection, breakers, log } = this.parts;
     return !connection.isConnected || breakers.isDestinationReportedDown || log.isDatabaseDown;
-  }
-
-  /** Milliseconds until the next retry; undefined if unknown. */
-  dueInMs(): number | undefined {
-    const { dueAt } = this.parts.planner;
-    return Number.isFinite(dueAt) ? Math.max(0, dueAt - monotonicMs()) : undefined;
   }
 
   /** Lets the first claims retry the events that a deployment may have repaired. */

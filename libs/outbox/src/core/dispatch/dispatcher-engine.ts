@@ -8,7 +8,7 @@ import type { OnDead } from '../event/definition.js';
 import { detachHooks, type UnfinishedWork } from '../support/background.js';
 import { DeliveryError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
-import { monotonicMs, systemRandom } from '../support/timing.js';
+import { monotonicMs, resolvesWithin, systemRandom } from '../support/timing.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { MemoryBudget } from './claim/memory-budget.js';
 import { DestinationDispatch } from './destination-dispatch.js';
@@ -233,7 +233,6 @@ export class DispatcherEngine {
   }
 
   private async closeTransports(): Promise<void> {
-    const timeout = new Promise<void>((resolve) => setTimeout(resolve, CLOSE_TIMEOUT_MS).unref());
     const close = async (dispatch: DestinationDispatch): Promise<void> => {
       try {
         await dispatch.close();
@@ -241,7 +240,7 @@ export class DispatcherEngine {
         this.reportFault(dispatch.name, error);
       }
     };
-    await Promise.race([Promise.all(this.dispatches.map(close)), timeout]);
+    await resolvesWithin(CLOSE_TIMEOUT_MS, Promise.all(this.dispatches.map(close)), { ref: false });
   }
 
   private reportFault(destination: string, error: unknown): void {

@@ -2,7 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { QueryRunner } from 'typeorm';
 import { SchemaVersionError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
-import { monotonicMs, pause, systemRandom } from '../support/timing.js';
+import { halfJitterMs, monotonicMs, pause, systemRandom } from '../support/timing.js';
 import { clientOf } from '../transaction/connection/pg-client.js';
 import type { Queryable } from './component.js';
 import { WAIT_LIMIT_MS } from './lock-tables.js';
@@ -63,7 +63,7 @@ export class MigrationWait {
       this.log(logLine('migration is waiting', { migration, reason }));
       this.reportAt = waitedMs + REPORT_EVERY_MS;
     }
-    await pause(ms * (0.5 + systemRandom() / 2));
+    await pause(halfJitterMs(ms, systemRandom));
   }
 }
 

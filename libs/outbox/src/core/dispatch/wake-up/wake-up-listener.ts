@@ -8,7 +8,7 @@ import { detectPooler, type PostgresConnection } from '../../support/detect-pool
 import { ConnectionError } from '../../support/errors.js';
 import { destroyedError, onDestroy } from '../../support/on-destroy.js';
 import { copyPoolOptions } from '../../support/pool-options.js';
-import { type Random, resolvesWithin, systemRandom, waitFor, within } from '../../support/timing.js';
+import { halfJitterMs, type Random, resolvesWithin, systemRandom, waitFor, within } from '../../support/timing.js';
 
 export interface WakeUpListenerEvents {
   /** Receives a notification's payload, or undefined after connecting, when notifications may have been missed. */
@@ -173,9 +173,9 @@ export class WakeUpListener {
     return this.jittered(Math.min(reconnectCapMs, reconnectBaseMs * 2 ** this.failures));
   }
 
-  /** Returns 50 to 100% of `ms`, so that instances which lost their connections together do not reconnect together. */
+  /** Keeps instances that lost their connections together from reconnecting together. */
   private jittered(ms: number): number {
-    return ms * (0.5 + this.random() / 2);
+    return halfJitterMs(ms, this.random);
   }
 }
 
