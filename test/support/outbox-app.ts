@@ -11,7 +11,6 @@ import {
   OutboxModule,
   type OutboxModuleOptions,
   OutboxService,
-  PartitionService,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { Column, DataSource, Entity, PrimaryColumn, Repository } from 'typeorm';
@@ -80,9 +79,6 @@ export class OrdersService {
     return this.orders.save(order);
   }
 }
-
-/** `OUTBOX_TEST_PARTITIONED=1 npm test`: everything that is true of a log is to be true of a partitioned one. */
-const ON_PARTITIONS = process.env.OUTBOX_TEST_PARTITIONED === '1';
 
 export interface OutboxApp {
   readonly module: TestingModule;
@@ -161,7 +157,6 @@ export async function startOutboxApp(options: OutboxAppOptions = {}): Promise<Ou
     providers: [OrdersService, ...(options.providers ?? [])],
   }).compile();
   await module.init();
-  if (ON_PARTITIONS) await module.get(PartitionService).partition();
   return {
     module,
     database,
