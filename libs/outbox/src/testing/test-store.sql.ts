@@ -56,8 +56,8 @@ select count(*)::int as moved from due`;
 }
 
 /**
- * Acts as if `maxOutageMs` had passed for every receiver whose circuit breaker is open without a certain outage. Locks
- * those rows, and is meant for tests. Zero rows mean that no destination is in that state.
+ * Acts as if `maxOutageMs` had passed for every receiver whose circuit breaker is open, although it is not known to be
+ * down. Locks those rows, and is meant for tests. Zero rows mean that no destination is in that state.
  */
 export function endOutageWaitsSql(names: OutboxNames): string {
   const ended = "set failing_since = 'epoch' where failing_since is not null and failures > 0 and not is_down";

@@ -8,8 +8,8 @@ const CAUSES =
 /**
  * What to do about a listener that misses events.
  *
- * The command begins at the start of this process, because other code may have done the listener's work before. It names the
- * listener's types together, because a partial backfill shuts out the older ordered events.
+ * The command begins at the start of this process, because other code may have done the listener's work before. It lists all
+ * types in one command, because a later backfill skips ordered events that are older than one already sent.
  */
 export function missedEventAdvice(listener: string, routes: RouteTable, quotedSchema: string, startedAt: Date): string {
   if (WEBHOOK_DESTINATIONS.includes(listener)) {

@@ -47,7 +47,7 @@ export class Retirement {
     private readonly client: SqlClient,
     private readonly names: OutboxNames,
     private readonly destination: string,
-    /** The destinations that this application configures. Any dispatcher without one of them marks it as gone. */
+    /** This application's destinations. They count as served, even if another dispatcher lacks one and has marked it as unconfigured. */
     private readonly configured: readonly string[],
   ) {}
 

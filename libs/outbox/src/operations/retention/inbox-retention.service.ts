@@ -46,13 +46,13 @@ export class InboxRetentionService {
       lockTimeoutMs: wholeNumber('lockTimeoutMs', options.lockTimeoutMs, 200, 1, 60_000),
     };
     let total: InboxPrunedRows = { records: 0, failures: 0, yielded: false };
-    let place: string | undefined;
+    let cursor: string | undefined;
     while (!signal?.aborted) {
-      const attempt = await this.retention.prune(request, place);
+      const attempt = await this.retention.prune(request, cursor);
       if (!attempt.isOurs) return { ...total, yielded: true };
       const { records, failures } = attempt.result;
       if (records === 0 && failures === 0) break;
-      place = attempt.result.place;
+      cursor = attempt.result.cursor;
       total = { records: total.records + records, failures: total.failures + failures, yielded: false };
     }
     return total;
@@ -64,7 +64,7 @@ interface PrunedInboxBatch {
   /** Counts of failures of messages that were not parked. */
   readonly failures: number;
   /** Where the next batch of this run can start. */
-  readonly place?: string;
+  readonly cursor?: string;
 }
 
 /**
@@ -72,7 +72,7 @@ interface PrunedInboxBatch {
  * first, and does nothing while another process is pruning the same tables.
  */
 export interface ProcessedEventRetention {
-  prune(request: PruneRequest, place?: string): Promise<LockAttempt<PrunedInboxBatch>>;
+  prune(request: PruneRequest, cursor?: string): Promise<LockAttempt<PrunedInboxBatch>>;
 }
 
 export function postgresProcessedEventRetention(lock: MaintenanceLock, names: InboxNames): ProcessedEventRetention {
@@ -97,10 +97,10 @@ export function listenerRecordRetention(
   consumers: () => readonly string[],
 ): ProcessedEventRetention {
   return {
-    prune({ olderThanMs, batchSize, lockTimeoutMs }, place = '-infinity') {
+    prune({ olderThanMs, batchSize, lockTimeoutMs }, cursor = '-infinity') {
       return lock.take(lockTimeoutMs, async (client) => {
-        const { rows } = await client.query(pruneConsumersSql(names), [olderThanMs, batchSize, consumers(), place]);
-        return { records: Number(rows[0]?.pruned), failures: 0, place: String(rows[0]?.place ?? place) };
+        const { rows } = await client.query(pruneConsumersSql(names), [olderThanMs, batchSize, consumers(), cursor]);
+        return { records: Number(rows[0]?.pruned), failures: 0, cursor: String(rows[0]?.place ?? cursor) };
       });
     },
   };

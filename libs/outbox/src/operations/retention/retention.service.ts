@@ -99,7 +99,7 @@ export class RetentionService {
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const request = requestOf('olderThanMs', options.olderThanMs, options);
     const run = new RetentionRun(this.client, this.names, this.lock, request, signal);
-    await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
+    await run.pruneByTypeThen(this.aggregateTypes, async () => {
       if (!run.hasGeneralPeriod) return;
       await run.removeDeliveries();
       await run.removeEvents({ includeDays: true });
@@ -118,7 +118,7 @@ export class RetentionService {
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const request = requestOf('deliveredForMs', policy.deliveredForMs, policy);
     const run = new RetentionRun(this.client, this.names, this.lock, request, signal);
-    const partitions = await run.removeAggregateTypesAnd(this.aggregateTypes, async () => {
+    const partitions = await run.pruneByTypeThen(this.aggregateTypes, async () => {
       // Completed deliveries go first, because they prevent the partition of their events from being dropped.
       if (run.hasGeneralPeriod) await run.removeDeliveries();
       const deliveredForMs = request.olderThanMs;
@@ -171,7 +171,7 @@ class RetentionRun {
   }
 
   /** Deletes the events of the aggregate types, and then runs `rest`. A failure of one does not prevent the other. */
-  async removeAggregateTypesAnd<T>(pruning: AggregateTypePruning, rest: () => Promise<T>): Promise<T> {
+  async pruneByTypeThen<T>(pruning: AggregateTypePruning, rest: () => Promise<T>): Promise<T> {
     const [removed] = await Promise.allSettled([pruning.removeExpired(this.request, this.signal)]);
     const result = await rest();
     if (removed.status === 'rejected') throw removed.reason;

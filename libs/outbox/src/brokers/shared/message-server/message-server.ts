@@ -168,7 +168,7 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     return undefined;
   }
 
-  /** For a pattern that selects one of them: whether it selects all. */
+  /** Whether this pattern covers every stream, subject or queue that the server reads. */
   protected async readsOnly(_pattern: string): Promise<boolean> {
     return true;
   }

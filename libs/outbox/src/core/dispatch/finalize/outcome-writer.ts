@@ -185,8 +185,9 @@ export class OutcomeWriter {
   }
 
   /**
-   * Returns the ids that neither this write nor an earlier one has stored. Only a dead letter keeps evidence of an earlier
-   * write. For the others the lease decides: while it lasts, no other dispatcher can have changed the delivery.
+   * Returns the ids that neither this write nor an earlier one has stored. An earlier try may have committed without a
+   * response. A dead letter can be looked up. Any other outcome counts as stored while the lease lasts, because no other
+   * dispatcher can have changed the row.
    */
   private async writeAgain({ claim, held, results }: Group, outcomes: Finalization): Promise<readonly string[]> {
     const { missed } = await this.parts.store.finalizeMany([{ claim, outcomes, isRepeated: true }], undefined);
