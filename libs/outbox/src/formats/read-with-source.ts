@@ -120,8 +120,9 @@ function unusableValue(): unknown {
 export const PACKET_ORIGIN = /^(?:NATS subject|Redis channel|TCP pattern) "/;
 
 /**
- * On Nest's NATS, Redis and TCP servers, a source gets only a packet's data. Earlier versions parked the whole packet
- * if it was not exact JSON, so this returns the data of such a packet, and any other text unchanged.
+ * On Nest's NATS, Redis and TCP servers, a source gets only a packet's data.
+ * Compatibility: earlier versions parked the whole packet if it was not exact JSON, so this returns
+ * the data of such a packet, and any other text unchanged.
  */
 function unwrapParkedPacket(text: string, origin: string): string {
   if (!PACKET_ORIGIN.test(origin) || !text.includes('"pattern"') || !isNestPacket(peekJson(text))) return text;

@@ -14,7 +14,7 @@ export const DONE = 2;
 /** Lanes of each destination; a power of two. Part of the stored data: changing it needs a migration. */
 export const LANES = 32;
 
-/** The token of a lane that all current dispatchers hold together, to exclude dispatchers of version 0.1.0. */
+/** Compatibility: the token of a lane that all current dispatchers hold together, to exclude dispatchers of version 0.1.0. */
 export const SHARED_LANE = -1;
 
 /** A receiver counts as down after this many failures with no delivery in between, even if each may be the event's fault. */
@@ -36,8 +36,8 @@ export function hasPendingDelivery(names: OutboxNames): string {
 }
 
 /**
- * Stored in a receiver's `only_failed_id` if its last failure was the sender's own fault. No delivery has this id, and
- * earlier releases overwrite it with their next failure.
+ * Stored in a receiver's `only_failed_id` if its last failure was the sender's own fault. No delivery has this id.
+ * Compatibility: earlier releases overwrite it with their next failure.
  */
 export const OWN_FAULT = -1;
 

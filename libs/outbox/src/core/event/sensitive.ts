@@ -184,8 +184,9 @@ function indexOfBeginning(text: string, form: string): number {
 export const MARKS_HEADER = 'outbox-sensitive';
 
 /**
- * Starts the entry of that header that holds the event's origin. Dispatchers of version 0.3.0 would send a new header to
- * receivers, but they remove this one, and take the entry for a path that matches nothing.
+ * Starts the entry of that header that holds the event's origin.
+ * Compatibility: dispatchers of version 0.3.0 would send a new header to receivers, but they remove this one, and
+ * take the entry for a path that matches nothing.
  */
 export const ORIGIN_MARK = 'outbox:origin';
 

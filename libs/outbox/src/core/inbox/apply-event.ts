@@ -95,7 +95,7 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   if (schema !== undefined && !parsed) {
     const applied = await applySchema(schema, payload, eventClass);
     if (applied.problems !== undefined) throw invalid(applied.problems);
-    // Version 0.2.0 ignored a static schema, so the emit of such an event may have given no warning.
+    // Compatibility: version 0.2.0 ignored a static schema, so the emit of such an event may have given no warning.
     if (!extendsEventSchema(eventClass)) warnAboutRepeatedTransform(definition, payload, applied.output);
     return converting(definition, () => trackInstance(event.payload, instanceFromOutput(definition, payload, applied)));
   }

@@ -17,7 +17,10 @@ function isOrExtends(type: unknown, name: string): boolean {
   return typeof type === 'function' && (isClassNamed(type, name) || isOrExtends(Object.getPrototypeOf(type), name));
 }
 
-/** Whether a bundler may have renamed the object's class. Earlier releases did not check such an object, so it must not fail startup. */
+/**
+ * Whether a bundler may have renamed the object's class.
+ * Compatibility: earlier releases did not check such an object, so it must not fail startup.
+ */
 export function isOfRenamedClass({ constructor: { name } }: object): boolean {
   return declaredName(name) !== name;
 }

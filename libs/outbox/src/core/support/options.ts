@@ -38,8 +38,8 @@ const MAX_WARNINGS = 100;
 type Misplaced = Readonly<Record<string, string>>;
 
 /**
- * Warns once about each key that is not an option, and each boolean option with a value of another type. It never throws,
- * because earlier versions accepted both.
+ * Warns once about each key that is not an option, and each boolean option with a value of another type.
+ * Compatibility: it never throws, because earlier versions accepted both.
  */
 export class UnknownOptions<Options> {
   private readonly reported = new Set<string>();

@@ -54,7 +54,8 @@ export function afterCommitOf(scope: Scope, what: string, callback: () => unknow
     else if (savepoint.undone === undefined) await runLogged(what, callback);
   }
   const opener = transaction.isOwned ? transaction : outermostPlainTransactionOn(transaction.runner);
-  // There is no list once the opener has taken it, or if a copy of version 0.3.0 or 0.4.0 is the opener.
+  // There is no list once the opener has taken it.
+  // Compatibility: there is none either if a copy of version 0.3.0 or 0.4.0 is the opener.
   if (opener?.afterRelease === undefined) void runIfCommitted();
   else opener.afterRelease.push(runIfCommitted);
 }

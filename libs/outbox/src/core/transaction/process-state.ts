@@ -29,7 +29,7 @@ export function markHookedOnce(target: object): boolean {
   return true;
 }
 
-/** True if a copy of an earlier release, whose transactions this one cannot join, also uses the DataSource. */
+/** Compatibility: true if a copy of an earlier release, whose transactions this one cannot join, also uses the DataSource. */
 export function isEnlistedByEarlierRelease(dataSource: object): boolean {
   const earlier: (WeakSet<object> | undefined)[] = [
     Reflect.get(globalThis, STATE_1)?.enlisted,

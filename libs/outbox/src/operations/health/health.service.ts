@@ -136,15 +136,15 @@ export function assessDestination(
 }
 
 /**
- * Whether there is an outage. A dispatcher of an older release opens the circuit breaker without recording `isDown` or
- * `failingMs`. After `maxOutageMs`, the breaker stays closed even during an outage.
+ * Whether there is an outage. After `maxOutageMs`, the circuit breaker stays closed even during an outage.
+ * Compatibility: a dispatcher of an older release opens the breaker without recording `isDown` or `failingMs`.
  */
 function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): boolean {
   if (failures > 0) return isDown || failingMs === undefined;
   return isDown && failingMs !== undefined && oldestMs !== undefined;
 }
 
-/** A recent delivery shows that the destination is served, even by a dispatcher of an earlier release. */
+/** Compatibility: a recent delivery shows that the destination is served, even by a dispatcher of an earlier release. */
 function isUnconfigured(signs: VitalSigns, stalledAfterMs: number): boolean {
   return signs.isUnconfigured === true && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
 }

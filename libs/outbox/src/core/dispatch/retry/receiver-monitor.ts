@@ -160,7 +160,7 @@ export class ReceiverMonitor {
     return Math.min(beforeStreakMs, eventFailingMs - firstMs);
   }
 
-  /** An application that chose `maxAttempts` for version 0.2.0 expects the opposite result in these two cases. */
+  /** Compatibility: an application that chose `maxAttempts` for version 0.2.0 expects the opposite result in these two cases. */
   private adviseOnChosenAttempts(failure: CallFailure, { isExhausted }: RetryDecision): void {
     const { destination, log } = this.parts;
     const { isChosen } = destination;

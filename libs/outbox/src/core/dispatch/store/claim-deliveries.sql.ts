@@ -42,8 +42,9 @@ const TIMEOUT_ERRORS = `'$[*].error ? (@ like_regex "^(retries exhausted after [
  * old snapshot is safe: it can show a predecessor that has gone, and the lock rechecks the head itself
  * (docs/contributing/decisions/0001).
  *
- * A lane is one of 32 groups of aggregates. A dispatcher of version 0.1.0 leases whole lanes, so current ones take ordered
- * deliveries only from the lanes that they hold together (`shareLanesSql`).
+ * A lane is one of 32 groups of aggregates.
+ * Compatibility: a dispatcher of version 0.1.0 leases whole lanes, so current ones take ordered deliveries only from the
+ * lanes that they hold together (`shareLanesSql`).
  *
  * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate
  * limit. One row has the ClaimFacts in its last column; it has no `id` if nothing was taken. PostgreSQL skips a step

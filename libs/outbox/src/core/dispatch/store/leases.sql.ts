@@ -35,8 +35,9 @@ export function markIsolatedSql(names: OutboxNames): string {
 export const SHARE_LANES = namedParameters({ destination: 'text', leaseMs: 'float8' });
 
 /**
- * Leases the free lanes of a destination to all current dispatchers, for twice the lease. A dispatcher of version
- * 0.1.0 takes every delivery of a free lane, leased or not, so a lane's lease must outlast those of its deliveries.
+ * Leases the free lanes of a destination to all current dispatchers, for twice the lease.
+ * Compatibility: a dispatcher of version 0.1.0 takes every delivery of a free lane, leased or not, so a lane's lease
+ * must outlast those of its deliveries.
  *
  * Locks lanes in order, and must precede every lock on a delivery. Zero rows mean that no lease needed extending.
  */

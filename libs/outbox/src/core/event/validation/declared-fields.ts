@@ -10,7 +10,7 @@ const ASSIGNED_FIELD = /(?<=\bthis\.)[\w$]+(?=\s*=[^=])/g;
 
 /**
  * Whether a class with a schema declares this key as part of its event: as its aggregate id, or as a field with a decorator.
- * A field without one counts only in a class for version 0.2.0. In others it is local state, which no sender may set.
+ * Compatibility: a field without one counts only in a class for version 0.2.0. In others it is local state, which no sender may set.
  */
 export function declaresField(eventClass: EventClass, key: string): boolean {
   if (key in eventClass.prototype) return false;
@@ -20,7 +20,7 @@ export function declaresField(eventClass: EventClass, key: string): boolean {
   return isField && defaultMetadataStorage.findExcludeMetadata(eventClass, key) === undefined;
 }
 
-/** Whether the class could have been written for version 0.2.0, which ignored a static schema and needed `@AggregateId()`. */
+/** Compatibility: whether the class could have been written for version 0.2.0, which ignored a static schema and needed `@AggregateId()`. */
 export function mayPredateSchemas(eventClass: EventClass): boolean {
   return !extendsEventSchema(eventClass) && isDecorated(eventClass, aggregateIdProperty(eventClass) ?? '');
 }

@@ -17,7 +17,7 @@ import {
 } from './parameter.decorators.js';
 
 /**
- * Earlier versions passed every option on to `@Inbox`, so `keepResult` works without being declared.
+ * Compatibility: earlier versions passed every option on to `@Inbox`, so `keepResult` works without being declared.
  * An unknown name in `batch` is an error.
  */
 const OPTION_NAMES: OptionNames<OnOutboxEventOptions & Pick<InboxConsumerOptions, 'keepResult'>> = {

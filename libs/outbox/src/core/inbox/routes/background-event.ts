@@ -13,7 +13,7 @@ import { positionOf } from '../stale-events.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;
-/** Stable content up to this length is stored beside the payload, which is the only form that version 0.2.0 resolves. */
+/** Compatibility: stable content up to this length is stored beside the payload, which is the only form that version 0.2.0 resolves. */
 const MAX_REPEATED_CHARACTERS = 16_384;
 /** Above this size, `jsonb` takes too much time and memory for the many values of a document. */
 const MAX_DOCUMENT_BYTES = 1_048_576;

@@ -30,9 +30,9 @@ export interface PositionRow {
 }
 
 /**
- * The values of the two rows that hold a position. The first has only the sequence, because earlier versions read and
- * raise it. The second has the whole position as JSON, under a digest that they never use. Unlike new columns, this
- * needs no migration.
+ * The values of the two rows that hold a position.
+ * Compatibility: the first has only the sequence, because earlier versions read and raise it. The second has the whole
+ * position as JSON, under a digest that they never use. Unlike new columns, this needs no migration.
  */
 export function positionValues(key: PositionKey, position: AppliedPosition): (string | Buffer)[] {
   const json = JSON.stringify(position, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
@@ -40,7 +40,7 @@ export function positionValues(key: PositionKey, position: AppliedPosition): (st
   return [consumer, digestOf(aggregate), String(position.sequence), consumer, digestOf(`${aggregate} times`), json];
 }
 
-/** Reads both rows, in any order. The times are outdated if an earlier version has raised the sequence since. */
+/** Reads both rows, in any order. Compatibility: the times are outdated if an earlier version has raised the sequence since. */
 export function positionFromRows({ aggregate }: PositionKey, rows: readonly PositionRow[]): AppliedPosition {
   const digest = digestOf(aggregate);
   const isFirst = (row: PositionRow): boolean => digest.equals(Buffer.from(row.aggregate_digest));

@@ -55,7 +55,7 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   let hadTransactional = hasTypeormTransactional(dataSource);
   function prepare(): void {
     rejectEarlierRelease(dataSource);
-    // An earlier release that uses another DataSource in this process has an accessor of its own.
+    // Compatibility: an earlier release that uses another DataSource in this process has an accessor of its own.
     const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
     if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
     const wereReplaced = !hadTransactional && hasTypeormTransactional(dataSource);
@@ -66,7 +66,7 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   prepare();
   requireWorkingAccessor(dataSource, prototype, OWN_RUNNER);
   for (const { install } of hooks) install();
-  // Keeps a copy of version 0.3.0 or 0.4.0 from adding its own hooks.
+  // Compatibility: keeps a copy of version 0.3.0 or 0.4.0 from adding its own hooks.
   for (const target of [prototype, dataSource, ...builders]) markHookedOnce(target);
   enlisted.add(dataSource);
   return prepare;
