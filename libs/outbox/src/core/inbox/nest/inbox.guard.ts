@@ -18,6 +18,15 @@ export abstract class RequestReceiver {
  */
 @Injectable()
 export class InboxGuard implements CanActivate, OnModuleInit {
+  // To follow a message from this guard to the commit, read these files of core/inbox in order:
+  //
+  // 1. nest/inbox.interceptor.ts runs the handler through the message that this guard has admitted.
+  // 2. inbound-message.ts holds the state of that message.
+  // 3. apply-event.ts validates the event, and passes it to the service.
+  // 4. inbox.service.ts records the event and calls the handler, in one transaction.
+  // 5. store/postgres-inbox-store.ts writes that record, or finds a duplicate.
+  // 6. store/inbox.sql.ts has the insert into `processed_events`.
+
   private foundReceivers: readonly RequestReceiver[] | undefined;
 
   constructor(private readonly modules: ModuleRef) {}
