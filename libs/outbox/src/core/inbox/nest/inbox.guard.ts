@@ -18,7 +18,7 @@ export abstract class RequestReceiver {
  */
 @Injectable()
 export class InboxGuard implements CanActivate, OnModuleInit {
-  // To follow a message from this guard to the commit, read these files of core/inbox in order:
+  // The path from this guard to the commit, in core/inbox:
   //
   // 1. nest/inbox.interceptor.ts runs the handler through the message that this guard has admitted.
   // 2. inbound-message.ts holds the state of that message.
