@@ -1,9 +1,9 @@
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import type { AmqpMessage } from '../../../formats/message.js';
+import type { StallWatch } from './diagnostics/stall-watch.js';
 
 const MAX_EXTRA_CONSUMERS = 1000;
 const EXTRA_TAG = 'inbox-extra-';
-const STALL_MS = 1000;
 
 type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
 
@@ -15,26 +15,22 @@ export interface ConsumingChannel {
 }
 
 /**
- * Keeps account of the messages that wait unacknowledged on one channel, and so count toward its prefetch limit. RabbitMQ
- * cannot change the limit of a running consumer, so room for one more message is one more consumer with a limit of 1.
+ * Makes room on one channel for the messages behind one that waits unacknowledged. RabbitMQ cannot change the prefetch
+ * limit of a running consumer, so room for one more message is one more consumer with a limit of 1.
  *
  * A call fails only if the channel has closed. That returns its messages to the queue, and `keepSubscribed` reports it.
  */
 export class PrefetchWindow {
   /** The arguments with which the server has subscribed. */
   private subscription: Subscription | undefined;
-  /** The messages of the server's own consumer that wait for a retry or for their turn. */
-  private readonly waiting = new Set<AmqpMessage>();
   private readonly uncounted = new Set<AmqpMessage>();
   private extraTags: string[] = [];
   private extrasStarted = 0;
-  private extraDeliveries = 0;
-  private watch: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly channel: ConsumingChannel,
     private readonly limit: { readonly count: number; readonly isGlobal: boolean },
-    private readonly onStall: () => void,
+    private readonly stalls: StallWatch,
   ) {
     wrapRequiredMethod(channel, 'consume', (consume) => (...args) => {
       this.subscription ??= args;
@@ -54,13 +50,8 @@ export class PrefetchWindow {
     else if (this.extraTags.length > needed) this.cancelConsumer(this.extraTags.findLast((tag) => !tags.includes(tag)));
   }
 
-  /** Counts the message as waiting until `wait` settles. */
   noteWait(message: AmqpMessage, wait: Promise<unknown>): void {
-    if (tagOf(message).startsWith(EXTRA_TAG)) return;
-    this.waiting.add(message);
-    const end = (): boolean => this.waiting.delete(message);
-    wait.then(end, end);
-    this.watchForStall();
+    if (!tagOf(message).startsWith(EXTRA_TAG)) this.stalls.noteWait(wait);
   }
 
   private startConsumer(): void {
@@ -69,7 +60,7 @@ export class PrefetchWindow {
     const consumerTag = `${EXTRA_TAG}${++this.extrasStarted}`;
     this.extraTags.push(consumerTag);
     const receive = (message: AmqpMessage | null): unknown => {
-      this.extraDeliveries += 1;
+      this.stalls.notePassed();
       // If the broker cancels the consumers, the server's own one reports that.
       return message && onMessage(message);
     };
@@ -84,17 +75,6 @@ export class PrefetchWindow {
   private cancelConsumer(consumerTag: string | undefined): void {
     this.extraTags = this.extraTags.filter((tag) => tag !== consumerTag);
     if (consumerTag !== undefined) void Promise.allSettled([this.channel.cancel(consumerTag)]);
-  }
-
-  /** An extra consumer is no proof of room, because it gets nothing from a queue with a single active consumer. */
-  private watchForStall(): void {
-    if (this.watch !== undefined || this.waiting.size < this.limit.count) return;
-    const { extraDeliveries } = this;
-    this.watch = setTimeout(() => {
-      if (this.waiting.size >= this.limit.count && this.extraDeliveries === extraDeliveries) return this.onStall();
-      this.watch = undefined;
-      this.watchForStall();
-    }, STALL_MS).unref();
   }
 }
 

@@ -3,6 +3,7 @@ import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-metho
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
+import { StallWatch } from './diagnostics/stall-watch.js';
 import { PrefetchWindow } from './prefetch-window.js';
 import { type Channel, prepareChannel } from './rabbitmq-message.js';
 
@@ -34,18 +35,11 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
     count: Number(server.options.prefetchCount),
     isGlobal: Boolean(server.options.isGlobalPrefetchCount),
   };
-  let hasStalled = false;
-  const onStall = (): void => {
-    if (!hasStalled)
-      logger.warn(
-        `events that wait for a retry fill "prefetchCount" (${limit.count}) of RabbitMQ queue "${server.queue}". Later messages may have to wait until one of them succeeds or is parked. See "Events that wait" in docs/transports/rabbitmq.md.`,
-      );
-    hasStalled = true;
-  };
+  const stalls = new StallWatch(server.queue, limit.count);
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const closed = prepareChannel(channel, limit.count > 0 ? new PrefetchWindow(channel, limit, onStall) : undefined);
+    const closed = prepareChannel(channel, limit.count > 0 ? new PrefetchWindow(channel, limit, stalls) : undefined);
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;

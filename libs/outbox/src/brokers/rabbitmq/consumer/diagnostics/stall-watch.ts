@@ -1,0 +1,48 @@
+import { Logger } from '@nestjs/common';
+
+const STALL_MS = 1000;
+
+/**
+ * Warns once when waiting events fill a server's prefetch limit, and no message passes them. An extra consumer is no proof
+ * of room, because it gets nothing from a queue with a single active consumer.
+ */
+export class StallWatch {
+  private waiting = 0;
+  private passed = 0;
+  /** Stays set after the warning. */
+  private timer: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly queue: string,
+    private readonly limit: number,
+  ) {}
+
+  /** Counts a message of the server's own consumer as waiting until `wait` settles. */
+  noteWait(wait: Promise<unknown>): void {
+    this.waiting += 1;
+    void Promise.allSettled([wait]).then(() => {
+      this.waiting -= 1;
+    });
+    this.watch();
+  }
+
+  notePassed(): void {
+    this.passed += 1;
+  }
+
+  private watch(): void {
+    if (this.timer !== undefined || this.waiting < this.limit) return;
+    const { passed } = this;
+    this.timer = setTimeout(() => {
+      if (this.waiting >= this.limit && this.passed === passed) return this.warn();
+      this.timer = undefined;
+      this.watch();
+    }, STALL_MS).unref();
+  }
+
+  private warn(): void {
+    new Logger('Inbox').warn(
+      `events that wait for a retry fill "prefetchCount" (${this.limit}) of RabbitMQ queue "${this.queue}". Later messages may have to wait until one of them succeeds or is parked. See "Events that wait" in docs/transports/rabbitmq.md.`,
+    );
+  }
+}
