@@ -26,6 +26,9 @@ const acknowledgingAfter = (settle: (context: RmqContext) => unknown) => {
 };
 const ACKNOWLEDGING = acknowledgingAfter(acknowledge);
 
+/** An unknown delivery tag makes RabbitMQ close the channel. */
+const closeChannel = (context: RmqContext) => context.getChannelRef().ack({ fields: { deliveryTag: 1000 } });
+
 /** A queue, and handlers that defer the payment of an order until it has been placed. */
 async function openOrders(args = {}, url = rabbitmq.url) {
   const queue = closedAfterTest(await openRabbitmqQueue({ durable: true, arguments: args }, url));
@@ -95,8 +98,7 @@ function itMakesRoom(args: object, url: () => string): void {
     const { committed, logged } = await orders.start();
     await orders.send('paid');
     await expect.poll(orders.consumers).toBe(2);
-    // An unknown delivery tag makes RabbitMQ close the channel.
-    orders.paid.work.mock.calls[0]?.[0].getChannelRef().ack({ fields: { deliveryTag: 1000 } });
+    closeChannel(orders.paid.work.mock.calls[0]?.[0]);
     await expect.poll(() => logged(/subscription lost/)).toHaveLength(1);
     await orders.send('placed');
     await expect.poll(committed).toEqual(['paid', 'placed']);
@@ -196,6 +198,25 @@ describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the 
     const { logged } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
     await expect.poll(() => logged(WARNING)).toHaveLength(1);
     expect(orders.placed.work).not.toHaveBeenCalled();
+  });
+
+  it('but the events of a closed channel do not count', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new Error('out of stock'));
+    const first = await orders.start(
+      { prefetchCount: 2 },
+      { ...PATIENT, redeliveryBaseMs: 3_600_000, redeliveryCapMs: 3_600_000 },
+    );
+    await orders.send('paid');
+    await expect.poll(() => first.logged(/handler failed/)).toHaveLength(1);
+    closeChannel(orders.paid.work.mock.calls[0]?.[0]);
+    await expect.poll(() => first.logged(/handler failed/)).toHaveLength(2);
+    // A queue that stops later shows that the time for a warning has passed.
+    const stopped = await openOrders();
+    await stopped.send('paid');
+    const { logged } = await stopped.start({}, {});
+    await expect.poll(() => logged(new RegExp(stopped.name))).toHaveLength(1);
+    expect([...first.logged(WARNING), ...logged(WARNING)]).toHaveLength(1);
   });
 
   it('but there is no warning while the limit has room', async () => {

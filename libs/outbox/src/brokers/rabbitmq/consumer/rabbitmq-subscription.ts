@@ -35,11 +35,12 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
     count: Number(server.options.prefetchCount),
     isGlobal: Boolean(server.options.isGlobalPrefetchCount),
   };
-  const stalls = new StallWatch(server.queue, limit.count);
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const closed = prepareChannel(channel, limit.count > 0 ? new PrefetchWindow(channel, limit, stalls) : undefined);
+    const window =
+      limit.count > 0 ? new PrefetchWindow(channel, limit, new StallWatch(server, limit.count)) : undefined;
+    const closed = prepareChannel(channel, window);
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;

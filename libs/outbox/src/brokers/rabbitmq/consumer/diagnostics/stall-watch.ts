@@ -1,10 +1,11 @@
 import { Logger } from '@nestjs/common';
 
 const STALL_MS = 1000;
+const WARNED_SERVERS = new WeakSet<object>();
 
 /**
- * Warns once when waiting events fill a server's prefetch limit, and no message passes them. An extra consumer is no proof
- * of room, because it gets nothing from a queue with a single active consumer.
+ * Warns when waiting events fill a channel's prefetch limit, and no message passes them. An extra consumer is no proof of
+ * room, because it gets nothing from a queue with a single active consumer.
  */
 export class StallWatch {
   private waiting = 0;
@@ -13,7 +14,7 @@ export class StallWatch {
   private timer: NodeJS.Timeout | undefined;
 
   constructor(
-    private readonly queue: string,
+    private readonly server: { readonly queue: string },
     private readonly limit: number,
   ) {}
 
@@ -41,8 +42,10 @@ export class StallWatch {
   }
 
   private warn(): void {
+    if (WARNED_SERVERS.has(this.server)) return;
+    WARNED_SERVERS.add(this.server);
     new Logger('Inbox').warn(
-      `events that wait for a retry fill "prefetchCount" (${this.limit}) of RabbitMQ queue "${this.queue}". Later messages may have to wait until one of them succeeds or is parked. See "Events that wait" in docs/transports/rabbitmq.md.`,
+      `events that wait for a retry fill "prefetchCount" (${this.limit}) of RabbitMQ queue "${this.server.queue}". Later messages may have to wait until one of them succeeds or is parked. See "Events that wait" in docs/transports/rabbitmq.md.`,
     );
   }
 }
