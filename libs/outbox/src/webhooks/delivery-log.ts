@@ -198,7 +198,10 @@ function attemptsOf({ deliveries }: FoundEvent, stored: readonly StoredAttempt[]
     });
 }
 
-/** The failures that only the outbox knows: there was no request, an earlier release made it, or its entry was lost. */
+/**
+ * The failures that only the outbox knows: there was no request, or its entry was lost.
+ * Compatibility: earlier releases made requests without an entry.
+ */
 function unloggedFailures(history: readonly AttemptRecord[], stored: readonly StoredAttempt[]): StoredAttempt[] {
   const unmatched = stored.map(({ number }) => number);
   const failures: StoredAttempt[] = [];

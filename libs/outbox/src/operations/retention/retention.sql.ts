@@ -43,7 +43,7 @@ select count(*)::int as pruned from pruned`;
  * state, or may be unread in the WAL.
  *
  * Starts after the ctid $3, so that it skips the dead rows of earlier batches; the planner uses that or the BRIN index
- * on created_at. `place` is the last ctid, or null if nothing was removed.
+ * on created_at. `place` is the cursor: the last ctid, or null if nothing was removed.
  */
 export function pruneEventsSql(names: OutboxNames, table = names.event): string {
   return `with old as materialized (
@@ -80,7 +80,7 @@ select pruned from pruned`;
 
 /**
  * `pruneProcessedEventsSql` for the consumers $3. It starts at the time $4, so that a batch does not read the old records of
- * other consumers again. One row; `place` is the time of the last deleted record, or null if there is none.
+ * other consumers again. One row; `place` is the cursor: the time of the last deleted record, or null if there is none.
  */
 export function pruneConsumersSql(names: InboxNames): string {
   return `with old as (

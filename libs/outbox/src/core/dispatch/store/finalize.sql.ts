@@ -6,6 +6,7 @@ import { lastAttemptMs, ofAggregate, withFailedAttempt } from './delivery-expres
 
 export const FINALIZE_DELIVERED = namedParameters({ token: 'bigint', ids: 'bigint[]' });
 const delivered = FINALIZE_DELIVERED.placeholders;
+/** The fencing check: a delivery that has been claimed again has another token. */
 const OURS = `id = any (${delivered.ids}) and lease_version = ${delivered.token} and status <> ${DONE}`;
 
 /**
