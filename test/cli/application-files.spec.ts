@@ -149,11 +149,19 @@ describe('TLS settings in .env, for a server with a private certificate', () => 
     ]);
   });
 
-  it("the environment's PGSSLMODE is left to pg, unless the file of --dotenv has another", async () => {
+  it("the environment's PGSSLMODE is left to pg, unless it asks for no TLS", async () => {
     const file = `${separate('PG')}\nPGSSLMODE=require`;
     expect(await connection(file, { PGSSLMODE: 'require' })).toEqual(['verifies']);
     expect(await connection(file, { PGSSLMODE: 'disable' })).toEqual(['does not encrypt']);
     expect(await connection(file, { PGSSLMODE: 'disable' }, { dotenv: '.env' })).toEqual(['encrypts']);
+    expect(await connection(file, { PGSSLMODE: 'verify-full' }, { dotenv: '.env' })).toEqual(['verifies']);
+    for (const [line, PGSSLMODE, expected] of [
+      ['DB_SSLMODE=require', 'verify-full', 'verifies'],
+      ['DB_SSL=no-verify', 'verify-full', 'verifies'],
+      ['DB_SSL=yes', 'no-verify', 'encrypts'],
+      ['DB_SSL=true', 'no-verify', 'verifies'],
+    ] as const)
+      expect(await connection(`${separate('DB_')}\n${line}`, { PGSSLMODE })).toEqual([expected]);
   });
 });
 

@@ -56,11 +56,8 @@ export class Session {
     const { dotenv } = this.given;
     if (dotenv === undefined && env.DATABASE_URL) return { type: 'postgres', url: env.DATABASE_URL };
     const file = readEnvFile(dotenv, workingDirectory);
-    const variables: typeof file =
-      dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file };
-    // node-postgres applies the environment's own value, and verifies in more modes.
-    const PGSSLMODE = variables.PGSSLMODE === env.PGSSLMODE ? undefined : variables.PGSSLMODE;
-    this.found ??= databaseIn({ ...variables, PGSSLMODE }, (text) => this.terminal.log(text));
+    const variables = dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file };
+    this.found ??= databaseIn(variables, env.PGSSLMODE, (text) => this.terminal.log(text));
     if (this.found !== undefined) return this.found;
     throw new UsageError(
       'no database is configured. Pass --config or --url, or set DATABASE_URL in the environment or in .env.',
@@ -299,7 +296,7 @@ export async function connect(options: DataSourceOptions): Promise<DataSource> {
     return await dataSource.initialize();
   } catch (error) {
     throw new Failure(
-      `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running.`,
+      `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running. For TLS, see "Configuration" in docs/operations/cli.md.`,
       error,
     );
   }

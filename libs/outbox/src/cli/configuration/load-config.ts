@@ -159,11 +159,21 @@ export function readEnvFile(file: string | undefined, workingDirectory: string):
   }
 }
 
-/** Reads `DATABASE_URL`, or variables such as `DB_HOST` and `DB_NAME`. @throws UsageError if ambiguous or invalid. */
-export function databaseIn(variables: Variables, warn: (text: string) => void): DataSourceOptions | undefined {
+/**
+ * Reads `DATABASE_URL`, or variables such as `DB_HOST` and `DB_NAME`.
+ *
+ * @param ownMode `PGSSLMODE` of the environment. If it asks for TLS, node-postgres applies it.
+ * @throws UsageError if ambiguous or invalid.
+ */
+export function databaseIn(
+  variables: Variables,
+  ownMode: string | undefined,
+  warn: (text: string) => void,
+): DataSourceOptions | undefined {
+  const isLeftToDriver = /^(prefer|require|verify-ca|verify-full|no-verify)$/.test(ownMode ?? '');
   if (variables.DATABASE_URL) {
     const url = expandUrl(variables.DATABASE_URL, variables);
-    return { type: 'postgres', url, ...tlsIn(variables, [], url, warn) };
+    return { type: 'postgres', url, ...(!isLeftToDriver && tlsIn(variables, [], url, warn)) };
   }
   const found = ['DATABASE_', 'DB_', 'POSTGRES_', 'TYPEORM_', 'PG'].flatMap((prefix) => {
     const read = (...names: string[]) => names.map((name) => variables[prefix + name]).find(Boolean);
@@ -173,7 +183,8 @@ export function databaseIn(variables: Variables, warn: (text: string) => void): 
       throw new UsageError(`${prefix}PORT is ${JSON.stringify(port)}, which is not a port number.`);
     const credentials = { username: read('USERNAME', 'USER'), password: read('PASSWORD', 'PASS') };
     const tlsNames = ['SSL', 'SSL_ENABLED', 'SSLMODE', 'SSL_MODE'].map((name) => prefix + name);
-    const tls = tlsIn(variables, tlsNames, host, warn);
+    const insists = /^(true|1|require)$/i.test(read('SSL', 'SSL_ENABLED') ?? '');
+    const tls = insists ? { ssl: true } : !isLeftToDriver && tlsIn(variables, tlsNames, host, warn);
     return [
       { prefix, options: { type: 'postgres', host, port: Number(port), database, ...credentials, ...tls } as const },
     ];
@@ -197,7 +208,7 @@ function tlsIn(variables: Variables, names: readonly string[], address: string, 
     if (/^verify(ca|full)$/.test(value)) return { ssl: true };
     if (/^(true|1|yes|on|enabled?|required?|noverify)$/.test(value))
       return { ssl: name.endsWith('MODE') || value === 'noverify' ? { rejectUnauthorized: false } : true };
-    warn(`Warning: ${name} has an unknown value, and is ignored. Use verify-full, no-verify or disable.`);
+    warn(`Warning: ${name} has an unknown value, so it does not turn on TLS. Use verify-full, no-verify or disable.`);
   }
   return {};
 }
