@@ -42,11 +42,10 @@ describe('a broker message', () => {
 
   const PACKET = { pattern: 'order.placed', data: EVENT.data };
 
-  it.each(['ce_', 'ce-', 'cloudEvents_'])('with %sid as its only attribute is read by its body', (prefix) => {
-    for (const body of [PACKET, EVENT, { pattern: 'orders', data: EVENT }]) {
-      const event = readMessage(raw(body, { [`${prefix}id`]: 'e1' }));
-      expect(event).toMatchObject({ id: 'e1', type: 'order.placed', payload: EVENT.data });
-    }
+  const IDS = { cloudEvents_id: 'e1', 'amqp-message-id': 'e1' };
+
+  it('with only the ids that RabbitmqTransport adds is read as a Nest packet', () => {
+    expect(readMessage(raw(PACKET, IDS))).toMatchObject({ id: 'e1', type: 'order.placed', payload: EVENT.data });
   });
 
   it('keeps a payload that looks like a Nest packet if it is a CloudEvent', () => {
@@ -56,15 +55,11 @@ describe('a broker message', () => {
   });
 
   it.each([
-    ['another format', raw(EVENT.data, { ce_id: 'e1' }), /give the handler a "source"/],
-    ['more members than a packet', raw({ ...PACKET, name: 'a' }, { ce_id: 'e1' }), /"source"/],
-    ['data that Nest has unwrapped', { ...raw(PACKET, { 'ce-id': 'e1' }), source: 'NATS subject "a"' }, /"source"/],
-    ['a CloudEvent with another id', raw(EVENT, { ce_id: 'e2' }), /ambiguous/],
-    ['another Debezium id', raw(EVENT.data, { ce_id: 'e1', id: 'e2' }), /ambiguous/],
-    ['a second id', raw(PACKET, { ce_id: 'e1', 'kafka-second-id': 'e2' }), /ambiguous/],
-    ['a type but no version', raw(PACKET, { ce_id: 'e1', ce_type: 'a' }), /"specversion"/],
-  ])('with an id header is rejected if it has %s', (_, message, reason) => {
-    expect(() => readMessage(message)).toThrow(reason);
+    ['another format', raw(EVENT.data, IDS)],
+    ['two different ids', raw(PACKET, { ...IDS, cloudEvents_id: 'e2' })],
+    ['a type but no version', raw(PACKET, { ...IDS, cloudEvents_type: 'a' })],
+  ])('with an id header is rejected if it has %s', (_, message) => {
+    expect(() => readMessage(message)).toThrow(/"specversion"/);
   });
 
   it.each([

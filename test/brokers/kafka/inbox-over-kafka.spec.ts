@@ -17,7 +17,7 @@ import { expectAdoption } from '../settlement/adoption.js';
 import { inboxController, on, publish, type Queue, startConsumer } from '../settlement/consumer.js';
 import { describeSettlementRule } from '../settlement/rule.js';
 import { describeInboxOver } from '../shared/inbox-over-brokers.js';
-import { encodePacket, startPlainConsumer } from '../shared/plain-nest.js';
+import { startPlainConsumer } from '../shared/plain-nest.js';
 import { closedAfterTest, publishAll } from '../shared/server-harness.js';
 
 const TOPIC = 'outbox.event.order';
@@ -139,18 +139,6 @@ describe.skipIf(mayLackKafka)('on Kafka', () => {
     const received = await startPlainConsumer(queue.consumer({ run: {} }) as MicroserviceOptions, queue.place);
     await publishAll(queue.transport, payloads, { aggregateId: 'one' });
     await expect.poll(() => received).toEqual(payloads);
-  });
-
-  it('a handler without a source takes a Nest packet that "encode" has written, once', async () => {
-    const { consumer, place, remaining } = await openTopic();
-    const transport = closedAfterTest(
-      new KafkaTransport({ kafka: clientOptions(), topic: () => place, encode: encodePacket }),
-    );
-    const shipping = inboxController('shipping', on(place));
-    await startConsumer(consumer(), [shipping]);
-    await publish({ transport }, await publish({ transport }));
-    await expect.poll(remaining).toBe(0);
-    expect(shipping.work).toHaveBeenCalledOnce();
   });
 
   it('the error for a missing topic names it, and the event is delivered once the topic exists', async () => {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { type CallHandler, type ExecutionContext, UseGuards, UseInterceptors } from '@nestjs/common';
 import { APP_INTERCEPTOR } from '@nestjs/core';
 import { MessagePattern, RmqContext } from '@nestjs/microservices';
@@ -232,6 +233,14 @@ describe('a parked message is redriven through an interceptor', () => {
     });
     expect(context.getArgByIndex(0)).toBe(context.getMessage());
     for (const name of Object.getOwnPropertyNames(RmqContext.prototype)) expect(context[name]).toBeTypeOf('function');
+  });
+
+  it.skipIf(rabbitmq.mayLack).each<[string, (context: RmqContext) => unknown]>([
+    ['its channel', (context) => context.getChannelRef().publish('', randomUUID(), Buffer.from('audit'))],
+    ['a property', (context) => context.getMessage().properties.timestamp.toFixed()],
+  ])('that uses more of %s than was parked, if the context has those methods', async (_, use) => {
+    const around: Around = (call, _ack, context) => call.pipe(tap(() => 'getMessage' in context && use(context)));
+    await redrive(await openRabbitmq(), around);
   });
 
   it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ name, mayLack, open }, { skip }) => {

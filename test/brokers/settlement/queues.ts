@@ -114,7 +114,7 @@ export async function openRedis(encode?: EventEncoder): Promise<Queue> {
   };
 }
 
-export async function openSqs(encode?: EventEncoder): Promise<Queue> {
+export async function openSqs(): Promise<Queue> {
   const emulator = await startLocalFauxqs();
   const sqs = { ...SQS_ACCOUNT, endpoint: emulator.url };
   const client = new SQSClient(sqs);
@@ -124,7 +124,7 @@ export async function openSqs(encode?: EventEncoder): Promise<Queue> {
   });
   const { QueueUrl = '' } = await client.send(new CreateQueueCommand({ QueueName: 'orders' }));
   return {
-    transport: closedAfterTest(new SqsTransport({ queueUrl: QueueUrl, sqs, encode })),
+    transport: closedAfterTest(new SqsTransport({ queueUrl: QueueUrl, sqs })),
     place: 'orders',
     pattern: 'order.placed',
     consumer: () => ({ strategy: new SqsServer({ queueUrl: QueueUrl, sqs, waitSeconds: 1 }) }),

@@ -1,25 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { rabbitmq, redis } from '../../support/brokers.js';
 import { inboxController, on, publish, startConsumer } from '../settlement/consumer.js';
-import { openJetStream, openRabbitmq, openRedis, openSqs } from '../settlement/queues.js';
+import { openRabbitmq, openRedis } from '../settlement/queues.js';
 import { encodePacket } from './plain-nest.js';
 
-describe.each([
-  { name: 'RabbitMQ', mayLack: rabbitmq.mayLack, open: () => openRabbitmq(undefined, encodePacket) },
-  { name: 'JetStream', mayLack: nats.mayLack, open: () => openJetStream(encodePacket) },
-  { name: 'Redis Streams', mayLack: redis.mayLack, open: () => openRedis(encodePacket) },
-  { name: 'SQS', mayLack: false, open: () => openSqs(encodePacket) },
-])('a Nest packet that "encode" writes to $name', ({ mayLack, open }) => {
-  it.skipIf(mayLack)('reaches the handler of its pattern once, without a source', async () => {
-    const queue = await open();
+describe('a Nest packet that "encode" has written, for a handler without a source', () => {
+  it.skipIf(rabbitmq.mayLack)('reaches the handler of its pattern once on RabbitMQ', async () => {
+    const queue = await openRabbitmq(undefined, encodePacket);
     const shipping = inboxController('shipping', on('order.placed', 'unreadable'));
     const billing = inboxController('billing', on('order.paid'), { events: ['order.paid'] });
-    const { committed, parked } = await startConsumer(queue.consumer(), [shipping, billing]);
+    const { committed, parked } = await startConsumer(queue.consumer({ prefetchCount: 1 }), [shipping, billing]);
     await publish(queue, await publish(queue));
     await publish(queue, { type: 'order.paid' });
     await expect.poll(committed).toEqual(['billing', 'shipping']);
-    await expect.poll(queue.remaining).toBe(0);
     expect(shipping.work).toHaveBeenCalledOnce();
     expect(await parked.list()).toEqual([]);
+  });
+
+  it.skipIf(rabbitmq.mayLack)('stays parked if the handler of its pattern names another type', async () => {
+    const queue = await openRabbitmq(undefined, encodePacket);
+    const shipping = inboxController('shipping', on('order_created'));
+    const { parked, database } = await startConsumer(queue.consumer(), [shipping]);
+    await publish(queue, { type: 'order_created' });
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    // Earlier versions parked it without a type.
+    await database.query('update processed_events_failed set event_type = null');
+    expect((await parked.redrive()).failed).toHaveLength(1);
+    expect(await parked.list()).toHaveLength(1);
+  });
+
+  it.skipIf(redis.mayLack)('is parked on another broker', async () => {
+    const queue = await openRedis(encodePacket);
+    const { parked } = await startConsumer(queue.consumer(), [inboxController('shipping', on('unreadable'))]);
+    await publish(queue);
+    await expect.poll(() => parked.list()).toHaveLength(1);
   });
 });

@@ -25,7 +25,7 @@ import {
   SECOND_ID_HEADER,
 } from './message.js';
 import { readCloudEvent, readStructuredEvent } from './read-cloud-event.js';
-import { PACKET_ORIGIN, readVerified, toSourceMessage } from './read-with-source.js';
+import { readVerified, toSourceMessage } from './read-with-source.js';
 import { isNestPacket, nestClientSource } from './sources.js';
 
 interface Binding {
@@ -45,7 +45,7 @@ const STRUCTURED = 'application/cloudevents';
 
 /**
  * Reads a message for a handler without a source: a CloudEvent in binary or structured mode, alone or inside a Nest packet
- * or an SNS or EventBridge envelope; a record of Debezium's Outbox Event Router; or a Nest packet with an id header.
+ * or an SNS or EventBridge envelope; a record of Debezium's Outbox Event Router; or a Nest packet with an AMQP `messageId`.
  *
  * @throws InboxRefusedError 400 when it is none of these, 422 for batches and binary data.
  */
@@ -71,8 +71,8 @@ function readEvent(raw: RawMessage): ReceivedEvent {
   const isStructured = mediaType.startsWith(STRUCTURED);
   const body = decodeBody(raw.body);
   const { headers } = raw;
-  if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
   if (isStructured || Object.keys(attributes).length > 0) {
+    if (!isStructured) requireSingleId([...idsOf(raw), headers[SECOND_ID_HEADER]]);
     return readCloudEvent({
       mediaType: mediaType || JSON_TYPE,
       body,
@@ -80,13 +80,6 @@ function readEvent(raw: RawMessage): ReceivedEvent {
       attributes: () => attributes,
     });
   }
-  const event = readWithoutAttributes(raw, body);
-  requireSingleId([event.id, ...idsOf(raw)]);
-  return event;
-}
-
-function readWithoutAttributes(raw: RawMessage, body: string): ReceivedEvent {
-  const { headers } = raw;
   const parsed = parseIfJson(body);
   const embedded = embeddedEvent(raw, parsed);
   if (embedded !== undefined) return readStructuredEvent(embedded);
@@ -94,8 +87,6 @@ function readWithoutAttributes(raw: RawMessage, body: string): ReceivedEvent {
   if (isSnsNotification(parsed)) return readEvent(messageIn(raw, parsed));
   if (isNestPacket(parsed) && MESSAGE_ID_HEADER in headers)
     return readVerified(nestClientSource(), toSourceMessage(raw));
-  const packet = encodedPacket(raw, parsed);
-  if (packet !== undefined) return readVerified({ read: () => packet }, toSourceMessage(raw));
   if (parsed === undefined)
     throw new InboxRefusedError('the message is not an event: its body is not valid JSON.', 400);
   throw new InboxRefusedError(
@@ -115,26 +106,25 @@ function findType(raw: RawMessage): unknown {
   if (embedded !== undefined) return memberAt(embedded, 'type');
   if (headers.id !== undefined) return declaredType(headers, undefined);
   if (isSnsNotification(body)) return findType(messageIn(raw, body));
-  return isNestPacket(body) && MESSAGE_ID_HEADER in headers ? body.pattern : encodedPacket(raw, body)?.type;
-}
-
-/** The event in a Nest packet that `encode` has written. A body with further members may be a payload that resembles one. */
-export function encodedPacket(raw: RawMessage, body: unknown) {
-  if (!isNestPacket(body) || typeof body.pattern !== 'string' || Object.keys(body).length > 2) return undefined;
-  const id = BINDINGS.map(({ prefix }) => raw.headers[`${prefix}id`]).find((one) => one !== undefined);
-  // Some of Nest's servers pass on only the data of a packet.
-  if (id === undefined || bindingOf(raw) !== undefined || PACKET_ORIGIN.test(raw.source)) return undefined;
-  return { id, type: body.pattern, payload: body.data };
+  return isNestPacket(body) && MESSAGE_ID_HEADER in headers ? body.pattern : undefined;
 }
 
 function messageIn({ source }: RawMessage, notification: SnsNotification): RawMessage {
   return { source, contentType: '', headers: snsAttributes(notification), body: Buffer.from(notification.Message) };
 }
 
-/** An id alone does not count, because the transports add it to whatever `encode` returns. */
-function bindingOf({ headers }: RawMessage): Binding | undefined {
-  const names = Object.keys(headers);
-  return BINDINGS.find(({ prefix }) => names.some((name) => name.startsWith(prefix) && name !== `${prefix}id`));
+/** Whether RabbitmqTransport has sent a Nest packet from `encode`. The id header that it adds makes it no CloudEvent. */
+export function isEncodedPacket({ headers, body }: RawMessage): boolean {
+  const id = headers.cloudEvents_id;
+  if (id === undefined || id !== headers[MESSAGE_ID_HEADER]) return false;
+  const isAttribute = (name: string): boolean => BINDINGS.some(({ prefix }) => name.startsWith(prefix));
+  return Object.keys(headers).filter(isAttribute).length === 1 && isNestPacket(peekJson(body.toString()));
+}
+
+function bindingOf(raw: RawMessage): Binding | undefined {
+  if (isEncodedPacket(raw)) return undefined;
+  const names = Object.keys(raw.headers);
+  return BINDINGS.find(({ prefix }) => names.some((name) => name.startsWith(prefix)));
 }
 
 function attributesOf(raw: RawMessage): Record<string, string> {

@@ -117,7 +117,7 @@ function unusableValue(): unknown {
   return proxy;
 }
 
-export const PACKET_ORIGIN = /^(?:NATS subject|Redis channel|TCP pattern) "/;
+const PACKET_ORIGIN = /^(?:NATS subject|Redis channel|TCP pattern) "/;
 
 /**
  * On Nest's NATS, Redis and TCP servers, a source gets only a packet's data.

@@ -11,7 +11,7 @@ import { DeliveryError, type InboxRefusedError } from '../../core/support/errors
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type RawMessage, withExactNumbers } from '../../formats/message.js';
-import { peekMessage } from '../../formats/read-message.js';
+import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, trySettle } from './broker-message.js';
 import { copyInput } from './copy-input.js';
 import { brokerServicesOf } from './parking/failed-messages.js';
@@ -80,6 +80,8 @@ export class RetryLoop implements Sender {
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
       const exactData = this.refusal ? data : this.arrive(data);
+      const slot = broker.takeSlot?.();
+      if (slot !== undefined) await slot;
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));
@@ -108,6 +110,11 @@ export class RetryLoop implements Sender {
     return this.run(undefined, async () => {
       for (const message of this.messages) if (!message.hasReachedInbox) message.reject(refusal, event);
     });
+  }
+
+  /** The pattern that `encode` has chosen need not be the event's type, so a handler that does not take it may want it. */
+  get rejectsOtherTypes(): boolean {
+    return this.messages.every(({ handler }) => handler.source === undefined) && isEncodedPacket(this.broker.raw());
   }
 
   isDue(handler: GuardedHandler): boolean {

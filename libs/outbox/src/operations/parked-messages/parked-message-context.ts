@@ -6,10 +6,19 @@ export class ParkedMessageContext {
   constructor(readonly message: RawMessage) {}
 }
 
-export function contextOf(parked: ParkedMessage): ParkedMessageContext {
-  const context = new ParkedMessageContext(parked);
+/** Makes the call with a context that suits the message. If it is repeated, the inbox skips a handler that has committed. */
+export async function withContext<T>(
+  parked: ParkedMessage,
+  call: (context: ParkedMessageContext) => Promise<T>,
+): Promise<T> {
   const message = toAmqpMessage(parked);
-  return message ? Object.assign(context, rmqMethods(message, parked.eventType)) : context;
+  if (message === undefined) return call(new ParkedMessageContext(parked));
+  try {
+    return await call(Object.assign(new ParkedMessageContext(parked), rmqMethods(message, parked.eventType)));
+  } catch (error) {
+    // Compatibility: a guard or interceptor that looks for these methods may then need more than a parked message has.
+    return call(new ParkedMessageContext(parked)).catch(() => Promise.reject(error));
+  }
 }
 
 function rmqMethods(message: AmqpMessage, eventType: string | undefined): object {

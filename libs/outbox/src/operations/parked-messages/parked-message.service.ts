@@ -22,11 +22,11 @@ import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
-import { peekMessage } from '../../formats/read-message.js';
+import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation } from '../audit/operation-log.service.js';
-import { contextOf } from './parked-message-context.js';
+import { type ParkedMessageContext, withContext } from './parked-message-context.js';
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -164,13 +164,18 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
       read: () => uncommitted.event,
       apply: applyWithoutRequest({ method, handler }, uncommitted),
     };
-    const message = new InboundMessage(handler, { ...parkedAsSender(parked, handler, caller), ...asRoute });
-    try {
-      const call = caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined });
-      await call(message, payloadOf(parked), contextOf(parked));
-    } catch (error) {
+    const callIn = async (context: ParkedMessageContext): Promise<InboundMessage> => {
+      const message = new InboundMessage(handler, { ...parkedAsSender(parked, handler, caller), ...asRoute });
+      await caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined })(
+        message,
+        payloadOf(parked),
+        context,
+      );
+      return message;
+    };
+    const message = await withContext(parked, callIn).catch((error: unknown) => {
       throw caller.watch.explain(error, handler.where) ?? error;
-    }
+    });
     const isAdmitted = message.event !== undefined;
     if (isAdmitted) return message.outcome !== undefined;
     isIgnoredByAll &&= message.outcome === 'ignored';
@@ -203,8 +208,10 @@ function noHandlerError({ id, source, consumer, eventType }: ParkedMessage): Con
   );
 }
 
-function parkedAsSender(parked: ParkedMessage, { inbox, where }: GuardedHandler, caller: HandlerCaller): Sender {
+function parkedAsSender(parked: ParkedMessage, handler: GuardedHandler, caller: HandlerCaller): Sender {
+  const { inbox, where } = handler;
   return {
+    rejectsOtherTypes: handler.source === undefined && isEncodedPacket(parked),
     read: (source) => readBrokerMessage(parked, source),
     attemptOf: async ({ consumer }, event, manager) => ({
       number: await brokerServicesOf(inbox).failures.attemptNumber(manager(), consumer, event.id),

@@ -8,7 +8,6 @@ import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { untilAborted, waitFor, withDeadline } from '../../../core/support/timing.js';
 import { declaredType } from '../../../formats/declared-type.js';
-import { encodedPacket } from '../../../formats/read-message.js';
 import type { NestHandler } from '../nest-servers/message-handler-group.js';
 import { type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
 import { SkippedTypes } from '../routing/skipped-types.js';
@@ -290,14 +289,16 @@ export abstract class MessageServer extends Server implements CustomTransportStr
  * Lists the patterns that can select a handler: the event type, then the stream, subject or queue (`place`), and last
  * `unreadable`, so that the inbox can park a message that is not an event.
  */
-export function readParts(message: ConsumedMessage, typeHeader: string | undefined, place: string): ReadMessage {
-  const { body, headers } = message;
+export function readParts(
+  { body, headers }: ConsumedMessage,
+  typeHeader: string | undefined,
+  place: string,
+): ReadMessage {
   const type = nonBlank(typeHeader);
   const parsed = parse(body);
   const structured = typeOf(parsed);
   const declared = type ?? declaredType(headers, parsed);
-  const packet = encodedPacket(message, parsed);
-  const patterns = [type, structured, place, declared, packet?.type].filter((one) => one !== undefined);
+  const patterns = [type, structured, place, declared].filter((one) => one !== undefined);
   return {
     type: declared,
     place,
