@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
 import { APP_INTERCEPTOR } from '@nestjs/core';
 import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
@@ -150,6 +151,55 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(waiting).toBe(2);
   });
 
+  it('makes no handler run beside another if the limit is 1', async () => {
+    const orders = await openOrders();
+    const deferred = new Set();
+    let stock = 0;
+    const restock = async () => {
+      const loaded = stock;
+      await wait(20); // A slow update, so that an overlap would lose one.
+      stock = loaded + 1;
+    };
+    orders.placed.work.mockImplementation(restock);
+    orders.paid.work.mockImplementation((context) => {
+      if (deferred.has(context)) return restock();
+      deferred.add(context);
+      throw new RetryLaterError('not placed yet', 50);
+    });
+    for (let order = 0; order < 40; order++) await orders.send(order % 4 ? 'placed' : 'paid', order);
+    const { committed } = await orders.start();
+    await expect.poll(committed).toHaveLength(40);
+    expect(stock).toBe(40);
+  });
+
+  it('is retried although a later event of its aggregate has taken its room', async () => {
+    const orders = await openOrders();
+    const ordered = { aggregateId: randomUUID() };
+    for (const sequence of [1n, 2n]) await orders.send('paid', 1, { ...ordered, sequence });
+    const { committed } = await orders.start();
+    await expect.poll(orders.waiting).toBe(0);
+    orders.paid.work.mockReset();
+    await expect.poll(committed).toHaveLength(2);
+  });
+
+  it('gets no extra consumer on a stream, which would repeat every message', async () => {
+    const orders = await openOrders({ 'x-queue-type': 'stream' });
+    await orders.start({ prefetchCount: 20 });
+    await orders.send('paid');
+    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(2);
+    const contexts: RmqContext[] = orders.paid.work.mock.calls.flat();
+    expect(contexts[0]?.getChannelRef().consumers.size).toBe(1);
+  });
+
+  it('lets nothing pass once the server has canceled its own consumer, as in a graceful shutdown', async () => {
+    const orders = await openOrders();
+    await orders.start({ consumerTag: 'own' });
+    await orders.send('paid');
+    await expect.poll(orders.consumers).toBe(2);
+    await orders.paid.work.mock.calls[0]?.[0].getChannelRef().cancel('own');
+    await expect.poll(orders.consumers).toBe(0);
+  });
+
   it.each(['fails', 'meets a database outage'])('takes up its room again when it %s', async (what) => {
     const orders = await openOrders();
     const { database } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
@@ -182,7 +232,7 @@ describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the 
     const { logged } = await orders.start(options, inbox);
     await expect.poll(() => logged(WARNING)).toEqual([expect.stringContaining(orders.name)]);
     const calls = orders.paid.work.mock.calls.length;
-    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(calls + 15);
+    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(calls + 25);
     expect(logged(WARNING)).toHaveLength(1);
     expect(await orders.waiting()).toBe(1);
   });
@@ -198,6 +248,14 @@ describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the 
     const { logged } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
     await expect.poll(() => logged(WARNING)).toHaveLength(1);
     expect(orders.placed.work).not.toHaveBeenCalled();
+  });
+
+  it('a deferral of exactly one second', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1000));
+    await orders.send('paid');
+    const { logged } = await orders.start({}, {});
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
   });
 
   it('but the events of a closed channel do not count', async () => {
@@ -223,7 +281,7 @@ describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the 
     const orders = await openOrders();
     await orders.send('paid');
     const { logged } = await orders.start({ prefetchCount: 2 }, {});
-    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(15);
+    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(25);
     expect(logged(WARNING)).toEqual([]);
   });
 });

@@ -17,6 +17,7 @@ export interface ConsumingChannel {
 /**
  * Makes room on one channel for the messages behind one that waits unacknowledged. RabbitMQ cannot change the prefetch
  * limit of a running consumer, so room for one more message is one more consumer with a limit of 1.
+ * Those consumers can deliver more messages than the limit allows to run, so each message also needs one of its slots.
  *
  * A call fails only if the channel has closed. That returns its messages to the queue, and `keepSubscribed` reports it.
  */
@@ -26,6 +27,8 @@ export class PrefetchWindow {
   private readonly uncounted = new Set<AmqpMessage>();
   private extraTags: string[] = [];
   private extrasStarted = 0;
+  private readonly running = new Set<object>();
+  private readonly awaitingSlot = new Map<object, () => void>();
 
   constructor(
     private readonly channel: ConsumingChannel,
@@ -36,11 +39,21 @@ export class PrefetchWindow {
       this.subscription ??= args;
       return consume(...args);
     });
+    wrapRequiredMethod(channel, 'cancel', (cancel) => (consumerTag) => {
+      // The server stops receiving, as in a graceful shutdown.
+      if (!consumerTag.startsWith(EXTRA_TAG)) {
+        this.subscription = undefined;
+        for (const tag of this.extraTags) this.cancelConsumer(tag);
+      }
+      return cancel(consumerTag);
+    });
   }
 
   /** Says whether the message should stop counting toward the limit. */
   setUncounted(message: AmqpMessage, isUncounted: boolean): void {
     if (this.limit.isGlobal || this.uncounted.has(message) === isUncounted) return;
+    // Each consumer of a stream gets every message.
+    if (message.properties.headers?.['x-stream-offset'] !== undefined) return;
     if (isUncounted) this.uncounted.add(message);
     else this.uncounted.delete(message);
     const tags = [...this.uncounted].map(tagOf);
@@ -50,7 +63,27 @@ export class PrefetchWindow {
     else if (this.extraTags.length > needed) this.cancelConsumer(this.extraTags.findLast((tag) => !tags.includes(tag)));
   }
 
-  noteWait(message: AmqpMessage, wait: Promise<unknown>): void {
+  /** Returns undefined if the message may run now. Without extra consumers, RabbitMQ alone keeps to the limit. */
+  takeSlot(message: object): Promise<void> | undefined {
+    if (this.extrasStarted > 0 && this.running.size >= this.limit.count)
+      return new Promise((resolve) => this.awaitingSlot.set(message, resolve));
+    this.running.add(message);
+    return undefined;
+  }
+
+  releaseSlot(message: object): void {
+    this.running.delete(message);
+    for (const [next, start] of this.awaitingSlot) {
+      if (this.running.size >= this.limit.count) return;
+      this.awaitingSlot.delete(next);
+      this.running.add(next);
+      start();
+    }
+  }
+
+  /** Gives up the message's slot while it waits for a retry or for its turn. */
+  beginWait(message: AmqpMessage, wait: Promise<unknown>): void {
+    this.releaseSlot(message);
     if (!tagOf(message).startsWith(EXTRA_TAG)) this.stalls.noteWait(wait);
   }
 

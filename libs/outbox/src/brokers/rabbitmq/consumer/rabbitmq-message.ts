@@ -76,13 +76,18 @@ export class RabbitmqMessage implements BrokerMessage {
     });
   }
 
-  idle(wait: Promise<unknown>): undefined {
-    this.window?.noteWait(this.message, wait);
+  takeSlot(): Promise<void> | undefined {
+    return this.window?.takeSlot(this.message);
+  }
+
+  idle(wait: Promise<unknown>): Promise<void> | undefined {
+    this.window?.beginWait(this.message, wait);
+    return this.window && wait.then(() => this.takeSlot());
   }
 
   /**
    * An application that acknowledges a deferred message expects the next one, which may be the event that it waits for.
-   * Any other message keeps its place, because a service may rely on `prefetchCount` to run one event at a time.
+   * Any other message keeps its place, because a service may rely on `prefetchCount` to apply events in order.
    */
   setDeferred(isDeferred: boolean): void {
     this.isDeferred = isDeferred;
@@ -97,7 +102,7 @@ export class RabbitmqMessage implements BrokerMessage {
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
     const delay = new Promise((resolve) => setTimeout(resolve, delayMs).unref());
-    this.idle(delay);
+    this.window?.beginWait(this.message, delay);
     void delay.then(() => {
       RESERVED.delete(this.message);
       try {
@@ -110,6 +115,7 @@ export class RabbitmqMessage implements BrokerMessage {
 
   /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
   handOver(delayMs: number): void {
+    this.window?.releaseSlot(this.message);
     // The channel of a custom server may stay open.
     if (this.revoked === undefined) this.deliverAgain(delayMs);
   }
@@ -117,7 +123,7 @@ export class RabbitmqMessage implements BrokerMessage {
 
 /** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
 export function prepareChannel(channel: Channel, window: PrefetchWindow | undefined): AbortSignal {
-  settleOnce(channel);
+  settleOnce(channel, window);
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
   PREPARED.set(channel, { closed: closed.signal, window });
@@ -126,7 +132,7 @@ export function prepareChannel(channel: Channel, window: PrefetchWindow | undefi
 }
 
 /** Ignores a second ack or nack, which would close the channel. A guard may settle a message before the inbox. */
-function settleOnce(channel: Channel): void {
+function settleOnce(channel: Channel, window: PrefetchWindow | undefined): void {
   const settled = new WeakSet<object>();
   for (const method of ['ack', 'nack', 'reject'] as const) {
     wrapRequiredMethod(channel, method, (settle) => (message, ...flags) => {
@@ -134,7 +140,9 @@ function settleOnce(channel: Channel): void {
       // With `allUpTo`, the handler's earlier messages depend on this call.
       const [allUpTo] = flags;
       if (reservation && method === 'ack') reservation.seemsAcknowledged = !allUpTo && !reservation.isAllowed();
-      if (settled.has(message) || reservation?.seemsAcknowledged) return undefined;
+      if (reservation?.seemsAcknowledged) return undefined;
+      window?.releaseSlot(message);
+      if (settled.has(message)) return undefined;
       const result = settle(message, ...flags);
       settled.add(message);
       return result;

@@ -1,6 +1,8 @@
 import { Logger } from '@nestjs/common';
+import { halfJitterMs, systemRandom } from '../../../../core/support/timing.js';
 
-const STALL_MS = 1000;
+/** A check follows after 50 to 100% of this time. At a fixed time, it could always coincide with a retry. */
+const CHECK_MS = 2000;
 const WARNED_SERVERS = new WeakSet<object>();
 
 /**
@@ -34,11 +36,14 @@ export class StallWatch {
   private watch(): void {
     if (this.timer !== undefined || this.waiting < this.limit) return;
     const { passed } = this;
-    this.timer = setTimeout(() => {
-      if (this.waiting >= this.limit && this.passed === passed) return this.warn();
-      this.timer = undefined;
-      this.watch();
-    }, STALL_MS).unref();
+    this.timer = setTimeout(
+      () => {
+        if (this.waiting >= this.limit && this.passed === passed) return this.warn();
+        this.timer = undefined;
+        this.watch();
+      },
+      halfJitterMs(CHECK_MS, systemRandom),
+    ).unref();
   }
 
   private warn(): void {
