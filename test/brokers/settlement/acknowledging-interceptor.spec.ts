@@ -4,6 +4,7 @@ import { APP_INTERCEPTOR } from '@nestjs/core';
 import { MessagePattern, RmqContext } from '@nestjs/microservices';
 import { InboxService, ParkedMessageContext, RetryLaterError } from 'nestjs-transactional-outbox';
 import {
+  concat,
   defer,
   finalize,
   ignoreElements,
@@ -241,6 +242,37 @@ describe('a parked message is redriven through an interceptor', () => {
   ])('that uses more of %s than was parked, if the context has those methods', async (_, use) => {
     const around: Around = (call, _ack, context) => call.pipe(tap(() => 'getMessage' in context && use(context)));
     await redrive(await openRabbitmq(), around);
+  });
+
+  it.skipIf(rabbitmq.mayLack)('on the method, which publishes if the context has a channel', async () => {
+    const queue = await openRabbitmq();
+    const audit = (context: RmqContext) => context.getChannelRef?.().publish('', randomUUID(), Buffer.from('audit'));
+    const { interceptor } = acknowledging((call, _, context) => call.pipe(tap(() => audit(context))));
+    const shipping = inboxController('shipping', on('order.placed'), PLACED, UseInterceptors(interceptor));
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const { parked } = await startConsumer(queue.consumer(), [shipping]);
+    await publish(queue, UNORDERED);
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    shipping.work.mockReset();
+    expect((await parked.redrive()).processed).toHaveLength(1);
+  });
+
+  it.skipIf(rabbitmq.mayLack)('that acknowledges and then fails, without a second call of the handler', async () => {
+    const queue = await openRabbitmq();
+    const { options } = acknowledging((call, ack) =>
+      concat(
+        call.pipe(tap(ack)),
+        throwError(() => new Error('too slow')),
+      ),
+    );
+    const shipping = inboxController('shipping', on('order.placed'));
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const { parked } = await startConsumer(queue.consumer(), [shipping], options);
+    await publish(queue, UNORDERED);
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    shipping.work.mockClear();
+    await expect(parked.redrive()).rejects.toThrow(/interceptor/);
+    expect(shipping.work).toHaveBeenCalledOnce();
   });
 
   it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ name, mayLack, open }, { skip }) => {

@@ -26,7 +26,7 @@ import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation } from '../audit/operation-log.service.js';
-import { type ParkedMessageContext, withContext } from './parked-message-context.js';
+import { callInContext } from './parked-message-context.js';
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -164,16 +164,10 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
       read: () => uncommitted.event,
       apply: applyWithoutRequest({ method, handler }, uncommitted),
     };
-    const callIn = async (context: ParkedMessageContext): Promise<InboundMessage> => {
-      const message = new InboundMessage(handler, { ...parkedAsSender(parked, handler, caller), ...asRoute });
-      await caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined })(
-        message,
-        payloadOf(parked),
-        context,
-      );
-      return message;
-    };
-    const message = await withContext(parked, callIn).catch((error: unknown) => {
+    const sender = { ...parkedAsSender(parked, handler, caller), ...asRoute };
+    const call = async (message: InboundMessage, context: object): Promise<unknown> =>
+      caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined })(message, payloadOf(parked), context);
+    const message = await callInContext(parked, handler, sender, call).catch((error: unknown) => {
       throw caller.watch.explain(error, handler.where) ?? error;
     });
     const isAdmitted = message.event !== undefined;
