@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
 import { APP_INTERCEPTOR } from '@nestjs/core';
@@ -6,14 +6,14 @@ import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/mi
 import { CloudEventDeserializer, RetryLaterError } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { tap } from 'rxjs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { gate } from '../../support/gate.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { type RabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../support/rabbitmq-server.js';
 import { closedAfterTest } from '../shared/server-harness.js';
-import { inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
+import { controller, inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
 import { acknowledge } from './queues.js';
 
 const QUORUM = { 'x-queue-type': 'quorum' };
@@ -27,6 +27,8 @@ const acknowledgingAfter = (settle: (context: RmqContext) => unknown) => {
 };
 const ACKNOWLEDGING = acknowledgingAfter(acknowledge);
 
+const orderOf = (context: RmqContext) => JSON.parse(context.getMessage().content.toString()).order;
+
 /** An unknown delivery tag makes RabbitMQ close the channel. */
 const closeChannel = (context: RmqContext) => context.getChannelRef().ack({ fields: { deliveryTag: 1000 } });
 
@@ -34,9 +36,9 @@ const closeChannel = (context: RmqContext) => context.getChannelRef().ack({ fiel
 async function openOrders(args = {}, url = rabbitmq.url) {
   const queue = closedAfterTest(await openRabbitmqQueue({ durable: true, arguments: args }, url));
   const transport = closedAfterTest(new RabbitmqTransport({ url, exchange: queue.name }));
-  const orderOf = (context: RmqContext) => JSON.parse(context.getMessage().content.toString()).order;
   const placed = inboxController('placed', on('order.placed'), {});
   const paid = inboxController('paid', on('order.paid'), {});
+  const mailed = controller('mailed', on('order.mailed'));
   const known = new Set();
   placed.work.mockImplementation((context) => void known.add(orderOf(context)));
   paid.work.mockImplementation((context) => {
@@ -55,15 +57,30 @@ async function openOrders(args = {}, url = rabbitmq.url) {
       ...options,
     },
   });
+  const send = (type: string, order = 1, envelope: object = UNORDERED) =>
+    publish({ transport }, { type: `order.${type}`, payload: { order }, ...envelope });
+  const consumers = async () => (await queue.channel.checkQueue(queue.name)).consumerCount;
   return {
     ...queue,
     placed,
     paid,
+    mailed,
     start: (options = {}, inbox: Parameters<typeof startConsumer>[2] = ACKNOWLEDGING) =>
-      startConsumer(server(options), [placed, paid], inbox),
-    send: (type: string, order = 1, envelope: object = UNORDERED) =>
-      publish({ transport }, { type: `order.${type}`, payload: { order }, ...envelope }),
-    consumers: async () => (await queue.channel.checkQueue(queue.name)).consumerCount,
+      startConsumer(server(options), [placed, paid, mailed], inbox),
+    send,
+    consumers,
+    /** Sends a message on each call, because an idle extra consumer ends only after its next one. */
+    consumersAfterMessage: () => send('mailed').then(consumers),
+  };
+}
+
+/** Defers each message once, and then runs `work`. */
+function deferringOnce(delayMs: () => number, work: () => unknown = () => undefined) {
+  const deferred = new Set();
+  return (context: RmqContext) => {
+    if (deferred.has(context)) return work();
+    deferred.add(context);
+    throw new RetryLaterError('not placed yet', delayMs());
   };
 }
 
@@ -75,12 +92,26 @@ function itMakesRoom(args: object, url: () => string): void {
   ])('with a limit of %i, the payments of %i orders let their orders pass', async (prefetchCount, count) => {
     const orders = await openOrders(args, url());
     for (const type of ['paid', 'placed']) for (let order = 0; order < count; order++) await orders.send(type, order);
-    const { committed, close, logged } = await orders.start({ prefetchCount });
+    const { committed, logged } = await orders.start({ prefetchCount });
     await expect.poll(committed).toHaveLength(2 * count);
-    await expect.poll(orders.consumers).toBe(1);
+    await expect.poll(orders.consumersAfterMessage).toBe(1);
     expect(logged(/^error/)).toEqual([]);
-    await close();
-    expect(await orders.waiting()).toBe(0);
+  });
+
+  it('other ordered events keep their order while extra consumers come and go', async () => {
+    const orders = await openOrders(args, url());
+    orders.paid.work.mockImplementation(deferringOnce(() => randomInt(5, 45)));
+    const applied: number[] = [];
+    orders.placed.work.mockImplementation((context) => void applied.push(orderOf(context)));
+    const aggregateId = randomUUID();
+    const numbers = Array.from({ length: 200 }, (_, index) => index + 1);
+    for (const order of numbers) {
+      if (order % 2) await orders.send('paid', order);
+      await orders.send('placed', order, { aggregateId, sequence: BigInt(order) });
+    }
+    await orders.start();
+    await expect.poll(() => applied).toHaveLength(numbers.length);
+    expect(applied).toEqual(numbers);
   });
 
   it('it is applied after a restart', async () => {
@@ -103,7 +134,7 @@ function itMakesRoom(args: object, url: () => string): void {
     await expect.poll(() => logged(/subscription lost/)).toHaveLength(1);
     await orders.send('placed');
     await expect.poll(committed).toEqual(['paid', 'placed']);
-    await expect.poll(orders.consumers).toBe(1);
+    await expect.poll(orders.consumersAfterMessage).toBe(1);
   });
 }
 
@@ -135,41 +166,50 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(placed.work.mock.invocationCallOrder[1]).toBeGreaterThan(Math.max(...paid.work.mock.invocationCallOrder));
   });
 
-  it('leaves room for only one other message, also after an earlier one has succeeded', async () => {
+  it('makes no handler run beside another if the limit is 1, with or without the inbox', async () => {
     const orders = await openOrders();
-    const { committed } = await orders.start();
-    for (const order of [1, 2]) await orders.send('paid', order);
-    await orders.send('placed', 1);
-    await expect.poll(committed).toEqual(['paid', 'placed']);
-    await expect.poll(orders.consumers).toBe(2);
-    const end = gate();
-    orders.placed.work.mockImplementation(() => end.opened);
-    for (const order of [3, 4, 5]) await orders.send('placed', order);
-    await expect.poll(() => orders.placed.work.mock.calls.length).toBeGreaterThan(1);
-    const waiting = await orders.waiting();
-    end.open();
-    expect(waiting).toBe(2);
-  });
-
-  it('makes no handler run beside another if the limit is 1', async () => {
-    const orders = await openOrders();
-    const deferred = new Set();
     let stock = 0;
-    const restock = async () => {
+    const restock = vi.fn(async () => {
       const loaded = stock;
       await wait(20); // A slow update, so that an overlap would lose one.
       stock = loaded + 1;
-    };
-    orders.placed.work.mockImplementation(restock);
-    orders.paid.work.mockImplementation((context) => {
-      if (deferred.has(context)) return restock();
-      deferred.add(context);
-      throw new RetryLaterError('not placed yet', 50);
     });
-    for (let order = 0; order < 40; order++) await orders.send(order % 4 ? 'placed' : 'paid', order);
+    for (const { work } of [orders.placed, orders.mailed]) work.mockImplementation(restock);
+    orders.paid.work.mockImplementation(deferringOnce(() => 50, restock));
+    for (let order = 0; order < 12; order++)
+      for (const type of ['paid', 'mailed', 'mailed', 'placed']) await orders.send(type, order);
+    await orders.start();
+    await expect.poll(() => restock).toHaveResolvedTimes(48);
+    expect(stock).toBe(48);
+  });
+
+  it('takes turns with new messages, so that many retries do not hold them back', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    for (let order = 0; order < 30; order++) await orders.send('paid', order);
+    let attempts = 0;
+    orders.placed.work.mockImplementation(() => {
+      attempts = orders.paid.work.mock.calls.length;
+    });
+    await orders.send('placed');
     const { committed } = await orders.start();
-    await expect.poll(committed).toHaveLength(40);
-    expect(stock).toBe(40);
+    await expect.poll(committed).toEqual(['placed']);
+    // If each new message waited for all earlier retries, there would be more than 400.
+    expect(attempts).toBeLessThan(250);
+  });
+
+  it.each<[string, (context: RmqContext) => unknown]>([
+    ['ackAll()', (context) => context.getChannelRef().ackAll()],
+    ['ack(message, true)', (context) => context.getChannelRef().ack(context.getMessage(), true)],
+  ])('is retried after a handler has settled earlier messages with %s', async (_, settleAll) => {
+    const orders = await openOrders();
+    const inbox = acknowledgingAfter((context) => context.getPattern() === 'order.mailed' || acknowledge(context));
+    orders.mailed.work.mockImplementation((context) => orders.mailed.work.mock.calls.length % 2 || settleAll(context));
+    for (const type of ['mailed', 'mailed', 'mailed', 'mailed']) await orders.send(type);
+    const { committed } = await orders.start({ prefetchCount: 2 }, inbox);
+    await expect.poll(() => orders.mailed.work).toHaveBeenCalledTimes(4);
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    await expect.poll(committed).toEqual(['paid', 'placed']);
   });
 
   it('is retried although a later event of its aggregate has taken its room', async () => {
@@ -180,6 +220,18 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(orders.waiting).toBe(0);
     orders.paid.work.mockReset();
     await expect.poll(committed).toHaveLength(2);
+  });
+
+  it('lets the next message pass after handlers have used consumers of their own', async () => {
+    const orders = await openOrders();
+    orders.mailed.work.mockImplementation(async (context) => {
+      const channel = context.getChannelRef();
+      const { consumerTag } = await channel.consume('amq.rabbitmq.reply-to', () => undefined, { noAck: true });
+      await channel.cancel(consumerTag);
+    });
+    for (const type of ['mailed', 'mailed', 'paid', 'placed']) await orders.send(type);
+    const { committed } = await orders.start();
+    await expect.poll(committed).toEqual(['paid', 'placed']);
   });
 
   it('gets no extra consumer on a stream, which would repeat every message', async () => {
@@ -200,14 +252,22 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(orders.consumers).toBe(0);
   });
 
-  it.each(['fails', 'meets a database outage'])('takes up its room again when it %s', async (what) => {
+  it('takes up its room again when it fails', async () => {
     const orders = await openOrders();
-    const { database } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
+    await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
     await orders.send('paid', 1, { sequence: 1n });
     await expect.poll(orders.consumers).toBe(2);
-    if (what === 'fails') orders.paid.work.mockRejectedValue(new Error('out of stock'));
-    else await shutOut(database);
-    await expect.poll(orders.consumers).toBe(1);
+    orders.paid.work.mockRejectedValue(new Error('out of stock'));
+    await expect.poll(orders.consumersAfterMessage).toBe(1);
+  });
+
+  it('gets no room in a database outage', async () => {
+    const orders = await openOrders();
+    const { database, health } = await orders.start();
+    await shutOut(database);
+    await orders.send('paid');
+    await expect.poll(health).toMatchObject({ status: 'down' });
+    expect(await orders.consumers()).toBe(1);
     await letInAgain(database);
   });
 });

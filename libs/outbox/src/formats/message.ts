@@ -190,6 +190,7 @@ export interface AmqpMessage {
     readonly routingKey?: string;
     readonly redelivered?: boolean;
     readonly consumerTag?: string;
+    readonly deliveryTag?: number;
   };
   readonly properties: {
     readonly contentType?: string;

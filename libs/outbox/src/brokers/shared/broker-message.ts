@@ -39,8 +39,6 @@ export interface BrokerMessage {
 
   /** The message as it was sent. */
   raw(): RawMessage;
-  /** Returns a promise if the message must wait before its first attempt. Settling it gives the slot back. */
-  takeSlot?(): Promise<void> | undefined;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
   /** Says whether the message is held here only because its handlers have thrown RetryLaterError. */

@@ -80,8 +80,6 @@ export class RetryLoop implements Sender {
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
       const exactData = this.refusal ? data : this.arrive(data);
-      const slot = broker.takeSlot?.();
-      if (slot !== undefined) await slot;
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));

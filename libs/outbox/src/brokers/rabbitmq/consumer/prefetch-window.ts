@@ -1,6 +1,7 @@
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import type { AmqpMessage } from '../../../formats/message.js';
 import type { StallWatch } from './diagnostics/stall-watch.js';
+import { MessageSlots } from './message-slots.js';
 
 const MAX_EXTRA_CONSUMERS = 1000;
 const EXTRA_TAG = 'inbox-extra-';
@@ -8,8 +9,11 @@ const EXTRA_TAG = 'inbox-extra-';
 type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
 
 /** The members of an amqplib channel that control what RabbitMQ delivers. */
-export interface ConsumingChannel {
-  consume(...subscription: Subscription): Promise<unknown>;
+export interface ConsumingChannel
+  extends Record<'ack' | 'nack' | 'reject', (message: AmqpMessage, ...flags: unknown[]) => unknown>,
+    Record<'ackAll' | 'nackAll', (...flags: unknown[]) => unknown> {
+  on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
+  consume(...subscription: Subscription): Promise<{ readonly consumerTag: string }>;
   cancel(consumerTag: string): Promise<unknown>;
   prefetch(count: number): Promise<unknown>;
 }
@@ -17,81 +21,100 @@ export interface ConsumingChannel {
 /**
  * Makes room on one channel for the messages behind one that waits unacknowledged. RabbitMQ cannot change the prefetch
  * limit of a running consumer, so room for one more message is one more consumer with a limit of 1.
- * Those consumers can deliver more messages than the limit allows to run, so each message also needs one of its slots.
+ *
+ * A surplus consumer is canceled just before its next message is settled, when nothing can be on its way to it. A quorum
+ * queue would put such a message behind later ones, which breaks the order of its aggregate.
  *
  * A call fails only if the channel has closed. That returns its messages to the queue, and `keepSubscribed` reports it.
  */
 export class PrefetchWindow {
-  /** The arguments with which the server has subscribed. */
+  /** The arguments of the server's own consumer, which is the channel's first. The application may start others. */
   private subscription: Subscription | undefined;
+  /** Undefined once the server has canceled that consumer. */
+  private ownTag: string | undefined;
   private readonly uncounted = new Set<AmqpMessage>();
-  private extraTags: string[] = [];
+  private readonly extraTags = new Set<string>();
   private extrasStarted = 0;
-  private readonly running = new Set<object>();
-  private readonly awaitingSlot = new Map<object, () => void>();
+  private isClosed = false;
+  readonly slots: MessageSlots;
 
   constructor(
     private readonly channel: ConsumingChannel,
     private readonly limit: { readonly count: number; readonly isGlobal: boolean },
     private readonly stalls: StallWatch,
   ) {
-    wrapRequiredMethod(channel, 'consume', (consume) => (...args) => {
-      this.subscription ??= args;
-      return consume(...args);
-    });
-    wrapRequiredMethod(channel, 'cancel', (cancel) => (consumerTag) => {
-      // The server stops receiving, as in a graceful shutdown.
-      if (!consumerTag.startsWith(EXTRA_TAG)) {
-        this.subscription = undefined;
-        for (const tag of this.extraTags) this.cancelConsumer(tag);
-      }
-      return cancel(consumerTag);
+    this.slots = new MessageSlots(limit.count, () => this.extraTags.size > 0);
+    this.watchSubscription();
+    this.watchSettling();
+    channel.on('close', () => {
+      this.isClosed = true;
+      this.slots.lift();
     });
   }
 
   /** Says whether the message should stop counting toward the limit. */
   setUncounted(message: AmqpMessage, isUncounted: boolean): void {
-    if (this.limit.isGlobal || this.uncounted.has(message) === isUncounted) return;
     // Each consumer of a stream gets every message.
-    if (message.properties.headers?.['x-stream-offset'] !== undefined) return;
+    if (this.limit.isGlobal || message.properties.headers?.['x-stream-offset'] !== undefined) return;
     if (isUncounted) this.uncounted.add(message);
     else this.uncounted.delete(message);
-    const tags = [...this.uncounted].map(tagOf);
-    // The message of a canceled consumer takes up no room.
-    const needed = tags.filter((tag) => !tag.startsWith(EXTRA_TAG) || this.extraTags.includes(tag)).length;
-    if (this.extraTags.length < Math.min(needed, MAX_EXTRA_CONSUMERS)) this.startConsumer();
-    else if (this.extraTags.length > needed) this.cancelConsumer(this.extraTags.findLast((tag) => !tags.includes(tag)));
-  }
-
-  /** Returns undefined if the message may run now. Without extra consumers, RabbitMQ alone keeps to the limit. */
-  takeSlot(message: object): Promise<void> | undefined {
-    if (this.extrasStarted > 0 && this.running.size >= this.limit.count)
-      return new Promise((resolve) => this.awaitingSlot.set(message, resolve));
-    this.running.add(message);
-    return undefined;
-  }
-
-  releaseSlot(message: object): void {
-    this.running.delete(message);
-    for (const [next, start] of this.awaitingSlot) {
-      if (this.running.size >= this.limit.count) return;
-      this.awaitingSlot.delete(next);
-      this.running.add(next);
-      start();
-    }
+    if (this.extraTags.size < Math.min(this.uncounted.size, MAX_EXTRA_CONSUMERS)) this.startConsumer();
   }
 
   /** Gives up the message's slot while it waits for a retry or for its turn. */
   beginWait(message: AmqpMessage, wait: Promise<unknown>): void {
-    this.releaseSlot(message);
-    if (!tagOf(message).startsWith(EXTRA_TAG)) this.stalls.noteWait(wait);
+    this.slots.release(message);
+    if (!message.fields.consumerTag?.startsWith(EXTRA_TAG)) this.stalls.noteWait(wait);
+  }
+
+  private watchSubscription(): void {
+    wrapRequiredMethod(this.channel, 'consume', (consume) => async (queue, onMessage, options) => {
+      if (this.subscription !== undefined) return consume(queue, onMessage, options);
+      const receive = (message: AmqpMessage | null): unknown => {
+        const slot = message && this.slots.take(message, 'arrivals');
+        return slot ? slot.then(() => this.isClosed || onMessage(message)) : onMessage(message);
+      };
+      this.subscription = [queue, receive, options];
+      const reply = await consume(queue, receive, options);
+      this.ownTag = reply.consumerTag;
+      return reply;
+    });
+    wrapRequiredMethod(this.channel, 'cancel', (cancel) => (consumerTag) => {
+      if (consumerTag !== this.ownTag) return cancel(consumerTag);
+      // The server stops receiving, as in a graceful shutdown.
+      this.ownTag = undefined;
+      void Promise.allSettled([...this.extraTags].map((tag) => cancel(tag)));
+      this.extraTags.clear();
+      return cancel(consumerTag);
+    });
+  }
+
+  private watchSettling(): void {
+    const { channel, slots, uncounted, extraTags } = this;
+    for (const method of ['ack', 'nack', 'reject'] as const) {
+      wrapRequiredMethod(channel, method, (settle) => (message, ...flags) => {
+        const [allUpTo] = flags;
+        if (method !== 'reject' && allUpTo) slots.releaseUpTo(message);
+        else slots.release(message);
+        uncounted.delete(message);
+        const { consumerTag = '' } = message.fields;
+        if (extraTags.size <= uncounted.size || !extraTags.delete(consumerTag)) return settle(message, ...flags);
+        return void Promise.allSettled([channel.cancel(consumerTag).then(() => settle(message, ...flags))]);
+      });
+    }
+    for (const method of ['ackAll', 'nackAll'] as const) {
+      wrapRequiredMethod(channel, method, (settle) => (...flags) => {
+        slots.releaseUpTo();
+        return settle(...flags);
+      });
+    }
   }
 
   private startConsumer(): void {
-    if (this.subscription === undefined) return;
+    if (this.subscription === undefined || this.ownTag === undefined) return;
     const [queue, onMessage, options] = this.subscription;
     const consumerTag = `${EXTRA_TAG}${++this.extrasStarted}`;
-    this.extraTags.push(consumerTag);
+    this.extraTags.add(consumerTag);
     const receive = (message: AmqpMessage | null): unknown => {
       this.stalls.notePassed();
       // If the broker cancels the consumers, the server's own one reports that.
@@ -104,13 +127,4 @@ export class PrefetchWindow {
       this.channel.prefetch(this.limit.count),
     ]);
   }
-
-  private cancelConsumer(consumerTag: string | undefined): void {
-    this.extraTags = this.extraTags.filter((tag) => tag !== consumerTag);
-    if (consumerTag !== undefined) void Promise.allSettled([this.channel.cancel(consumerTag)]);
-  }
-}
-
-function tagOf({ fields }: AmqpMessage): string {
-  return fields.consumerTag ?? '';
 }

@@ -5,10 +5,7 @@ import type { BrokerMessage } from '../../shared/broker-message.js';
 import type { ConsumingChannel, PrefetchWindow } from './prefetch-window.js';
 
 /** The members of an amqplib channel that are used here. */
-export interface Channel
-  extends ConsumingChannel,
-    Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
-  on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
+export interface Channel extends ConsumingChannel {
   checkQueue(queue: string): Promise<unknown>;
 }
 
@@ -76,13 +73,9 @@ export class RabbitmqMessage implements BrokerMessage {
     });
   }
 
-  takeSlot(): Promise<void> | undefined {
-    return this.window?.takeSlot(this.message);
-  }
-
   idle(wait: Promise<unknown>): Promise<void> | undefined {
     this.window?.beginWait(this.message, wait);
-    return this.window && wait.then(() => this.takeSlot());
+    return this.window && wait.then(() => this.window?.slots.take(this.message, 'retries'));
   }
 
   /**
@@ -95,6 +88,8 @@ export class RabbitmqMessage implements BrokerMessage {
   }
 
   accept(): void {
+    // If the application has settled the message, a retry has taken another slot.
+    this.window?.slots.release(this.message);
     RESERVED.delete(this.message);
     this.channel.ack(this.message);
   }
@@ -115,7 +110,7 @@ export class RabbitmqMessage implements BrokerMessage {
 
   /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
   handOver(delayMs: number): void {
-    this.window?.releaseSlot(this.message);
+    this.window?.slots.release(this.message);
     // The channel of a custom server may stay open.
     if (this.revoked === undefined) this.deliverAgain(delayMs);
   }
@@ -123,7 +118,7 @@ export class RabbitmqMessage implements BrokerMessage {
 
 /** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
 export function prepareChannel(channel: Channel, window: PrefetchWindow | undefined): AbortSignal {
-  settleOnce(channel, window);
+  settleOnce(channel);
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
   PREPARED.set(channel, { closed: closed.signal, window });
@@ -132,7 +127,7 @@ export function prepareChannel(channel: Channel, window: PrefetchWindow | undefi
 }
 
 /** Ignores a second ack or nack, which would close the channel. A guard may settle a message before the inbox. */
-function settleOnce(channel: Channel, window: PrefetchWindow | undefined): void {
+function settleOnce(channel: Channel): void {
   const settled = new WeakSet<object>();
   for (const method of ['ack', 'nack', 'reject'] as const) {
     wrapRequiredMethod(channel, method, (settle) => (message, ...flags) => {
@@ -140,9 +135,7 @@ function settleOnce(channel: Channel, window: PrefetchWindow | undefined): void 
       // With `allUpTo`, the handler's earlier messages depend on this call.
       const [allUpTo] = flags;
       if (reservation && method === 'ack') reservation.seemsAcknowledged = !allUpTo && !reservation.isAllowed();
-      if (reservation?.seemsAcknowledged) return undefined;
-      window?.releaseSlot(message);
-      if (settled.has(message)) return undefined;
+      if (settled.has(message) || reservation?.seemsAcknowledged) return undefined;
       const result = settle(message, ...flags);
       settled.add(message);
       return result;
