@@ -37,3 +37,11 @@
     - file: test/core/telemetry/alerts.spec.ts
       test: the alerts of the outbox > page for a pause as late
       failure: '"memory" is not a destination'
+
+- kind: internal
+  reason: >-
+    The test calls a lifecycle hook a second time to see its warning about sagas, which an application now logs only once.
+  tests:
+    - file: test/cqrs/cqrs.spec.ts
+      test: warns about sagas, and rejects a misplaced decorator
+      failure: sagas of Workflow
