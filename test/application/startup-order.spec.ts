@@ -103,7 +103,8 @@ describe('a database without the tables', () => {
     async (schedule) => {
       const app = await start(typeOrm(), outbox({ migrate: 'auto', dispatcher: { schedule } }));
       for (const round of [1, 2, 3]) {
-        await app.get(DataSource).synchronize(true);
+        // PostgreSQL may end the drop as a deadlock with a statement of the running dispatcher.
+        await eventually(() => app.get(DataSource).synchronize(true));
         await expect(sell(app)).rejects.toThrow(/synchronize\(true\).*call `await clearOutbox\(app\)`/);
         await clearOutbox(app);
         await mailsOf(app);
