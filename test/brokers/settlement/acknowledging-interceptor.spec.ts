@@ -275,6 +275,21 @@ describe('a parked message is redriven through an interceptor', () => {
     expect(shipping.work).toHaveBeenCalledOnce();
   });
 
+  it.skipIf(rabbitmq.mayLack)(
+    "that acknowledges, without a second call after the handler's own TypeError",
+    async () => {
+      const queue = await openRabbitmq();
+      const shipping = inboxController('shipping', on('order.placed'));
+      shipping.work.mockRejectedValue(new TypeError('fetch failed'));
+      const { parked } = await startConsumer(queue.consumer(), [shipping], acknowledging().options);
+      await publish(queue, UNORDERED);
+      await expect.poll(() => parked.list()).toHaveLength(1);
+      shipping.work.mockClear();
+      expect((await parked.redrive()).failed).toHaveLength(1);
+      expect(shipping.work).toHaveBeenCalledOnce();
+    },
+  );
+
   it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ name, mayLack, open }, { skip }) => {
     skip(mayLack);
     const { context } = await redrive(await open(), (call, ack, context) =>

@@ -1,7 +1,7 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
-import { APP_INTERCEPTOR } from '@nestjs/core';
+import { APP_GUARD, APP_INTERCEPTOR } from '@nestjs/core';
 import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
 import { CloudEventDeserializer, RetryLaterError } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
@@ -252,13 +252,88 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(orders.consumers).toBe(0);
   });
 
+  describe('and has succeeded, which leaves an idle consumer', () => {
+    async function startAfterDeferral(inbox = ACKNOWLEDGING) {
+      const orders = await openOrders();
+      orders.paid.work.mockImplementation(deferringOnce(() => 200));
+      const consumer = await orders.start({ consumerTag: 'own' }, { ...inbox, ...PATIENT });
+      await orders.send('paid');
+      await expect.poll(consumer.committed).toEqual(['paid']);
+      const isExtra = (context: RmqContext) => context.getMessage().fields.consumerTag !== 'own';
+      return { ...orders, ...consumer, isExtra };
+    }
+
+    it('lets nothing overtake a later event that fails', async () => {
+      const { placed, send, isExtra } = await startAfterDeferral();
+      const applied: number[] = [];
+      let failures = 0;
+      placed.work.mockImplementation((context) => {
+        if (isExtra(context) && failures++ < 2) throw new Error('out of stock');
+        applied.push(orderOf(context));
+      });
+      for (const order of [1, 2, 3, 4]) await send('placed', order);
+      await expect.poll(() => applied).toHaveLength(4);
+      expect(failures).toBeGreaterThan(0);
+      expect(applied).toEqual([1, 2, 3, 4]);
+    });
+
+    it('sends acknowledgements in the order of their calls', async () => {
+      const { mailed, send, logged, committed } = await startAfterDeferral();
+      const all = gate();
+      mailed.work.mockImplementation(async (context) => {
+        await all.opened;
+        context.getChannelRef().ack(context.getMessage(), true);
+      });
+      for (const type of [...Array(10).fill('mailed'), 'placed']) await send(type);
+      all.open();
+      await expect.poll(committed).toEqual(['paid', 'placed']);
+      expect(logged(/^error/)).toEqual([]);
+    });
+
+    it("sends that consumer's last acknowledgement before the channel closes", async () => {
+      const { mailed, send, isExtra, waiting, consumers } = await startAfterDeferral();
+      const closed = gate();
+      mailed.work.mockImplementation((context) => {
+        if (!isExtra(context)) return;
+        acknowledge(context);
+        void context.getChannelRef().close().then(closed.open);
+      });
+      await send('mailed');
+      await expect.poll(() => mailed.work).toHaveBeenCalledOnce();
+      if (!isExtra(mailed.work.mock.calls[0]?.[0])) await send('mailed');
+      await closed.opened;
+      await expect.poll(consumers).toBe(0);
+      expect(await waiting()).toBe(0);
+    });
+
+    it('starts no waiting message once the server has canceled its own consumer', async () => {
+      const { mailed, send, waiting } = await startAfterDeferral();
+      const end = gate();
+      mailed.work.mockImplementation(() => end.opened);
+      for (const order of [1, 2, 3]) await send('mailed', order);
+      await expect.poll(waiting).toBe(1);
+      await expect.poll(() => mailed.work).toHaveBeenCalled();
+      const channel = mailed.work.mock.calls[0]?.[0].getChannelRef();
+      await channel.cancel('own');
+      end.open();
+      await channel.close();
+      expect(mailed.work).toHaveBeenCalledOnce();
+    });
+  });
+
   it('takes up its room again when it fails', async () => {
     const orders = await openOrders();
     await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
     await orders.send('paid', 1, { sequence: 1n });
     await expect.poll(orders.consumers).toBe(2);
-    orders.paid.work.mockRejectedValue(new Error('out of stock'));
-    await expect.poll(orders.consumersAfterMessage).toBe(1);
+    const calls = () => orders.paid.work.mock.calls.length;
+    orders.paid.work.mockClear().mockRejectedValue(new Error('out of stock'));
+    await expect.poll(calls).toBeGreaterThan(1);
+    await orders.send('placed');
+    await expect.poll(orders.waiting).toBe(0);
+    const before = calls();
+    await expect.poll(calls).toBeGreaterThan(before + 2);
+    expect(orders.placed.work).not.toHaveBeenCalled();
   });
 
   it('gets no room in a database outage', async () => {
@@ -270,6 +345,27 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(await orders.consumers()).toBe(1);
     await letInAgain(database);
   });
+});
+
+it.skipIf(rabbitmq.mayLack)('an event that a shutdown hands over lets no message pass', async () => {
+  const orders = await openOrders();
+  const [guarded, closing] = [gate(), gate()];
+  const consume = vi.fn();
+  const canActivate = (host: ExecutionContext) => {
+    host.switchToRpc().getContext().getChannelRef().consume = consume;
+    guarded.open();
+    return closing.opened.then(() => true);
+  };
+  const providers = [...ACKNOWLEDGING.providers, { provide: APP_GUARD, useValue: { canActivate } }];
+  const { close } = await orders.start({}, { providers });
+  await orders.send('placed');
+  await guarded.opened;
+  const closed = close();
+  // The inbox notices the shutdown before any input or output.
+  setImmediate(closing.open);
+  await closed;
+  expect(orders.placed.work).not.toHaveBeenCalled();
+  expect(consume).not.toHaveBeenCalled();
 });
 
 describe.skipIf(rabbitmq4.mayLack)('a deferred event on a quorum queue of RabbitMQ 4', { timeout: 90_000 }, () => {

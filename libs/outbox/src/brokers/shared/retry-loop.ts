@@ -84,7 +84,8 @@ export class RetryLoop implements Sender {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
-        broker.setDeferred?.(decision === 'wait' && this.retries.every(({ reason }) => reason === 'deferral'));
+        const staysHere = decision === 'wait' && !this.stopping.aborted;
+        broker.setDeferred?.(staysHere && this.retries.every(({ reason }) => reason === 'deferral'));
       }
       if (decision === 'accept') await this.accept();
     } catch (error) {
@@ -212,7 +213,7 @@ export class RetryLoop implements Sender {
       return !closing.aborted;
     }
     this.place?.pause();
-    await this.idle(waitFor(delayMs, this.stopping));
+    await this.idle(waitFor(delayMs, this.stopping), 'retry');
     return this.takeTurn();
   }
 
@@ -223,8 +224,8 @@ export class RetryLoop implements Sender {
     return !(this.broker.redelivers && this.stopping.aborted);
   }
 
-  private idle(wait: Promise<void>): Promise<void> {
-    return this.broker.idle?.(wait) ?? wait;
+  private idle(wait: Promise<void>, reason: 'retry' | 'turn' = 'turn'): Promise<void> {
+    return this.broker.idle?.(wait, reason) ?? wait;
   }
 
   /**
@@ -255,7 +256,7 @@ export class RetryLoop implements Sender {
     const { retries, broker } = this;
     if (retries.length === 0) return 'accept';
     const isAtFault = retries.every(({ reason }) => reason === 'failure');
-    const wouldHarm = this.place !== undefined || !isAtFault || broker.isNearDeliveryLimit;
+    const wouldHarm = this.place !== undefined || !isAtFault || broker.isNearDeliveryLimit || broker.wouldBeOvertaken;
     return broker.canWait && wouldHarm ? 'wait' : 'deliver-again';
   }
 

@@ -24,14 +24,15 @@ export async function callInContext(
   const methods = rmqMethods(parked, () => {
     hasUsedMethods = true;
   });
-  const errors: unknown[] = [];
+  const mayLackData = (error: unknown): boolean => hasUsedMethods && error instanceof TypeError;
+  const failures: boolean[] = [];
   // Only the first failure is stored, because a missing method could cause the second.
   const fail: Sender['fail'] = async (failure, inbox) =>
-    errors.push(failure.error) === 1 ? sender.fail(failure, inbox) : undefined;
+    failures.push(mayLackData(failure.error)) === 1 ? sender.fail(failure, inbox) : undefined;
   const first = new InboundMessage(handler, { ...sender, fail });
   const [result] = await Promise.allSettled([call(first, Object.assign(new ParkedMessageContext(parked), methods))]);
   const thrown: unknown = result.status === 'rejected' ? result.reason : undefined;
-  if (hasUsedMethods && (!first.hasReachedInbox || [...errors, thrown].some((error) => error instanceof TypeError))) {
+  if ((hasUsedMethods && !first.hasReachedInbox) || failures[0] || mayLackData(thrown)) {
     const second = new InboundMessage(handler, { ...sender, fail });
     const [repeated] = await Promise.allSettled([call(second, new ParkedMessageContext(parked))]);
     if (repeated.status === 'fulfilled') return second;

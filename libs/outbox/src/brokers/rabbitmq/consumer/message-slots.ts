@@ -7,7 +7,7 @@ interface Waiter {
 
 /**
  * Lets no more messages of a channel run than its prefetch limit allows, although extra consumers deliver more. A message
- * has a slot from its arrival until it is settled, except while it waits.
+ * has a slot from its arrival until it is settled, unless it gives the slot up while it waits.
  */
 export class MessageSlots {
   private readonly running = new Set<number>();
@@ -24,6 +24,7 @@ export class MessageSlots {
   /** Returns undefined if the message may run now. */
   take(message: AmqpMessage, kind: 'arrivals' | 'retries'): Promise<void> | undefined {
     const tag = deliveryTagOf(message);
+    if (this.running.has(tag)) return undefined;
     const mustWait = this[kind].length > 0 || (this.running.size >= this.limit && this.isNeeded());
     if (mustWait) return new Promise((start) => this[kind].push({ tag, start }));
     this.running.add(tag);

@@ -16,6 +16,7 @@ export interface ConsumingChannel
   consume(...subscription: Subscription): Promise<{ readonly consumerTag: string }>;
   cancel(consumerTag: string): Promise<unknown>;
   prefetch(count: number): Promise<unknown>;
+  close(): Promise<unknown>;
 }
 
 /**
@@ -30,12 +31,13 @@ export interface ConsumingChannel
 export class PrefetchWindow {
   /** The arguments of the server's own consumer, which is the channel's first. The application may start others. */
   private subscription: Subscription | undefined;
-  /** Undefined once the server has canceled that consumer. */
+  /** Undefined once the server has canceled that consumer, or the channel has closed. */
   private ownTag: string | undefined;
   private readonly uncounted = new Set<AmqpMessage>();
   private readonly extraTags = new Set<string>();
   private extrasStarted = 0;
-  private isClosed = false;
+  /** Resolves when the calls that wait for a cancellation have been made. */
+  private delayedCalls: Promise<unknown> | undefined;
   readonly slots: MessageSlots;
 
   constructor(
@@ -47,7 +49,7 @@ export class PrefetchWindow {
     this.watchSubscription();
     this.watchSettling();
     channel.on('close', () => {
-      this.isClosed = true;
+      this.ownTag = undefined;
       this.slots.lift();
     });
   }
@@ -56,15 +58,22 @@ export class PrefetchWindow {
   setUncounted(message: AmqpMessage, isUncounted: boolean): void {
     // Each consumer of a stream gets every message.
     if (this.limit.isGlobal || message.properties.headers?.['x-stream-offset'] !== undefined) return;
+    if (isUncounted && !this.uncounted.has(message)) this.slots.release(message);
     if (isUncounted) this.uncounted.add(message);
     else this.uncounted.delete(message);
     if (this.extraTags.size < Math.min(this.uncounted.size, MAX_EXTRA_CONSUMERS)) this.startConsumer();
   }
 
-  /** Gives up the message's slot while it waits for a retry or for its turn. */
-  beginWait(message: AmqpMessage, wait: Promise<unknown>): void {
-    this.slots.release(message);
-    if (!message.fields.consumerTag?.startsWith(EXTRA_TAG)) this.stalls.noteWait(wait);
+  /** Whether an extra consumer could deliver a message although no deferred one needs the room. */
+  get hasOnlySurplus(): boolean {
+    return this.extraTags.size > 0 && this.uncounted.size === 0;
+  }
+
+  /** A failed message keeps its slot, unless it may have overtaken a deferred one that it needs. */
+  beginWait(message: AmqpMessage, wait: Promise<unknown>, reason: 'retry' | 'turn' | 'redelivery'): void {
+    const keepsSlot = reason === 'retry' && this.uncounted.size === 0;
+    if (!keepsSlot) this.slots.release(message);
+    if (keepsSlot || !message.fields.consumerTag?.startsWith(EXTRA_TAG)) this.stalls.noteWait(wait);
   }
 
   private watchSubscription(): void {
@@ -72,7 +81,9 @@ export class PrefetchWindow {
       if (this.subscription !== undefined) return consume(queue, onMessage, options);
       const receive = (message: AmqpMessage | null): unknown => {
         const slot = message && this.slots.take(message, 'arrivals');
-        return slot ? slot.then(() => this.isClosed || onMessage(message)) : onMessage(message);
+        if (!slot) return onMessage(message);
+        // A server that has stopped receiving would not wait for the message, which returns to the queue.
+        return slot.then(() => (this.ownTag === undefined ? this.slots.release(message) : onMessage(message)));
       };
       this.subscription = [queue, receive, options];
       const reply = await consume(queue, receive, options);
@@ -98,16 +109,30 @@ export class PrefetchWindow {
         else slots.release(message);
         uncounted.delete(message);
         const { consumerTag = '' } = message.fields;
-        if (extraTags.size <= uncounted.size || !extraTags.delete(consumerTag)) return settle(message, ...flags);
-        return void Promise.allSettled([channel.cancel(consumerTag).then(() => settle(message, ...flags))]);
+        if (extraTags.size > uncounted.size && extraTags.delete(consumerTag))
+          this.delay(() => channel.cancel(consumerTag));
+        return this.callInOrder(() => settle(message, ...flags));
       });
     }
     for (const method of ['ackAll', 'nackAll'] as const) {
       wrapRequiredMethod(channel, method, (settle) => (...flags) => {
         slots.releaseUpTo();
-        return settle(...flags);
+        return this.callInOrder(() => settle(...flags));
       });
     }
+    wrapRequiredMethod(channel, 'close', (close) => () => this.delayedCalls?.then(close) ?? close());
+  }
+
+  /** A call that settles several messages must not overtake a delayed one. */
+  private callInOrder(call: () => unknown): unknown {
+    return this.delayedCalls === undefined ? call() : this.delay(call);
+  }
+
+  private delay(call: () => unknown): undefined {
+    const done: Promise<unknown> = Promise.allSettled([Promise.resolve(this.delayedCalls).then(call)]).then(() => {
+      if (this.delayedCalls === done) this.delayedCalls = undefined;
+    });
+    this.delayedCalls = done;
   }
 
   private startConsumer(): void {

@@ -50,6 +50,10 @@ export class RabbitmqMessage implements BrokerMessage {
     return isNearDeliveryLimit(this.message);
   }
 
+  get wouldBeOvertaken(): boolean {
+    return this.window?.hasOnlySurplus === true;
+  }
+
   get hasNoCaller(): boolean {
     return !this.message.properties.replyTo;
   }
@@ -73,8 +77,8 @@ export class RabbitmqMessage implements BrokerMessage {
     });
   }
 
-  idle(wait: Promise<unknown>): Promise<void> | undefined {
-    this.window?.beginWait(this.message, wait);
+  idle(wait: Promise<unknown>, reason: 'retry' | 'turn'): Promise<void> | undefined {
+    this.window?.beginWait(this.message, wait, reason);
     return this.window && wait.then(() => this.window?.slots.take(this.message, 'retries'));
   }
 
@@ -97,7 +101,7 @@ export class RabbitmqMessage implements BrokerMessage {
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
     const delay = new Promise((resolve) => setTimeout(resolve, delayMs).unref());
-    this.window?.beginWait(this.message, delay);
+    this.window?.beginWait(this.message, delay, 'redelivery');
     void delay.then(() => {
       RESERVED.delete(this.message);
       try {
