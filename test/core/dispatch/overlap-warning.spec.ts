@@ -172,7 +172,10 @@ describe('there is no warning about order for', () => {
   });
 
   it('a transport that takes batches', async () => {
-    const destinations = { broker: { transport: new MemoryTransport(), batchSize: 1, batchesInFlight: 2 } };
+    const [transport, meet] = [new MemoryTransport(), meeting(2)];
+    const publish = transport.publish.bind(transport);
+    transport.publish = (...args) => meet().then(() => publish(...args));
+    const destinations = { broker: { transport, batchSize: 1, batchesInFlight: 2 } };
     await deliver({ outbox: { destinations, routes: [{ events: [Paid], to: ['broker'] }] } }, [of(Paid), of(Paid)]);
     expect(warnings()).toEqual([]);
   });
