@@ -185,13 +185,7 @@ export function idInHeader(value: string): string {
 /** The members of an amqplib message that the inbox uses. */
 export interface AmqpMessage {
   readonly content: Buffer;
-  readonly fields: {
-    readonly exchange?: string;
-    readonly routingKey?: string;
-    readonly redelivered?: boolean;
-    readonly consumerTag?: string;
-    readonly deliveryTag?: number;
-  };
+  readonly fields: { readonly exchange?: string; readonly routingKey?: string; readonly redelivered?: boolean };
   readonly properties: {
     readonly contentType?: string;
     readonly messageId?: string;

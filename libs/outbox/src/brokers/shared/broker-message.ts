@@ -28,8 +28,6 @@ export interface BrokerMessage {
   readonly mayHaveRunBefore?: boolean | undefined;
   /** Whether further redeliveries could make the broker drop the message. */
   readonly isNearDeliveryLimit?: boolean | undefined;
-  /** Whether a redelivery would come after later messages that the server's limit normally holds back. */
-  readonly wouldBeOvertaken?: boolean;
   /** Aborts when the server that received the message starts closing. */
   readonly closing?: AbortSignal | undefined;
   /** Aborts when this process can no longer settle the message. Default: `closing`. */
@@ -42,9 +40,7 @@ export interface BrokerMessage {
   /** The message as it was sent. */
   raw(): RawMessage;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
-  idle?(wait: Promise<unknown>, reason: 'retry' | 'turn'): Promise<void> | undefined;
-  /** Says whether the message is held here only because its handlers have thrown RetryLaterError. */
-  setDeferred?(isDeferred: boolean): void;
+  idle?(wait: Promise<unknown>): Promise<void> | undefined;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
   takesRejection?(failure: HandlerFailure): boolean;
   /**

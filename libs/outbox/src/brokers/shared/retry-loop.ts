@@ -84,8 +84,6 @@ export class RetryLoop implements Sender {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
         lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
-        const staysHere = decision === 'wait' && !this.stopping.aborted;
-        broker.setDeferred?.(staysHere && this.retries.every(({ reason }) => reason === 'deferral'));
       }
       if (decision === 'accept') await this.accept();
     } catch (error) {
@@ -93,7 +91,6 @@ export class RetryLoop implements Sender {
       await trySettle(broker, () => broker.deliverAgain?.(HANDOVER_MS));
       throw error;
     } finally {
-      broker.setDeferred?.(false);
       this.place?.leave();
       endWork();
     }
@@ -213,7 +210,7 @@ export class RetryLoop implements Sender {
       return !closing.aborted;
     }
     this.place?.pause();
-    await this.idle(waitFor(delayMs, this.stopping), 'retry');
+    await this.idle(waitFor(delayMs, this.stopping));
     return this.takeTurn();
   }
 
@@ -224,8 +221,8 @@ export class RetryLoop implements Sender {
     return !(this.broker.redelivers && this.stopping.aborted);
   }
 
-  private idle(wait: Promise<void>, reason: 'retry' | 'turn' = 'turn'): Promise<void> {
-    return this.broker.idle?.(wait, reason) ?? wait;
+  private idle(wait: Promise<void>): Promise<void> {
+    return this.broker.idle?.(wait) ?? wait;
   }
 
   /**
@@ -256,7 +253,7 @@ export class RetryLoop implements Sender {
     const { retries, broker } = this;
     if (retries.length === 0) return 'accept';
     const isAtFault = retries.every(({ reason }) => reason === 'failure');
-    const wouldHarm = this.place !== undefined || !isAtFault || broker.isNearDeliveryLimit || broker.wouldBeOvertaken;
+    const wouldHarm = this.place !== undefined || !isAtFault || broker.isNearDeliveryLimit;
     return broker.canWait && wouldHarm ? 'wait' : 'deliver-again';
   }
 

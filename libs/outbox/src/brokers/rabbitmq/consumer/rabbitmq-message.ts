@@ -2,15 +2,16 @@ import { setMaxListeners } from 'node:events';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
-import type { ConsumingChannel, PrefetchWindow } from './prefetch-window.js';
+import type { StallWatch } from './diagnostics/stall-watch.js';
 
 /** The members of an amqplib channel that are used here. */
-export interface Channel extends ConsumingChannel {
+export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
+  on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
   checkQueue(queue: string): Promise<unknown>;
 }
 
 /** For each channel. `closed` aborts when it closes, which returns its messages to the queue. */
-const PREPARED = new WeakMap<object, { closed: AbortSignal; window: PrefetchWindow | undefined }>();
+const PREPARED = new WeakMap<object, { closed: AbortSignal; stalls: StallWatch | undefined }>();
 /** The messages of inbox handlers. After a withheld acknowledgement, the application cannot reject the message either. */
 const RESERVED = new WeakMap<object, { seemsAcknowledged?: boolean; isAllowed(): boolean }>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
@@ -30,16 +31,11 @@ export class RabbitmqMessage implements BrokerMessage {
   readonly revoked: AbortSignal | undefined;
   private readonly message: AmqpMessage;
   private readonly channel: Channel;
-  private readonly window: PrefetchWindow | undefined;
-  private isDeferred = false;
-  private wasAckWithheld = false;
 
   constructor(context: RabbitmqContext) {
     this.message = context.getMessage();
     this.channel = context.getChannelRef();
-    const prepared = PREPARED.get(this.channel);
-    this.revoked = prepared?.closed;
-    this.window = prepared?.window;
+    this.revoked = PREPARED.get(this.channel)?.closed;
   }
 
   get mayHaveRunBefore(): boolean {
@@ -48,10 +44,6 @@ export class RabbitmqMessage implements BrokerMessage {
 
   get isNearDeliveryLimit(): boolean {
     return isNearDeliveryLimit(this.message);
-  }
-
-  get wouldBeOvertaken(): boolean {
-    return this.window?.hasOnlySurplus === true;
   }
 
   get hasNoCaller(): boolean {
@@ -67,33 +59,14 @@ export class RabbitmqMessage implements BrokerMessage {
   }
 
   reserveAcknowledgement(isAllowed: () => boolean): void {
-    RESERVED.set(this.message, {
-      isAllowed: () => {
-        if (isAllowed()) return true;
-        this.wasAckWithheld = true;
-        this.setDeferred(this.isDeferred);
-        return false;
-      },
-    });
+    RESERVED.set(this.message, { isAllowed });
   }
 
-  idle(wait: Promise<unknown>, reason: 'retry' | 'turn'): Promise<void> | undefined {
-    this.window?.beginWait(this.message, wait, reason);
-    return this.window && wait.then(() => this.window?.slots.take(this.message, 'retries'));
-  }
-
-  /**
-   * An application that acknowledges a deferred message expects the next one, which may be the event that it waits for.
-   * Any other message keeps its place, because a service may rely on `prefetchCount` to apply events in order.
-   */
-  setDeferred(isDeferred: boolean): void {
-    this.isDeferred = isDeferred;
-    this.window?.setUncounted(this.message, isDeferred && this.wasAckWithheld);
+  idle(wait: Promise<unknown>): undefined {
+    PREPARED.get(this.channel)?.stalls?.noteWait(wait);
   }
 
   accept(): void {
-    // If the application has settled the message, a retry has taken another slot.
-    this.window?.slots.release(this.message);
     RESERVED.delete(this.message);
     this.channel.ack(this.message);
   }
@@ -101,7 +74,7 @@ export class RabbitmqMessage implements BrokerMessage {
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
     const delay = new Promise((resolve) => setTimeout(resolve, delayMs).unref());
-    this.window?.beginWait(this.message, delay, 'redelivery');
+    this.idle(delay);
     void delay.then(() => {
       RESERVED.delete(this.message);
       try {
@@ -114,18 +87,17 @@ export class RabbitmqMessage implements BrokerMessage {
 
   /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
   handOver(delayMs: number): void {
-    this.window?.slots.release(this.message);
     // The channel of a custom server may stay open.
     if (this.revoked === undefined) this.deliverAgain(delayMs);
   }
 }
 
 /** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
-export function prepareChannel(channel: Channel, window: PrefetchWindow | undefined): AbortSignal {
+export function prepareChannel(channel: Channel, stalls: StallWatch | undefined): AbortSignal {
   settleOnce(channel);
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
-  PREPARED.set(channel, { closed: closed.signal, window });
+  PREPARED.set(channel, { closed: closed.signal, stalls });
   channel.on('close', () => closed.abort());
   return closed.signal;
 }

@@ -4,7 +4,6 @@ import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
 import { StallWatch } from './diagnostics/stall-watch.js';
-import { PrefetchWindow } from './prefetch-window.js';
 import { type Channel, prepareChannel } from './rabbitmq-message.js';
 
 const OUTAGE_POLL_MS = 250;
@@ -16,7 +15,6 @@ export interface SubscribingServer {
     readonly noAssert?: boolean;
     readonly queueOptions?: { readonly noAssert?: boolean };
     readonly prefetchCount?: number;
-    readonly isGlobalPrefetchCount?: boolean;
   };
   readonly server: { readonly connection?: { close(): Promise<void> } } | null;
   setupChannel(channel: Channel, onReady: () => void): Promise<unknown>;
@@ -31,16 +29,11 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   let problem: string | undefined = 'not subscribed yet';
   let hasSubscribed = false;
   guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
-  const limit = {
-    count: Number(server.options.prefetchCount),
-    isGlobal: Boolean(server.options.isGlobalPrefetchCount),
-  };
+  const limit = Number(server.options.prefetchCount);
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const window =
-      limit.count > 0 ? new PrefetchWindow(channel, limit, new StallWatch(server, limit.count)) : undefined;
-    const closed = prepareChannel(channel, window);
+    const closed = prepareChannel(channel, limit > 0 ? new StallWatch(server, limit) : undefined);
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;

@@ -5,13 +5,9 @@ import { halfJitterMs, systemRandom } from '../../../../core/support/timing.js';
 const CHECK_MS = 2000;
 const WARNED_SERVERS = new WeakSet<object>();
 
-/**
- * Warns when waiting events fill a channel's prefetch limit, and no message passes them. An extra consumer is no proof of
- * room, because it gets nothing from a queue with a single active consumer.
- */
+/** Warns once for a server when waiting events fill the prefetch limit of its channel. */
 export class StallWatch {
   private waiting = 0;
-  private passed = 0;
   /** Stays set after the warning. */
   private timer: NodeJS.Timeout | undefined;
 
@@ -20,27 +16,17 @@ export class StallWatch {
     private readonly limit: number,
   ) {}
 
-  /** Counts a message of the server's own consumer as waiting until `wait` settles. */
+  /** Counts a message as waiting until `wait` settles. */
   noteWait(wait: Promise<unknown>): void {
     this.waiting += 1;
     void Promise.allSettled([wait]).then(() => {
       this.waiting -= 1;
     });
-    this.watch();
-  }
-
-  notePassed(): void {
-    this.passed += 1;
-  }
-
-  private watch(): void {
     if (this.timer !== undefined || this.waiting < this.limit) return;
-    const { passed } = this;
     this.timer = setTimeout(
       () => {
-        if (this.waiting >= this.limit && this.passed === passed) return this.warn();
+        if (this.waiting >= this.limit) return this.warn();
         this.timer = undefined;
-        this.watch();
       },
       halfJitterMs(CHECK_MS, systemRandom),
     ).unref();
@@ -50,7 +36,7 @@ export class StallWatch {
     if (WARNED_SERVERS.has(this.server)) return;
     WARNED_SERVERS.add(this.server);
     new Logger('Inbox').warn(
-      `events that wait for a retry fill "prefetchCount" (${this.limit}) of RabbitMQ queue "${this.server.queue}". Later messages may have to wait until one of them succeeds or is parked. See "Events that wait" in docs/transports/rabbitmq.md.`,
+      `events that wait for a retry fill "prefetchCount" (${this.limit}) of RabbitMQ queue "${this.server.queue}". Later messages wait until one of them succeeds or is parked. See "Events that wait" in docs/transports/rabbitmq.md.`,
     );
   }
 }
