@@ -46,7 +46,7 @@ async function startNewConsumer({ server, source }: Page, work: (event: OrderSte
   @Controller()
   class Shipping {
     @EventPattern<string>('order.step')
-    @Inbox('shipping', { source })
+    @Inbox('shipping', { source, events: ['order.step'] })
     async onStep(@InboxEvent(OrderStep) event: OrderStep): Promise<void> {
       work(event);
       applied.push({ orderId: event.orderId, step: event.step });
@@ -91,6 +91,17 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     work.mockImplementation(() => undefined);
     expect((await parked.redrive()).failed).toHaveLength(1);
     expect(applied).toEqual(stepsOf('old', [1]));
+  });
+
+  it('a new consumer parks the default format, also if its handler names no class', async () => {
+    const { queue, server, source } = await openPage();
+    const shipping = inboxController('shipping', on('order.step'), { source, events: ['order.step'] });
+    const { parked } = await startConsumer({ ...server, options: { ...server.options, noAck: false } }, [shipping]);
+    const sender = await startSender(queue.transport);
+    await emitSteps(sender, 'a', 1);
+    await sender.dispatcher.drain();
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    expect(shipping.work).not.toHaveBeenCalled();
   });
 
   it('an old consumer discards the default format, and gets those events in a replay with "encode"', async () => {

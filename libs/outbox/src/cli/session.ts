@@ -296,7 +296,7 @@ export async function connect(options: DataSourceOptions): Promise<DataSource> {
     return await dataSource.initialize();
   } catch (error) {
     throw new Failure(
-      `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running. For TLS, see "Configuration" in docs/operations/cli.md.`,
+      `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running. For TLS, see "Connecting" in docs/operations/cli.md.`,
       error,
     );
   }
