@@ -127,6 +127,8 @@ describe('TLS settings in .env, for a server with a private certificate', () => 
     ['DB_', 'DB_SSL_MODE=verify-full', 'verifies'],
     ['DB_', 'DB_SSL=no-verify', 'encrypts'],
     ['DB_', 'DB_SSL=require', 'verifies'],
+    ['DB_', 'DB_SSL=on', 'verifies'],
+    ['DB_', 'DB_SSLMODE=on', 'encrypts'],
     ['DB_', 'DB_SSL=verify-full', 'verifies'],
     ['DB_', 'DB_SSL_ENABLED=yes', 'verifies'],
     ['DB_', 'DB_SSL=true PGSSLMODE=require', 'verifies'],
@@ -155,6 +157,8 @@ describe('TLS settings in .env, for a server with a private certificate', () => 
     expect(await connection(file, { PGSSLMODE: 'disable' })).toEqual(['does not encrypt']);
     expect(await connection(file, { PGSSLMODE: 'disable' }, { dotenv: '.env' })).toEqual(['encrypts']);
     expect(await connection(file, { PGSSLMODE: 'verify-full' }, { dotenv: '.env' })).toEqual(['verifies']);
+    const withOwnMode = addresses['URL with sslmode=disable']();
+    expect(await connection(withOwnMode, { PGSSLMODE: 'no-verify' })).toEqual(['does not encrypt']);
     for (const [line, PGSSLMODE, expected] of [
       ['DB_SSLMODE=require', 'verify-full', 'verifies'],
       ['DB_SSL=no-verify', 'verify-full', 'verifies'],

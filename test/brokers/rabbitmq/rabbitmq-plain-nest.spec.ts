@@ -16,11 +16,13 @@ const STEPS = [1, 2, 3, 4, 5];
 const stepsOf = (orderId: string, steps = STEPS) => steps.map((step) => ({ orderId, step }));
 
 /** A queue with Nest's defaults, and the page's transport and source for it. */
-async function openPage() {
+async function openPage({ keepsExchange = false } = {}) {
   const queue = await openRabbitmq();
   const code = exampleOf('transports/rabbitmq.md', 'Services that use plain Nest messages');
   const page = await importExample<{ transport: Transport; source: InboxSource }>(
-    code.replace("'shipping'", `'${queue.place}'`),
+    keepsExchange
+      ? code.replace(/exchange: '',\s+routingKey: .*/, `exchange: '${queue.place}',`)
+      : code.replace("'shipping'", `'${queue.place}'`),
   );
   const options = { urls: [rabbitmq.url], queue: queue.place };
   const client = closedAfterTest(new ClientRMQ(options));
@@ -79,6 +81,19 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     for (const [index, data] of equalMessages.entries()) await page.emit(data, `e${index}`);
     await expect.poll(() => applied).toMatchObject([...fromNew, ...equalMessages]);
     expect((await consumer?.parked.list()) ?? []).toEqual([]);
+  });
+
+  it('a sender that keeps its exchange reaches an old and a new consumer on their own queues', async () => {
+    const page = await openPage({ keepsExchange: true });
+    const other = await openRabbitmq();
+    await other.channel.bindQueue(other.place, page.queue.place, '#');
+    const sender = await startSender(page.transport);
+    await emitSteps(sender, 'a', ...STEPS);
+    await sender.dispatcher.drain();
+    const options = { ...page.server.options, queue: other.place };
+    const received = await startPlainConsumer({ ...page.server, options }, 'order.step');
+    const { applied } = await startNewConsumer(page, vi.fn().mockImplementationOnce(outOfStock));
+    await expect.poll(() => [received, applied]).toEqual([stepsOf('a'), stepsOf('a')]);
   });
 
   it("an old sender's message is parked if it keeps failing or has no id", async () => {

@@ -114,6 +114,16 @@ describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the 
     expect(orders.placed.work).not.toHaveBeenCalled();
   });
 
+  it('a deferral, and a later event of its aggregate', async () => {
+    const orders = await openOrders();
+    const aggregateId = randomUUID();
+    for (const sequence of [1n, 2n]) await orders.send('paid', 1, { aggregateId, sequence });
+    await orders.send('placed');
+    const { logged } = await orders.start({ prefetchCount: 2 });
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    expect(await orders.waiting()).toBe(1);
+  });
+
   it('a deferral of exactly one second', async () => {
     const orders = await openOrders();
     orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1000));
@@ -141,11 +151,13 @@ describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the 
     expect([...first.logged(WARNING), ...logged(WARNING)]).toHaveLength(1);
   });
 
-  it('but there is no warning while the limit has room', async () => {
+  it('but with a higher limit, there is no warning and the awaited event arrives', async () => {
     const orders = await openOrders();
     await orders.send('paid');
-    const { logged } = await orders.start({ prefetchCount: 2 }, {});
+    const { logged, committed } = await orders.start({ prefetchCount: 2 });
     await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(25);
+    await orders.send('placed');
+    await expect.poll(committed).toEqual(['paid', 'placed']);
     expect(logged(WARNING)).toEqual([]);
   });
 });
