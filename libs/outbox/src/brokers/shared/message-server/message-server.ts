@@ -11,11 +11,11 @@ import { declaredType } from '../../../formats/declared-type.js';
 import type { NestHandler } from '../nest-servers/message-handler-group.js';
 import { type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
 import { SkippedTypes } from '../routing/skipped-types.js';
+import { Workload } from '../workload.js';
 import { type ConsumedMessage, MessageContext, type Settlement } from './message-context.js';
 import type { MessageServerLimits } from './message-server-options.js';
 import { type Activity, ServerActivities } from './server-activities.js';
 import { WildcardHandlers } from './wildcard-handlers.js';
-import { Workload } from './workload.js';
 
 /** The redelivery delay after a handler failed without specifying one. */
 const REDELIVERY_MS = 5000;
