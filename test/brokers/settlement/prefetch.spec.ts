@@ -1,23 +1,32 @@
-import { randomUUID } from 'node:crypto';
+import { randomInt, randomUUID } from 'node:crypto';
+import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
-import { APP_INTERCEPTOR } from '@nestjs/core';
+import { APP_GUARD, APP_INTERCEPTOR } from '@nestjs/core';
 import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
-import { CloudEventDeserializer, RetryLaterError } from 'nestjs-transactional-outbox';
+import { CloudEventDeserializer, nestClientSource, RetryLaterError } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { tap } from 'rxjs';
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
+import { letInAgain, shutOut } from '../../support/database-access.js';
+import { gate } from '../../support/gate.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { type RabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../support/rabbitmq-server.js';
 import { closedAfterTest } from '../shared/server-harness.js';
 import { inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
 import { acknowledge } from './queues.js';
 
+const QUORUM = { 'x-queue-type': 'quorum' };
+const SINGLE_ACTIVE = { 'x-single-active-consumer': true };
 const WARNING = /^warn: .*fill "prefetchCount"/;
 const PATIENT = { parkAfter: 1000 };
 
-const intercept = (host: ExecutionContext, next: CallHandler) =>
-  next.handle().pipe(tap(() => acknowledge(host.switchToRpc().getContext())));
-const ACKNOWLEDGING = { providers: [{ provide: APP_INTERCEPTOR, useValue: { intercept } }] };
+const acknowledgingAfter = (settle: (context: RmqContext) => unknown) => {
+  const intercept = (host: ExecutionContext, next: CallHandler) =>
+    next.handle().pipe(tap(() => settle(host.switchToRpc().getContext())));
+  return { providers: [{ provide: APP_INTERCEPTOR, useValue: { intercept } }] };
+};
+const ACKNOWLEDGING = acknowledgingAfter(acknowledge);
 
 const orderOf = (context: RmqContext) => JSON.parse(context.getMessage().content.toString()).order;
 
@@ -25,12 +34,11 @@ const orderOf = (context: RmqContext) => JSON.parse(context.getMessage().content
 const closeChannel = (context: RmqContext) => context.getChannelRef().ack({ fields: { deliveryTag: 1000 } });
 
 /** A queue, and handlers that defer the payment of an order until it has been placed. */
-async function openOrders(args = {}) {
-  const { url } = rabbitmq;
-  const queue = closedAfterTest(await openRabbitmqQueue({ durable: true, arguments: args }, url));
+async function openOrders(args = {}, url = rabbitmq.url, options = {}, paidOptions = {}) {
+  const queue = closedAfterTest(await openRabbitmqQueue({ durable: true, arguments: args, ...options }, url));
   const transport = closedAfterTest(new RabbitmqTransport({ url, exchange: queue.name }));
   const placed = inboxController('placed', on('order.placed'), {});
-  const paid = inboxController('paid', on('order.paid'), {});
+  const paid = inboxController('paid', on('order.paid'), paidOptions);
   const known = new Set();
   placed.work.mockImplementation((context) => void known.add(orderOf(context)));
   paid.work.mockImplementation((context) => {
@@ -58,37 +66,307 @@ async function openOrders(args = {}) {
     start: (options = {}, inbox: Parameters<typeof startConsumer>[2] = ACKNOWLEDGING) =>
       startConsumer(server(options), [placed, paid], inbox),
     send,
+    consumers: async () => (await queue.channel.checkQueue(queue.name)).consumerCount,
+    /** The order of each call of the handler. */
+    placedOrders: () => placed.work.mock.calls.map(([context]) => orderOf(context)),
   };
 }
 
-it.skipIf(rabbitmq.mayLack)(
-  'after a deferral, ordered events keep their order across a restart on a quorum queue',
-  async () => {
-    const orders = await openOrders({ 'x-queue-type': 'quorum' });
+/** Defers each message once, and then runs `work`. */
+function deferringOnce(delayMs: () => number, work: () => unknown = () => undefined) {
+  const deferred = new Set();
+  return (context: RmqContext) => {
+    if (deferred.has(context)) return work();
+    deferred.add(context);
+    throw new RetryLaterError('not placed yet', delayMs());
+  };
+}
+
+function itMakesRoom(args: object, url: () => string): void {
+  it.each([
+    [1, 1, 'unordered'],
+    [1, 40, 'unordered'],
+    [1, 25, 'ordered'],
+    [20, 25, 'unordered'],
+    [20, 25, 'ordered'],
+  ])('with a limit of %i, the payments of %i orders let their orders pass: %s', async (prefetchCount, count, kind) => {
+    const orders = await openOrders(args, url());
+    const envelope = () => (kind === 'ordered' ? { aggregateId: randomUUID(), sequence: 1n } : UNORDERED);
+    for (const type of ['paid', 'placed'])
+      for (let order = 0; order < count; order++) await orders.send(type, order, envelope());
+    const { committed, logged } = await orders.start({ prefetchCount });
+    await expect.poll(committed).toHaveLength(2 * count);
+    await expect.poll(orders.consumers).toBe(1);
+    expect(logged(/^error/)).toEqual([]);
+  });
+
+  it('ordered events keep their order while consumers are replaced', async () => {
+    const orders = await openOrders(args, url());
+    orders.paid.work.mockImplementation(deferringOnce(() => randomInt(1, 20)));
+    const aggregateId = randomUUID();
+    const numbers = Array.from({ length: 100 }, (_, index) => index + 1);
+    for (const order of numbers) {
+      if (order % 2) await orders.send('paid', order);
+      await orders.send('placed', order, { aggregateId, sequence: BigInt(order) });
+    }
+    await orders.start();
+    await expect.poll(orders.placedOrders).toHaveLength(numbers.length);
+    expect(orders.placedOrders()).toEqual(numbers);
+  });
+
+  it('after a restart, it is applied, and ordered events keep their order', async () => {
+    const orders = await openOrders(args, url());
     const inbox = { ...ACKNOWLEDGING, ...PATIENT };
     const first = await orders.start({}, inbox);
-    orders.paid.work.mockReset().mockRejectedValueOnce(new RetryLaterError('not placed yet', 100));
-    await orders.send('paid');
-    await expect.poll(first.committed).toEqual(['paid']);
-
     orders.placed.work.mockRejectedValue(new Error('out of stock'));
+    for (const order of [1, 2]) await orders.send('paid', order);
     const aggregateId = randomUUID();
     for (const order of [1, 2, 3, 4]) await orders.send('placed', order, { aggregateId, sequence: BigInt(order) });
     await expect.poll(() => orders.placed.work.mock.calls.length).toBeGreaterThan(2);
     await first.close();
 
-    orders.placed.work.mockReset();
+    for (const { work } of [orders.placed, orders.paid]) work.mockReset();
     const { committed } = await orders.start({}, { ...inbox, database: first.database });
-    await expect.poll(committed).toHaveLength(5);
-    expect(orders.placed.work.mock.calls.map(([context]) => orderOf(context))).toEqual([1, 2, 3, 4]);
-  },
-);
+    await expect.poll(committed).toHaveLength(6);
+    expect(orders.placedOrders()).toEqual([1, 2, 3, 4]);
+  });
+
+  it('after a restart, ordered events that were deferred keep their order', async () => {
+    const orders = await openOrders(args, url());
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 600_000));
+    // Each overtakes the one before it, because it has a lower sequence. Otherwise it would wait, and keep its room.
+    const aggregateId = randomUUID();
+    const numbers = Array.from({ length: 40 }, (_, index) => 40 - index);
+    for (const order of numbers) await orders.send('paid', order, { aggregateId, sequence: BigInt(order) });
+    const first = await orders.start();
+    await expect.poll(() => first.logged(WARNING)).toHaveLength(1);
+    expect(orders.paid.work).toHaveBeenCalledTimes(30);
+    await first.close();
+
+    const returned: number[] = [];
+    await orders.channel.consume(
+      orders.name,
+      (message) => message && returned.push(JSON.parse(`${message.content}`).order),
+    );
+    await expect.poll(() => returned).toHaveLength(numbers.length);
+    expect(returned).toEqual(numbers);
+  });
+
+  it('it lets the next message pass after a reconnect', async () => {
+    const orders = await openOrders(args, url());
+    const { committed, logged } = await orders.start();
+    for (const order of [1, 2]) await orders.send('paid', order);
+    await expect.poll(() => orders.paid.work.mock.calls.map(([context]) => orderOf(context))).toContain(2);
+    closeChannel(orders.paid.work.mock.calls[0]?.[0]);
+    await expect.poll(() => logged(/subscription lost/)).toHaveLength(1);
+    for (const order of [1, 2]) await orders.send('placed', order);
+    await expect.poll(committed).toEqual(['paid', 'paid', 'placed', 'placed']);
+  });
+
+  it('with a single active consumer, the queue goes on when the first deferral ends', async () => {
+    const orders = await openOrders({ ...args, ...SINGLE_ACTIVE }, url());
+    orders.paid.work.mockImplementation((context) => {
+      if (orderOf(context) === 2 || orders.paid.work.mock.calls.length < 6) throw new RetryLaterError('not yet', 50);
+    });
+    for (const order of [1, 2]) await orders.send('paid', order);
+    await orders.send('placed');
+    const { committed } = await orders.start({ prefetchCount: 2 });
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+  });
+}
+
+describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was withheld', () => {
+  describe('on a classic queue', () => itMakesRoom({}, () => rabbitmq.url));
+  describe('on a quorum queue', () => itMakesRoom(QUORUM, () => rabbitmq.url));
+
+  it('lets the next message pass if the interceptor acknowledges later', async () => {
+    const orders = await openOrders();
+    const later = gate();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 60_000));
+    const interceptor = acknowledgingAfter((context) => later.opened.then(() => acknowledge(context)));
+    const { committed, logged } = await orders.start({}, interceptor);
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    later.open();
+    await expect.poll(committed).toEqual(['placed']);
+  });
+
+  it('does not run beside another event if the limit is 1', async () => {
+    const orders = await openOrders();
+    let stock = 0;
+    const restock = vi.fn(async () => {
+      const loaded = stock;
+      await wait(20); // A slow update, so that an overlap would lose one.
+      stock = loaded + 1;
+    });
+    orders.placed.work.mockImplementation(restock);
+    orders.paid.work.mockImplementation(deferringOnce(() => 50, restock));
+    for (let order = 0; order < 12; order++) for (const type of ['paid', 'placed']) await orders.send(type, order);
+    await orders.start();
+    await expect.poll(() => restock).toHaveResolvedTimes(24);
+    expect(stock).toBe(24);
+  });
+
+  it('takes turns with new messages, so that many retries do not hold them back', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    for (let order = 0; order < 30; order++) await orders.send('paid', order);
+    await orders.send('placed');
+    const { committed } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    const [placedAt = 0] = orders.placed.work.mock.invocationCallOrder;
+    // If each new message waited for all earlier retries, there would be more than 400.
+    expect(orders.paid.work.mock.invocationCallOrder.filter((at) => at < placedAt).length).toBeLessThan(250);
+  });
+
+  it('lets nothing overtake a later event that fails', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockImplementation(deferringOnce(() => 200));
+    const { committed } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
+    await orders.send('paid');
+    await expect.poll(committed).toEqual(['paid']);
+    for (const _ of [1, 2]) orders.placed.work.mockRejectedValueOnce(new Error('out of stock'));
+    for (const order of [1, 2, 3]) await orders.send('placed', order);
+    await expect.poll(orders.placedOrders).toEqual([1, 1, 1, 2, 3]);
+  });
+
+  it('gives no room to the old consumer if it succeeds while the new one starts', async () => {
+    const orders = await openOrders();
+    const [asked, started] = [gate(), gate()];
+    orders.paid.work.mockImplementationOnce((context) => {
+      // A slow broker.
+      const channel = context.getChannelRef();
+      const consume = channel.consume.bind(channel);
+      channel.consume = (...request: unknown[]) => {
+        orders.paid.work.mockReset();
+        asked.open();
+        return started.opened.then(() => consume(...request));
+      };
+      throw new RetryLaterError('not placed yet', 100);
+    });
+    const { committed } = await orders.start();
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    await asked.opened;
+    await expect.poll(committed).toEqual(['paid']);
+    await orders.send('placed');
+    expect(await orders.waiting()).toBe(2);
+    started.open();
+    await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
+  });
+
+  it('is retried while a later event of its aggregate waits, if a source reads their order', async () => {
+    const aggregateId = randomUUID();
+    const source = nestClientSource({
+      map: ({ order }) => ({ id: `paid-${order}`, aggregateType: 'order', aggregateId, sequence: BigInt(order) }),
+    });
+    const orders = await openOrders({}, rabbitmq.url, {}, { source, events: ['order.paid'] });
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 100));
+    for (const order of [1, 2]) {
+      orders.channel.sendToQueue(orders.name, Buffer.from(JSON.stringify({ pattern: 'order.paid', data: { order } })));
+    }
+    const { committed, logged } = await orders.start();
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    expect(await orders.waiting()).toBe(0);
+    orders.paid.work.mockReset();
+    await expect.poll(committed).toHaveLength(2);
+  });
+
+  it('holds at most 1,000 messages', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 600_000));
+    await Promise.all(Array.from({ length: 1010 }, () => orders.send('paid')));
+    const { logged } = await orders.start({ prefetchCount: 250 });
+    await expect.poll(() => orders.paid.work).toHaveBeenCalledTimes(1000);
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    expect(await orders.waiting()).toBe(10);
+  });
+
+  it('does not delete a queue that ends with its last consumer', async () => {
+    const orders = await openOrders({}, rabbitmq.url, { autoDelete: true });
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { committed } = await orders.start();
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+  });
+
+  it('lets the next message pass after a handler has used a consumer of its own', async () => {
+    const orders = await openOrders();
+    orders.placed.work.mockImplementationOnce(async (context) => {
+      const channel = context.getChannelRef();
+      const { consumerTag } = await channel.consume('amq.rabbitmq.reply-to', () => undefined, { noAck: true });
+      await channel.cancel(consumerTag);
+    });
+    for (const type of ['placed', 'paid', 'placed']) await orders.send(type);
+    const { committed } = await orders.start();
+    await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
+  });
+
+  it('lets nothing pass once the server has canceled its first consumer, as in a graceful shutdown', async () => {
+    const orders = await openOrders();
+    await orders.start({ consumerTag: 'own' });
+    for (const order of [1, 2]) await orders.send('paid', order);
+    await expect.poll(() => orders.paid.work.mock.calls.filter(([context]) => orderOf(context) === 2)).not.toEqual([]);
+    await orders.paid.work.mock.calls[0]?.[0].getChannelRef().cancel('own');
+    await expect.poll(orders.consumers).toBe(0);
+  });
+
+  it('gets no new consumer on a stream, which would skip the backlog', async () => {
+    const orders = await openOrders({ 'x-queue-type': 'stream' });
+    const { committed, logged } = await orders.start();
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    await orders.send('placed', 2);
+    const calls = orders.paid.work.mock.calls.length;
+    await expect.poll(() => orders.paid.work.mock.calls.length).toBeGreaterThan(calls + 25);
+    orders.paid.work.mockReset();
+    await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
+  });
+
+  it('gets no room in a database outage', async () => {
+    const orders = await openOrders();
+    const acknowledged = vi.fn(acknowledge);
+    const { database } = await orders.start({}, acknowledgingAfter(acknowledged));
+    await shutOut(database);
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    await expect.poll(() => acknowledged.mock.calls.length).toBeGreaterThan(2);
+    expect(await orders.waiting()).toBe(1);
+    await letInAgain(database);
+  });
+});
+
+it.skipIf(rabbitmq.mayLack)('an event that a shutdown hands over lets no message pass', async () => {
+  const orders = await openOrders();
+  const [guarded, closing] = [gate(), gate()];
+  const checkQueue = vi.fn();
+  const canActivate = (host: ExecutionContext) => {
+    host.switchToRpc().getContext().getChannelRef().checkQueue = checkQueue;
+    guarded.open();
+    return closing.opened.then(() => true);
+  };
+  const providers = [...ACKNOWLEDGING.providers, { provide: APP_GUARD, useValue: { canActivate } }];
+  const { close } = await orders.start({}, { providers });
+  await orders.send('placed');
+  await guarded.opened;
+  const closed = close();
+  // The inbox notices the shutdown before any input or output.
+  setImmediate(closing.open);
+  await closed;
+  expect(orders.placed.work).not.toHaveBeenCalled();
+  expect(checkQueue).not.toHaveBeenCalled();
+});
+
+describe.skipIf(rabbitmq4.mayLack)('a deferred event on a quorum queue of RabbitMQ 4', { timeout: 90_000 }, () => {
+  let server: RabbitmqServer;
+  beforeAll(async () => {
+    server = await startRabbitmqServer('4');
+  }, 120_000);
+  afterAll(() => server.stop());
+  itMakesRoom(QUORUM, () => server.url);
+});
 
 describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the queue with one warning', () => {
   it.each([
     ['a deferral without an interceptor', {}, {}, {}],
-    ['a deferral with an interceptor that acknowledges', {}, {}, ACKNOWLEDGING],
-    ['a deferral with a single active consumer', { 'x-single-active-consumer': true }, {}, ACKNOWLEDGING],
+    ['a deferral with a single active consumer', SINGLE_ACTIVE, {}, ACKNOWLEDGING],
     ['a deferral with a global limit', {}, { isGlobalPrefetchCount: true }, ACKNOWLEDGING],
   ])('%s', async (_, args, options, inbox) => {
     const orders = await openOrders(args);

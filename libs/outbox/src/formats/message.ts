@@ -185,7 +185,12 @@ export function idInHeader(value: string): string {
 /** The members of an amqplib message that the inbox uses. */
 export interface AmqpMessage {
   readonly content: Buffer;
-  readonly fields: { readonly exchange?: string; readonly routingKey?: string; readonly redelivered?: boolean };
+  readonly fields: {
+    readonly exchange?: string;
+    readonly routingKey?: string;
+    readonly redelivered?: boolean;
+    readonly consumerTag?: string;
+  };
   readonly properties: {
     readonly contentType?: string;
     readonly messageId?: string;

@@ -41,6 +41,10 @@ export interface BrokerMessage {
   raw(): RawMessage;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
+  /** Runs one call of the handlers, if the server needs help to limit how many run at once. */
+  runAttempt?<T>(attempt: () => Promise<T>): Promise<T> | undefined;
+  /** Called after each attempt. */
+  noteAttempt?(deferral: Deferral): void;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
   takesRejection?(failure: HandlerFailure): boolean;
   /**
@@ -56,6 +60,12 @@ export interface BrokerMessage {
    * Default: `deliverAgain`.
    */
   handOver?(delayMs: number): void | Promise<void>;
+}
+
+export interface Deferral {
+  /** Whether the message waits in this process only because its handlers have thrown RetryLaterError. */
+  readonly isDeferred: boolean;
+  readonly isOrdered: boolean;
 }
 
 export function readBrokerMessage(

@@ -82,8 +82,13 @@ export class RetryLoop implements Sender {
       const exactData = this.refusal ? data : this.arrive(data);
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
-        lastCall = await this.runRound(() => callHandlers(input));
+        const round = () => this.runRound(() => callHandlers(input));
+        lastCall = await (broker.runAttempt?.(round) ?? round());
         decision = this.decide();
+        broker.noteAttempt?.({
+          isDeferred: decision === 'wait' && this.isDeferred,
+          isOrdered: this.place !== undefined,
+        });
       }
       if (decision === 'accept') await this.accept();
     } catch (error) {
@@ -170,6 +175,10 @@ export class RetryLoop implements Sender {
 
   private get retries(): readonly Retry[] {
     return this.messages.flatMap(({ retry }) => retry ?? []);
+  }
+
+  private get isDeferred(): boolean {
+    return !this.stopping.aborted && this.retries.every(({ reason }) => reason === 'deferral');
   }
 
   /** Returns the data for the handlers. */

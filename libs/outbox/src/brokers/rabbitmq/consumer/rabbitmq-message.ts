@@ -1,19 +1,23 @@
 import { setMaxListeners } from 'node:events';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
-import type { BrokerMessage } from '../../shared/broker-message.js';
-import type { StallWatch } from './diagnostics/stall-watch.js';
+import type { BrokerMessage, Deferral } from '../../shared/broker-message.js';
+import type { Idle } from '../../shared/workload.js';
+import { ConsumerRotation, type ConsumingChannel } from './consumer-rotation.js';
+import { StallWatch } from './diagnostics/stall-watch.js';
 
 /** The members of an amqplib channel that are used here. */
-export interface Channel extends Record<'ack' | 'nack' | 'reject', (message: object, ...flags: unknown[]) => unknown> {
+export interface Channel
+  extends ConsumingChannel,
+    Record<'ack' | 'nack' | 'reject', (message: AmqpMessage, ...flags: unknown[]) => unknown> {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
-  checkQueue(queue: string): Promise<unknown>;
 }
 
 /** For each channel. `closed` aborts when it closes, which returns its messages to the queue. */
-const PREPARED = new WeakMap<object, { closed: AbortSignal; stalls: StallWatch | undefined }>();
+const PREPARED = new WeakMap<object, { closed: AbortSignal; rotation?: ConsumerRotation; stalls?: StallWatch }>();
 /** The messages of inbox handlers. After a withheld acknowledgement, the application cannot reject the message either. */
-const RESERVED = new WeakMap<object, { seemsAcknowledged?: boolean; isAllowed(): boolean }>();
+const RESERVED = new WeakMap<object, { seemsAcknowledged?: boolean; deferral?: Deferral; isAllowed(): boolean }>();
+const SETTLED = new WeakSet<object>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
 export const MISMATCHED = new WeakSet<object>();
 
@@ -31,6 +35,7 @@ export class RabbitmqMessage implements BrokerMessage {
   readonly revoked: AbortSignal | undefined;
   private readonly message: AmqpMessage;
   private readonly channel: Channel;
+  private lendSlot: Idle | undefined;
 
   constructor(context: RabbitmqContext) {
     this.message = context.getMessage();
@@ -62,8 +67,21 @@ export class RabbitmqMessage implements BrokerMessage {
     RESERVED.set(this.message, { isAllowed });
   }
 
-  idle(wait: Promise<unknown>): undefined {
-    PREPARED.get(this.channel)?.stalls?.noteWait(wait);
+  idle(wait: Promise<unknown>): Promise<void> | undefined {
+    PREPARED.get(this.channel)?.stalls?.noteWait(this.message, wait);
+    return this.lendSlot?.(wait);
+  }
+
+  runAttempt<T>(attempt: () => Promise<T>): Promise<T> | undefined {
+    return PREPARED.get(this.channel)?.rotation?.runAttempt(this.message, (idle) => {
+      this.lendSlot = idle;
+      return attempt();
+    });
+  }
+
+  noteAttempt(deferral: Deferral): void {
+    Object.assign(RESERVED.get(this.message) ?? {}, { deferral });
+    reportDeferral(this.channel, this.message);
   }
 
   accept(): void {
@@ -74,7 +92,7 @@ export class RabbitmqMessage implements BrokerMessage {
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
     const delay = new Promise((resolve) => setTimeout(resolve, delayMs).unref());
-    this.idle(delay);
+    void this.idle(delay);
     void delay.then(() => {
       RESERVED.delete(this.message);
       try {
@@ -93,28 +111,42 @@ export class RabbitmqMessage implements BrokerMessage {
 }
 
 /** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
-export function prepareChannel(channel: Channel, stalls: StallWatch | undefined): AbortSignal {
+export function prepareChannel(channel: Channel, server: { readonly queue: string }, limit: number): AbortSignal {
   settleOnce(channel);
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
-  PREPARED.set(channel, { closed: closed.signal, stalls });
+  const rotation = limit > 0 ? new ConsumerRotation(channel, limit, closed.signal) : undefined;
+  const limited = rotation && { rotation, stalls: new StallWatch(server, limit, rotation) };
+  PREPARED.set(channel, { closed: closed.signal, ...limited });
   channel.on('close', () => closed.abort());
   return closed.signal;
 }
 
 /** Ignores a second ack or nack, which would close the channel. A guard may settle a message before the inbox. */
 function settleOnce(channel: Channel): void {
-  const settled = new WeakSet<object>();
   for (const method of ['ack', 'nack', 'reject'] as const) {
     wrapRequiredMethod(channel, method, (settle) => (message, ...flags) => {
       const reservation = RESERVED.get(message);
       // With `allUpTo`, the handler's earlier messages depend on this call.
       const [allUpTo] = flags;
       if (reservation && method === 'ack') reservation.seemsAcknowledged = !allUpTo && !reservation.isAllowed();
-      if (settled.has(message) || reservation?.seemsAcknowledged) return undefined;
-      const result = settle(message, ...flags);
-      settled.add(message);
+      reportDeferral(channel, message);
+      if (SETTLED.has(message) || reservation?.seemsAcknowledged) return undefined;
+      const send = (): unknown => settle(message, ...flags);
+      const { rotation } = PREPARED.get(channel) ?? {};
+      const result = rotation ? rotation.settle(message, send) : send();
+      SETTLED.add(message);
       return result;
     });
   }
+}
+
+/** A deferred message may be overtaken only if the application has tried to acknowledge it, which would have made room. */
+function reportDeferral(channel: Channel, message: AmqpMessage): void {
+  const { deferral, seemsAcknowledged = false } = RESERVED.get(message) ?? {};
+  if (deferral === undefined || SETTLED.has(message)) return;
+  PREPARED.get(channel)?.rotation?.noteAttempt(message, {
+    ...deferral,
+    isDeferred: deferral.isDeferred && seemsAcknowledged,
+  });
 }

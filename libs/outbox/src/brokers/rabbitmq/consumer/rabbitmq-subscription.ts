@@ -3,7 +3,6 @@ import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-metho
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
-import { StallWatch } from './diagnostics/stall-watch.js';
 import { type Channel, prepareChannel } from './rabbitmq-message.js';
 
 const OUTAGE_POLL_MS = 250;
@@ -29,11 +28,10 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
   let problem: string | undefined = 'not subscribed yet';
   let hasSubscribed = false;
   guarded.reportHealth(`RabbitMQ queue "${server.queue}"`, () => ({ state: problem ? 'down' : 'up', reason: problem }));
-  const limit = Number(server.options.prefetchCount);
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const closed = prepareChannel(channel, limit > 0 ? new StallWatch(server, limit) : undefined);
+    const closed = prepareChannel(channel, server, Number(server.options.prefetchCount));
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;

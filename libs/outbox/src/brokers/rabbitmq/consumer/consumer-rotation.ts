@@ -1,0 +1,138 @@
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
+import { waitFor } from '../../../core/support/timing.js';
+import type { AmqpMessage } from '../../../formats/message.js';
+import type { Deferral } from '../../shared/broker-message.js';
+import { type Idle, Workload } from '../../shared/workload.js';
+
+const MAX_HELD = 1000;
+/** A quorum queue takes back the messages of a closed channel in the order of its consumers only up to 32 of them. */
+const MAX_CONSUMERS_IF_ORDERED = 30;
+const BACKLOG_POLL_MS = 500;
+/** How long a new consumer may take to receive a message that is ready. */
+const FIRST_MESSAGE_MS = 2000;
+
+type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
+
+/** The members of an amqplib channel that control what RabbitMQ delivers. */
+export interface ConsumingChannel {
+  consume(...subscription: Subscription): Promise<{ readonly consumerTag: string }>;
+  cancel(consumerTag: string): Promise<unknown>;
+  checkQueue(queue: string): Promise<{ readonly messageCount: number }>;
+}
+
+/**
+ * Replaces the server's consumer when deferred messages fill its prefetch limit and others are ready. The messages of a
+ * canceled consumer stay unacknowledged on the channel, so a crash does not lose them, but they no longer count.
+ *
+ * To keep the order of delivery, only one consumer has room at a time, and none is canceled while a message can be on its
+ * way to it. A quorum queue would put that message behind later ones.
+ *
+ * A call to the channel fails only if it has closed. That returns its messages to the queue, and `keepSubscribed` reports it.
+ */
+export class ConsumerRotation {
+  /** That of the server, which is the channel's first. The application may start others. */
+  private subscription: Subscription | undefined;
+  private firstTag: string | undefined;
+  private currentTag: string | undefined;
+  private started = 0;
+  private mayReplace = true;
+  private isWatching = false;
+  private replaced: Promise<unknown> = Promise.resolve();
+  /** The unsettled messages that have been deferred, each with the result of its last attempt. */
+  private readonly held = new Map<AmqpMessage, Deferral>();
+  private readonly attempts: Workload;
+  private readonly retries: Workload;
+  private readonly cancel: ConsumingChannel['cancel'];
+
+  constructor(
+    private readonly channel: ConsumingChannel,
+    private readonly limit: number,
+    private readonly closed: AbortSignal,
+  ) {
+    this.attempts = new Workload(limit);
+    this.retries = new Workload(limit);
+    this.cancel = channel.cancel.bind(channel);
+    wrapRequiredMethod(channel, 'consume', (consume) => async (...subscription) => {
+      this.subscription ??= subscription;
+      const reply = await consume(...subscription);
+      if (this.subscription === subscription) this.firstTag = this.currentTag = reply.consumerTag;
+      return reply;
+    });
+    // A graceful shutdown cancels the first consumer.
+    wrapRequiredMethod(channel, 'cancel', (cancel) => (consumerTag) => {
+      if (consumerTag !== this.firstTag && consumerTag !== this.currentTag) return cancel(consumerTag);
+      this.mayReplace = false;
+      return this.started === 0
+        ? cancel(consumerTag)
+        : this.replaced.then(() => cancel(this.currentTag ?? consumerTag));
+    });
+  }
+
+  countsTowardLimit(message: AmqpMessage): boolean {
+    return !this.held.has(message) || message.fields.consumerTag === this.currentTag;
+  }
+
+  noteAttempt(message: AmqpMessage, deferral: Deferral): void {
+    // A new consumer of a stream would skip the backlog.
+    if (message.properties.headers?.['x-stream-offset'] !== undefined) return;
+    if (deferral.isDeferred || this.held.has(message)) this.held.set(message, deferral);
+    if (deferral.isDeferred && !this.isWatching && this.subscription) {
+      void Promise.allSettled([this.replaceWhileFull(this.subscription)]);
+    }
+  }
+
+  /** Keeps the number of running attempts within the limit. A new message waits behind at most as many retries. */
+  runAttempt<T>(message: AmqpMessage, attempt: (idle?: Idle) => Promise<T>): Promise<T> {
+    if (this.held.size === 0) return attempt();
+    return this.held.has(message) ? this.retries.add(() => this.attempts.add(attempt)) : this.attempts.add(attempt);
+  }
+
+  /** Calls `send` as soon as that cannot give room to a second consumer. */
+  settle(message: AmqpMessage, send: () => unknown): unknown {
+    if (!this.held.delete(message)) return send();
+    return void Promise.allSettled([this.replaced.then(send)]);
+  }
+
+  private get needsReplacing(): boolean {
+    const held = [...this.held];
+    const consumers = new Set(held.map(([{ fields }]) => fields.consumerTag)).size;
+    if (consumers >= MAX_CONSUMERS_IF_ORDERED && held.some(([, { isOrdered }]) => isOrdered)) return false;
+    const deferred = held.filter(([message, { isDeferred }]) => isDeferred && this.countsTowardLimit(message));
+    return this.mayReplace && held.length < MAX_HELD && deferred.length >= this.limit;
+  }
+
+  private async replaceWhileFull(subscription: Subscription): Promise<void> {
+    this.isWatching = true;
+    while (this.needsReplacing) {
+      if ((await this.hasBacklog(subscription)) && this.needsReplacing) {
+        this.replaced = Promise.allSettled([this.replace(subscription)]);
+        await this.replaced;
+      } else await waitFor(BACKLOG_POLL_MS, this.closed);
+    }
+    this.isWatching = false;
+  }
+
+  /** The new consumer starts first, because a queue can be deleted with its last consumer. */
+  private async replace(subscription: Subscription): Promise<void> {
+    const [queue, onMessage, options] = subscription;
+    // The tags sort in the order of the consumers.
+    const consumerTag = `${this.firstTag}.${String(++this.started).padStart(12, '0')}`;
+    const received = new AbortController();
+    const receive = (message: AmqpMessage | null): unknown => {
+      received.abort();
+      return onMessage(message);
+    };
+    await this.channel.consume(queue, receive, { ...options, consumerTag });
+    await waitFor(FIRST_MESSAGE_MS, received.signal);
+    // It gets nothing beside a single active consumer or under a global limit, or if another process has been faster.
+    const isPassedOver = !received.signal.aborted && (await this.hasBacklog(subscription));
+    const { currentTag: fullTag = consumerTag } = this;
+    if (received.signal.aborted) this.currentTag = consumerTag;
+    else if (isPassedOver) this.mayReplace = false;
+    await this.cancel(received.signal.aborted ? fullTag : consumerTag);
+  }
+
+  private async hasBacklog([queue]: Subscription): Promise<boolean> {
+    return (await this.channel.checkQueue(queue)).messageCount > 0;
+  }
+}
