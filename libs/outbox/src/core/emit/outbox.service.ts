@@ -39,7 +39,7 @@ import {
  * The events of one `emit()` are written by one statement. An error before that statement leaves the transaction usable.
  */
 export class OutboxService {
-  // The path from `@EmitsEvent` to the commit:
+  // The path from `@EmitsEvent` to the commit, in core/emit and core/transaction:
   //
   // 1. emits-event.decorator.ts wraps the method, and calls `runEmitting` below.
   // 2. transaction/transaction-context.ts joins the open transaction, or owned-transaction.ts begins one.
