@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
 import { APP_GUARD, APP_INTERCEPTOR } from '@nestjs/core';
 import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
-import { CloudEventDeserializer, nestClientSource, RetryLaterError } from 'nestjs-transactional-outbox';
+import { CloudEventDeserializer, RetryLaterError } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { tap } from 'rxjs';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -34,11 +34,11 @@ const orderOf = (context: RmqContext) => JSON.parse(context.getMessage().content
 const closeChannel = (context: RmqContext) => context.getChannelRef().ack({ fields: { deliveryTag: 1000 } });
 
 /** A queue, and handlers that defer the payment of an order until it has been placed. */
-async function openOrders(args = {}, url = rabbitmq.url, options = {}, paidOptions = {}) {
+async function openOrders(args = {}, url = rabbitmq.url, options = {}) {
   const queue = closedAfterTest(await openRabbitmqQueue({ durable: true, arguments: args, ...options }, url));
   const transport = closedAfterTest(new RabbitmqTransport({ url, exchange: queue.name }));
   const placed = inboxController('placed', on('order.placed'), {});
-  const paid = inboxController('paid', on('order.paid'), paidOptions);
+  const paid = inboxController('paid', on('order.paid'), {});
   const known = new Set();
   placed.work.mockImplementation((context) => void known.add(orderOf(context)));
   paid.work.mockImplementation((context) => {
@@ -84,16 +84,12 @@ function deferringOnce(delayMs: () => number, work: () => unknown = () => undefi
 
 function itMakesRoom(args: object, url: () => string): void {
   it.each([
-    [1, 1, 'unordered'],
-    [1, 40, 'unordered'],
-    [1, 25, 'ordered'],
-    [20, 25, 'unordered'],
-    [20, 25, 'ordered'],
-  ])('with a limit of %i, the payments of %i orders let their orders pass: %s', async (prefetchCount, count, kind) => {
+    [1, 1],
+    [1, 40],
+    [20, 25],
+  ])('with a limit of %i, the payments of %i orders let their orders pass', async (prefetchCount, count) => {
     const orders = await openOrders(args, url());
-    const envelope = () => (kind === 'ordered' ? { aggregateId: randomUUID(), sequence: 1n } : UNORDERED);
-    for (const type of ['paid', 'placed'])
-      for (let order = 0; order < count; order++) await orders.send(type, order, envelope());
+    for (const type of ['paid', 'placed']) for (let order = 0; order < count; order++) await orders.send(type, order);
     const { committed, logged } = await orders.start({ prefetchCount });
     await expect.poll(committed).toHaveLength(2 * count);
     await expect.poll(orders.consumers).toBe(1);
@@ -131,25 +127,25 @@ function itMakesRoom(args: object, url: () => string): void {
     expect(orders.placedOrders()).toEqual([1, 2, 3, 4]);
   });
 
-  it('after a restart, ordered events that were deferred keep their order', async () => {
+  it('an ordered one keeps its room, and so its order across two restarts', async () => {
     const orders = await openOrders(args, url());
-    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 600_000));
-    // Each overtakes the one before it, because it has a lower sequence. Otherwise it would wait, and keep its room.
     const aggregateId = randomUUID();
-    const numbers = Array.from({ length: 40 }, (_, index) => 40 - index);
-    for (const order of numbers) await orders.send('paid', order, { aggregateId, sequence: BigInt(order) });
+    for (const order of [1, 2, 3]) await orders.send('placed', order, { aggregateId, sequence: BigInt(order) });
+    orders.placed.work.mockRejectedValue(new RetryLaterError('not in stock yet', 100));
     const first = await orders.start();
     await expect.poll(() => first.logged(WARNING)).toHaveLength(1);
-    expect(orders.paid.work).toHaveBeenCalledTimes(30);
     await first.close();
 
-    const returned: number[] = [];
-    await orders.channel.consume(
-      orders.name,
-      (message) => message && returned.push(JSON.parse(`${message.content}`).order),
-    );
-    await expect.poll(() => returned).toHaveLength(numbers.length);
-    expect(returned).toEqual(numbers);
+    const inbox = { ...ACKNOWLEDGING, ...PATIENT, database: first.database };
+    orders.placed.work.mockRejectedValue(new Error('out of stock'));
+    const second = await orders.start({}, inbox);
+    await expect.poll(() => second.logged(/handler failed/)).not.toEqual([]);
+    await second.close();
+
+    orders.placed.work.mockReset();
+    const { committed } = await orders.start({}, inbox);
+    await expect.poll(committed).toHaveLength(3);
+    expect(orders.placedOrders()).toEqual([1, 2, 3]);
   });
 
   it('it lets the next message pass after a reconnect', async () => {
@@ -254,21 +250,32 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
   });
 
-  it('is retried while a later event of its aggregate waits, if a source reads their order', async () => {
-    const aggregateId = randomUUID();
-    const source = nestClientSource({
-      map: ({ order }) => ({ id: `paid-${order}`, aggregateType: 'order', aggregateId, sequence: BigInt(order) }),
+  it.each(['a shutdown', 'a closed channel'])('is not retried after %s, although it was due', async (ending) => {
+    const orders = await openOrders();
+    const guarded = vi.fn((host: ExecutionContext) => Boolean(host));
+    const providers = [...ACKNOWLEDGING.providers, { provide: APP_GUARD, useValue: { canActivate: guarded } }];
+    const [running, finishing] = [gate(), gate()];
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    orders.placed.work.mockImplementationOnce(() => {
+      running.open();
+      return finishing.opened;
     });
-    const orders = await openOrders({}, rabbitmq.url, {}, { source, events: ['order.paid'] });
-    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 100));
-    for (const order of [1, 2]) {
-      orders.channel.sendToQueue(orders.name, Buffer.from(JSON.stringify({ pattern: 'order.paid', data: { order } })));
-    }
-    const { committed, logged } = await orders.start();
-    await expect.poll(() => logged(WARNING)).toHaveLength(1);
-    expect(await orders.waiting()).toBe(0);
-    orders.paid.work.mockReset();
-    await expect.poll(committed).toHaveLength(2);
+    for (const type of ['paid', 'paid', 'paid', 'placed']) await orders.send(type);
+    const { close, committed, logged } = await orders.start({}, { providers });
+    await running.opened;
+    // The retries become due meanwhile.
+    await committed();
+    const context = orders.placed.work.mock.calls[0]?.[0];
+    guarded.mockClear();
+
+    const closed = ending === 'a shutdown' ? close() : closeChannel(context);
+    if (ending === 'a shutdown') await new Promise(setImmediate);
+    else await expect.poll(() => logged(/subscription lost/)).toHaveLength(1);
+    finishing.open();
+    await closed;
+    await expect.poll(committed).toEqual(['placed']);
+    const channels = guarded.mock.calls.map(([host]) => host.switchToRpc().getContext().getChannelRef());
+    expect(channels.includes(context.getChannelRef())).toBe(false);
   });
 
   it('holds at most 1,000 messages', async () => {

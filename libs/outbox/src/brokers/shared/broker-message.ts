@@ -41,10 +41,10 @@ export interface BrokerMessage {
   raw(): RawMessage;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
-  /** Runs one call of the handlers, if the server needs help to limit how many run at once. */
-  runAttempt?<T>(attempt: () => Promise<T>): Promise<T> | undefined;
-  /** Called after each attempt. */
-  noteAttempt?(deferral: Deferral): void;
+  /** Runs `round` when there is a free slot. Undefined if the broker's own limit is enough. */
+  runInSlot?<T>(round: () => Promise<T>): Promise<T> | undefined;
+  /** Says after each round whether the message waits here only because of a RetryLaterError, and may be overtaken. */
+  setDeferred?(isDeferred: boolean): void;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
   takesRejection?(failure: HandlerFailure): boolean;
   /**
@@ -60,12 +60,6 @@ export interface BrokerMessage {
    * Default: `deliverAgain`.
    */
   handOver?(delayMs: number): void | Promise<void>;
-}
-
-export interface Deferral {
-  /** Whether the message waits in this process only because its handlers have thrown RetryLaterError. */
-  readonly isDeferred: boolean;
-  readonly isOrdered: boolean;
 }
 
 export function readBrokerMessage(

@@ -82,13 +82,14 @@ export class RetryLoop implements Sender {
       const exactData = this.refusal ? data : this.arrive(data);
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
-        const round = () => this.runRound(() => callHandlers(input));
-        lastCall = await (broker.runAttempt?.(round) ?? round());
+        const round = async (): Promise<boolean> => {
+          lastCall = await this.runRound(() => callHandlers(input));
+          return true;
+        };
+        const hasRun = await (broker.runInSlot?.(async () => !this.stopping.aborted && round()) ?? round());
+        if (!hasRun) break;
         decision = this.decide();
-        broker.noteAttempt?.({
-          isDeferred: decision === 'wait' && this.isDeferred,
-          isOrdered: this.place !== undefined,
-        });
+        broker.setDeferred?.(decision === 'wait' && this.mayBeOvertaken);
       }
       if (decision === 'accept') await this.accept();
     } catch (error) {
@@ -177,8 +178,11 @@ export class RetryLoop implements Sender {
     return this.messages.flatMap(({ retry }) => retry ?? []);
   }
 
-  private get isDeferred(): boolean {
-    return !this.stopping.aborted && this.retries.every(({ reason }) => reason === 'deferral');
+  /** An ordered event may not: a quorum queue would return it and later ones of its aggregate in another order. */
+  private get mayBeOvertaken(): boolean {
+    return (
+      this.place === undefined && !this.stopping.aborted && this.retries.every(({ reason }) => reason === 'deferral')
+    );
   }
 
   /** Returns the data for the handlers. */

@@ -1,12 +1,9 @@
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { AmqpMessage } from '../../../formats/message.js';
-import type { Deferral } from '../../shared/broker-message.js';
-import { type Idle, Workload } from '../../shared/workload.js';
+import { Workload } from '../../shared/workload.js';
 
 const MAX_HELD = 1000;
-/** A quorum queue takes back the messages of a closed channel in the order of its consumers only up to 32 of them. */
-const MAX_CONSUMERS_IF_ORDERED = 30;
 const BACKLOG_POLL_MS = 500;
 /** How long a new consumer may take to receive a message that is ready. */
 const FIRST_MESSAGE_MS = 2000;
@@ -38,9 +35,9 @@ export class ConsumerRotation {
   private mayReplace = true;
   private isWatching = false;
   private replaced: Promise<unknown> = Promise.resolve();
-  /** The unsettled messages that have been deferred, each with the result of its last attempt. */
-  private readonly held = new Map<AmqpMessage, Deferral>();
-  private readonly attempts: Workload;
+  /** The unsettled messages that have been deferred, and whether their last round was. */
+  private readonly held = new Map<AmqpMessage, boolean>();
+  private readonly rounds: Workload;
   private readonly retries: Workload;
   private readonly cancel: ConsumingChannel['cancel'];
 
@@ -49,7 +46,7 @@ export class ConsumerRotation {
     private readonly limit: number,
     private readonly closed: AbortSignal,
   ) {
-    this.attempts = new Workload(limit);
+    this.rounds = new Workload(limit);
     this.retries = new Workload(limit);
     this.cancel = channel.cancel.bind(channel);
     wrapRequiredMethod(channel, 'consume', (consume) => async (...subscription) => {
@@ -72,19 +69,19 @@ export class ConsumerRotation {
     return !this.held.has(message) || message.fields.consumerTag === this.currentTag;
   }
 
-  noteAttempt(message: AmqpMessage, deferral: Deferral): void {
+  setDeferred(message: AmqpMessage, isDeferred: boolean): void {
     // A new consumer of a stream would skip the backlog.
     if (message.properties.headers?.['x-stream-offset'] !== undefined) return;
-    if (deferral.isDeferred || this.held.has(message)) this.held.set(message, deferral);
-    if (deferral.isDeferred && !this.isWatching && this.subscription) {
+    if (isDeferred || this.held.has(message)) this.held.set(message, isDeferred);
+    if (isDeferred && !this.isWatching && this.subscription) {
       void Promise.allSettled([this.replaceWhileFull(this.subscription)]);
     }
   }
 
-  /** Keeps the number of running attempts within the limit. A new message waits behind at most as many retries. */
-  runAttempt<T>(message: AmqpMessage, attempt: (idle?: Idle) => Promise<T>): Promise<T> {
-    if (this.held.size === 0) return attempt();
-    return this.held.has(message) ? this.retries.add(() => this.attempts.add(attempt)) : this.attempts.add(attempt);
+  /** Keeps the number of running rounds within the limit. A new message waits behind at most as many retries. */
+  runInSlot<T>(message: AmqpMessage, round: () => Promise<T>): Promise<T> | undefined {
+    if (this.held.size === 0) return undefined;
+    return this.held.has(message) ? this.retries.add(() => this.rounds.add(round)) : this.rounds.add(round);
   }
 
   /** Calls `send` as soon as that cannot give room to a second consumer. */
@@ -94,11 +91,8 @@ export class ConsumerRotation {
   }
 
   private get needsReplacing(): boolean {
-    const held = [...this.held];
-    const consumers = new Set(held.map(([{ fields }]) => fields.consumerTag)).size;
-    if (consumers >= MAX_CONSUMERS_IF_ORDERED && held.some(([, { isOrdered }]) => isOrdered)) return false;
-    const deferred = held.filter(([message, { isDeferred }]) => isDeferred && this.countsTowardLimit(message));
-    return this.mayReplace && held.length < MAX_HELD && deferred.length >= this.limit;
+    const deferred = [...this.held].filter(([message, isDeferred]) => isDeferred && this.countsTowardLimit(message));
+    return this.mayReplace && this.held.size < MAX_HELD && deferred.length >= this.limit;
   }
 
   private async replaceWhileFull(subscription: Subscription): Promise<void> {
@@ -115,8 +109,7 @@ export class ConsumerRotation {
   /** The new consumer starts first, because a queue can be deleted with its last consumer. */
   private async replace(subscription: Subscription): Promise<void> {
     const [queue, onMessage, options] = subscription;
-    // The tags sort in the order of the consumers.
-    const consumerTag = `${this.firstTag}.${String(++this.started).padStart(12, '0')}`;
+    const consumerTag = `${this.firstTag}.${++this.started}`;
     const received = new AbortController();
     const receive = (message: AmqpMessage | null): unknown => {
       received.abort();

@@ -1,8 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
-import type { BrokerMessage, Deferral } from '../../shared/broker-message.js';
-import type { Idle } from '../../shared/workload.js';
+import type { BrokerMessage } from '../../shared/broker-message.js';
 import { ConsumerRotation, type ConsumingChannel } from './consumer-rotation.js';
 import { StallWatch } from './diagnostics/stall-watch.js';
 
@@ -16,7 +15,7 @@ export interface Channel
 /** For each channel. `closed` aborts when it closes, which returns its messages to the queue. */
 const PREPARED = new WeakMap<object, { closed: AbortSignal; rotation?: ConsumerRotation; stalls?: StallWatch }>();
 /** The messages of inbox handlers. After a withheld acknowledgement, the application cannot reject the message either. */
-const RESERVED = new WeakMap<object, { seemsAcknowledged?: boolean; deferral?: Deferral; isAllowed(): boolean }>();
+const RESERVED = new WeakMap<object, { seemsAcknowledged?: boolean; isDeferred?: boolean; isAllowed(): boolean }>();
 const SETTLED = new WeakSet<object>();
 /** The `fields` of the messages whose routing key selects another handler than their pattern. */
 export const MISMATCHED = new WeakSet<object>();
@@ -35,7 +34,6 @@ export class RabbitmqMessage implements BrokerMessage {
   readonly revoked: AbortSignal | undefined;
   private readonly message: AmqpMessage;
   private readonly channel: Channel;
-  private lendSlot: Idle | undefined;
 
   constructor(context: RabbitmqContext) {
     this.message = context.getMessage();
@@ -67,20 +65,16 @@ export class RabbitmqMessage implements BrokerMessage {
     RESERVED.set(this.message, { isAllowed });
   }
 
-  idle(wait: Promise<unknown>): Promise<void> | undefined {
+  idle(wait: Promise<unknown>): undefined {
     PREPARED.get(this.channel)?.stalls?.noteWait(this.message, wait);
-    return this.lendSlot?.(wait);
   }
 
-  runAttempt<T>(attempt: () => Promise<T>): Promise<T> | undefined {
-    return PREPARED.get(this.channel)?.rotation?.runAttempt(this.message, (idle) => {
-      this.lendSlot = idle;
-      return attempt();
-    });
+  runInSlot<T>(round: () => Promise<T>): Promise<T> | undefined {
+    return PREPARED.get(this.channel)?.rotation?.runInSlot(this.message, round);
   }
 
-  noteAttempt(deferral: Deferral): void {
-    Object.assign(RESERVED.get(this.message) ?? {}, { deferral });
+  setDeferred(isDeferred: boolean): void {
+    Object.assign(RESERVED.get(this.message) ?? {}, { isDeferred });
     reportDeferral(this.channel, this.message);
   }
 
@@ -92,7 +86,7 @@ export class RabbitmqMessage implements BrokerMessage {
   /** RabbitMQ redelivers at once, so the message waits here first. It counts toward the prefetch limit meanwhile. */
   deliverAgain(delayMs: number): void {
     const delay = new Promise((resolve) => setTimeout(resolve, delayMs).unref());
-    void this.idle(delay);
+    this.idle(delay);
     void delay.then(() => {
       RESERVED.delete(this.message);
       try {
@@ -143,10 +137,7 @@ function settleOnce(channel: Channel): void {
 
 /** A deferred message may be overtaken only if the application has tried to acknowledge it, which would have made room. */
 function reportDeferral(channel: Channel, message: AmqpMessage): void {
-  const { deferral, seemsAcknowledged = false } = RESERVED.get(message) ?? {};
-  if (deferral === undefined || SETTLED.has(message)) return;
-  PREPARED.get(channel)?.rotation?.noteAttempt(message, {
-    ...deferral,
-    isDeferred: deferral.isDeferred && seemsAcknowledged,
-  });
+  const { isDeferred, seemsAcknowledged = false } = RESERVED.get(message) ?? {};
+  if (isDeferred === undefined || SETTLED.has(message)) return;
+  PREPARED.get(channel)?.rotation?.setDeferred(message, isDeferred && seemsAcknowledged);
 }
