@@ -1,13 +1,20 @@
 import { Controller, Logger } from '@nestjs/common';
 import { ClientRMQ, EventPattern, Transport as NestTransport } from '@nestjs/microservices';
-import { Inbox, InboxEvent, type InboxSource, ReplayService, type Transport } from 'nestjs-transactional-outbox';
+import {
+  Inbox,
+  InboxEnvelope,
+  InboxEvent,
+  type InboxSource,
+  ReplayService,
+  type Transport,
+} from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { lastValueFrom } from 'rxjs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { exampleOf, importExample } from '../../docs/load-example.js';
 import { rabbitmq } from '../../support/brokers.js';
 import { emitSteps, OrderStep, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
-import { inboxController, on, startConsumer } from '../settlement/consumer.js';
+import { inboxController, on, publish, startConsumer } from '../settlement/consumer.js';
 import { openRabbitmq } from '../settlement/queues.js';
 import { startPlainConsumer } from '../shared/plain-nest.js';
 import { closedAfterTest } from '../shared/server-harness.js';
@@ -94,6 +101,28 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     const received = await startPlainConsumer({ ...page.server, options }, 'order.step');
     const { applied } = await startNewConsumer(page, vi.fn().mockImplementationOnce(outOfStock));
     await expect.poll(() => [received, applied]).toEqual([stepsOf('a'), stepsOf('a')]);
+  });
+
+  it("the source restores an event's version, headers, order and time", async () => {
+    const { server, source, transport } = await openPage();
+    const received = vi.fn();
+    @Controller()
+    class Shipping {
+      @EventPattern<string>('order.step')
+      @Inbox('shipping', { source, events: ['order.step'] })
+      async onStep(@InboxEnvelope() envelope: unknown): Promise<void> {
+        received(envelope);
+      }
+    }
+    await startConsumer({ ...server, options: { ...server.options, noAck: false } }, [Shipping]);
+    const sent = await publish(
+      { transport: closedAfterTest(transport) },
+      { type: 'order.step', version: 2, sequence: 7n, headers: { tenant: 'Zürich' } },
+    );
+    const { id, version, headers, aggregateType, aggregateId, sequence, createdAt } = sent;
+    await expect
+      .poll(() => received.mock.calls)
+      .toMatchObject([[{ id, version, headers, aggregateType, aggregateId, sequence, createdAt }]]);
   });
 
   it("an old sender's message is parked if it keeps failing or has no id", async () => {
