@@ -19,6 +19,7 @@ import { openRabbitmq } from '../settlement/queues.js';
 import { startPlainConsumer } from '../shared/plain-nest.js';
 import { closedAfterTest } from '../shared/server-harness.js';
 
+const DEFAULT_SOURCE = '/nestjs-transactional-outbox';
 const STEPS = [1, 2, 3, 4, 5];
 const stepsOf = (orderId: string, steps = STEPS) => steps.map((step) => ({ orderId, step }));
 
@@ -103,7 +104,7 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     await expect.poll(() => [received, applied]).toEqual([stepsOf('a'), stepsOf('a')]);
   });
 
-  it("the source restores an event's version, headers, order and time", async () => {
+  it("the source restores an event's source, version, headers, order and time", async () => {
     const { server, source, transport } = await openPage();
     const received = vi.fn();
     @Controller()
@@ -122,7 +123,9 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     const { id, version, headers, aggregateType, aggregateId, sequence, createdAt } = sent;
     await expect
       .poll(() => received.mock.calls)
-      .toMatchObject([[{ id, version, headers, aggregateType, aggregateId, sequence, createdAt }]]);
+      .toMatchObject([
+        [{ id, source: DEFAULT_SOURCE, version, headers, aggregateType, aggregateId, sequence, createdAt }],
+      ]);
   });
 
   it("an old sender's message is parked if it keeps failing or has no id", async () => {
