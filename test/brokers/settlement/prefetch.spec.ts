@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
 import { APP_GUARD, APP_INTERCEPTOR } from '@nestjs/core';
 import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
-import { CloudEventDeserializer, RetryLaterError } from 'nestjs-transactional-outbox';
+import { CloudEventDeserializer, RetryLaterError, type SourceMessage } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { tap } from 'rxjs';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -34,10 +34,10 @@ const orderOf = (context: RmqContext) => JSON.parse(context.getMessage().content
 const closeChannel = (context: RmqContext) => context.getChannelRef().ack({ fields: { deliveryTag: 1000 } });
 
 /** A queue, and handlers that defer the payment of an order until it has been placed. */
-async function openOrders(args = {}, url = rabbitmq.url, options = {}) {
+async function openOrders(args = {}, url = rabbitmq.url, options = {}, placedOptions = {}) {
   const queue = closedAfterTest(await openRabbitmqQueue({ durable: true, arguments: args, ...options }, url));
   const transport = closedAfterTest(new RabbitmqTransport({ url, exchange: queue.name }));
-  const placed = inboxController('placed', on('order.placed'), {});
+  const placed = inboxController('placed', on('order.placed'), placedOptions);
   const paid = inboxController('paid', on('order.paid'), {});
   const known = new Set();
   placed.work.mockImplementation((context) => void known.add(orderOf(context)));
@@ -276,6 +276,47 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(committed).toEqual(['placed']);
     const channels = guarded.mock.calls.map(([host]) => host.switchToRpc().getContext().getChannelRef());
     expect(channels.includes(context.getChannelRef())).toBe(false);
+  });
+
+  it('is applied as soon as a database outage ends, although the channel has closed meanwhile', async () => {
+    const orders = await openOrders();
+    const { database, health, committed, logged } = await orders.start();
+    for (const order of [1, 2]) await orders.send('paid', order);
+    await expect.poll(() => orders.paid.work.mock.calls.map(([context]) => orderOf(context))).toContain(2);
+    const context = orders.paid.work.mock.calls[0]?.[0];
+    await shutOut(database);
+    await expect.poll(health).toMatchObject({ status: 'down' });
+    closeChannel(context);
+    await expect.poll(() => logged(/subscription lost/)).toHaveLength(1);
+    orders.paid.work.mockReset();
+    await letInAgain(database);
+    await expect.poll(committed).toEqual(['paid', 'paid']);
+    await expect.poll(orders.consumers).toBe(1);
+  });
+
+  it('keeps its room if a source has not read it yet, because it may be ordered', async () => {
+    const verify = vi.fn().mockRejectedValueOnce(new RetryLaterError('no key yet', 700)).mockResolvedValue(true);
+    const read = ({ json: { order } }: SourceMessage) => ({
+      id: order,
+      payload: order,
+      aggregateType: 'order',
+      aggregateId: '1',
+      sequence: BigInt(order),
+    });
+    const orders = await openOrders({}, rabbitmq.url, {}, { source: { verify, read } });
+    for (const order of [1, 2, 3]) await orders.send('placed', order);
+    await orders.start();
+    await expect.poll(orders.placedOrders).toEqual([1, 2, 3]);
+  });
+
+  it('is not lost with a limit of 1 if a later message is acknowledged with "allUpTo"', async () => {
+    const orders = await openOrders();
+    orders.placed.work.mockImplementation((context) => context.getChannelRef().ack(context.getMessage(), true));
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { committed, close } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    await close();
+    await expect.poll(orders.waiting).toBe(1);
   });
 
   it('holds at most 1,000 messages', async () => {

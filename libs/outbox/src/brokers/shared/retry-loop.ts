@@ -86,7 +86,7 @@ export class RetryLoop implements Sender {
           lastCall = await this.runRound(() => callHandlers(input));
           return true;
         };
-        const hasRun = await (broker.runInSlot?.(async () => !this.stopping.aborted && round()) ?? round());
+        const hasRun = await (broker.runInSlot?.(async () => this.mayBeginRound && round()) ?? round());
         if (!hasRun) break;
         decision = this.decide();
         broker.setDeferred?.(decision === 'wait' && this.mayBeOvertaken);
@@ -178,10 +178,21 @@ export class RetryLoop implements Sender {
     return this.messages.flatMap(({ retry }) => retry ?? []);
   }
 
-  /** An ordered event may not: a quorum queue would return it and later ones of its aggregate in another order. */
-  private get mayBeOvertaken(): boolean {
+  /** After the broker has taken the message back, a round only serves to detect the end of an outage. */
+  private get mayBeginRound(): boolean {
+    if (!this.stopping.aborted) return true;
     return (
-      this.place === undefined && !this.stopping.aborted && this.retries.every(({ reason }) => reason === 'deferral')
+      this.isInOutage &&
+      !this.inbox.shutdown.signal.aborted &&
+      this.messages.some(({ handler }) => handler.inbox.health.isWaitingForDatabase)
+    );
+  }
+
+  /** Not if the event is ordered, or unread: a quorum queue would return the events of its aggregate in another order. */
+  private get mayBeOvertaken(): boolean {
+    if (this.place !== undefined || this.stopping.aborted) return false;
+    return this.messages.every(
+      ({ retry, event }) => retry === undefined || (retry.reason === 'deferral' && event !== undefined),
     );
   }
 

@@ -65,6 +65,11 @@ export class ConsumerRotation {
     });
   }
 
+  /** Whether the only messages that "allUpTo" could add to a call are deferred ones, which it would lose. */
+  get forbidsAllUpTo(): boolean {
+    return this.limit === 1 && this.held.size > 0;
+  }
+
   countsTowardLimit(message: AmqpMessage): boolean {
     return !this.held.has(message) || message.fields.consumerTag === this.currentTag;
   }

@@ -121,13 +121,14 @@ function settleOnce(channel: Channel): void {
   for (const method of ['ack', 'nack', 'reject'] as const) {
     wrapRequiredMethod(channel, method, (settle) => (message, ...flags) => {
       const reservation = RESERVED.get(message);
+      const { rotation } = PREPARED.get(channel) ?? {};
+      if (method !== 'reject' && rotation?.forbidsAllUpTo) flags[0] = false;
       // With `allUpTo`, the handler's earlier messages depend on this call.
       const [allUpTo] = flags;
       if (reservation && method === 'ack') reservation.seemsAcknowledged = !allUpTo && !reservation.isAllowed();
       reportDeferral(channel, message);
       if (SETTLED.has(message) || reservation?.seemsAcknowledged) return undefined;
       const send = (): unknown => settle(message, ...flags);
-      const { rotation } = PREPARED.get(channel) ?? {};
       const result = rotation ? rotation.settle(message, send) : send();
       SETTLED.add(message);
       return result;
