@@ -309,14 +309,43 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(orders.placedOrders).toEqual([1, 2, 3]);
   });
 
-  it('is not lost with a limit of 1 if a later message is acknowledged with "allUpTo"', async () => {
+  it.each<[string, (context: RmqContext) => unknown]>([
+    ['ack(message, true)', (context) => context.getChannelRef().ack(context.getMessage(), true)],
+    ['ackAll()', (context) => context.getChannelRef().ackAll()],
+    ['nackAll(false)', (context) => context.getChannelRef().nackAll(false)],
+  ])('is not lost with a limit of 1 if a later handler calls %s', async (_, settle) => {
     const orders = await openOrders();
-    orders.placed.work.mockImplementation((context) => context.getChannelRef().ack(context.getMessage(), true));
+    orders.placed.work.mockImplementation(settle);
     for (const type of ['paid', 'placed']) await orders.send(type);
     const { committed, close } = await orders.start();
     await expect.poll(committed).toEqual(['placed']);
     await close();
     await expect.poll(orders.waiting).toBe(1);
+  });
+
+  it('is not acknowledged twice if "allUpTo" is used while its own acknowledgement waits', async () => {
+    const orders = await openOrders();
+    const canceled = gate();
+    orders.paid.work.mockImplementationOnce((context) => {
+      // A broker that is slow to cancel a consumer.
+      const channel = context.getChannelRef();
+      const rpc = channel.rpc.bind(channel);
+      channel.rpc = async (method: number, fields: object, reply: number) => {
+        if ('consumerTag' in fields) await canceled.opened;
+        return rpc(method, fields, reply);
+      };
+      throw new RetryLaterError('not placed yet', 100);
+    });
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { committed, logged } = await orders.start();
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+    orders.placed.work.mockImplementationOnce((context) => context.getChannelRef().ack(context.getMessage(), true));
+    await orders.send('placed');
+    await expect.poll(committed).toHaveLength(3);
+    canceled.open();
+    await orders.send('placed');
+    await expect.poll(committed).toHaveLength(4);
+    expect(logged(/^error/)).toEqual([]);
   });
 
   it('holds at most 1,000 messages', async () => {

@@ -27,6 +27,11 @@ export interface ConsumingChannel {
  * A call to the channel fails only if it has closed. That returns its messages to the queue, and `keepSubscribed` reports it.
  */
 export class ConsumerRotation {
+  /**
+   * With a limit of 1, the last message of a new consumer. A call that settles several messages then means only this one,
+   * and would lose the deferred ones.
+   */
+  onlyMessage: AmqpMessage | undefined;
   /** That of the server, which is the channel's first. The application may start others. */
   private subscription: Subscription | undefined;
   private firstTag: string | undefined;
@@ -63,11 +68,6 @@ export class ConsumerRotation {
         ? cancel(consumerTag)
         : this.replaced.then(() => cancel(this.currentTag ?? consumerTag));
     });
-  }
-
-  /** Whether the only messages that "allUpTo" could add to a call are deferred ones, which it would lose. */
-  get forbidsAllUpTo(): boolean {
-    return this.limit === 1 && this.held.size > 0;
   }
 
   countsTowardLimit(message: AmqpMessage): boolean {
@@ -118,6 +118,7 @@ export class ConsumerRotation {
     const received = new AbortController();
     const receive = (message: AmqpMessage | null): unknown => {
       received.abort();
+      if (this.limit === 1 && message) this.onlyMessage = message;
       return onMessage(message);
     };
     await this.channel.consume(queue, receive, { ...options, consumerTag });

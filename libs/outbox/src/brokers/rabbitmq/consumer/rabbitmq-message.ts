@@ -8,7 +8,8 @@ import { StallWatch } from './diagnostics/stall-watch.js';
 /** The members of an amqplib channel that are used here. */
 export interface Channel
   extends ConsumingChannel,
-    Record<'ack' | 'nack' | 'reject', (message: AmqpMessage, ...flags: unknown[]) => unknown> {
+    Record<'ack' | 'nack' | 'reject', (message: AmqpMessage, ...flags: unknown[]) => unknown>,
+    Record<'ackAll' | 'nackAll', (...flags: unknown[]) => unknown> {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
 }
 
@@ -122,7 +123,7 @@ function settleOnce(channel: Channel): void {
     wrapRequiredMethod(channel, method, (settle) => (message, ...flags) => {
       const reservation = RESERVED.get(message);
       const { rotation } = PREPARED.get(channel) ?? {};
-      if (method !== 'reject' && rotation?.forbidsAllUpTo) flags[0] = false;
+      if (method !== 'reject' && rotation?.onlyMessage) flags[0] = false;
       // With `allUpTo`, the handler's earlier messages depend on this call.
       const [allUpTo] = flags;
       if (reservation && method === 'ack') reservation.seemsAcknowledged = !allUpTo && !reservation.isAllowed();
@@ -132,6 +133,12 @@ function settleOnce(channel: Channel): void {
       const result = rotation ? rotation.settle(message, send) : send();
       SETTLED.add(message);
       return result;
+    });
+  }
+  for (const method of ['ack', 'nack'] as const) {
+    wrapRequiredMethod(channel, `${method}All`, (settleAll) => (...flags) => {
+      const message = PREPARED.get(channel)?.rotation?.onlyMessage;
+      return message ? channel[method](message, false, ...flags) : settleAll(...flags);
     });
   }
 }
