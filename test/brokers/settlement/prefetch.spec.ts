@@ -348,6 +348,25 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(logged(/^error/)).toEqual([]);
   });
 
+  it('leaves ackAll() as it is once it has succeeded', async () => {
+    const orders = await openOrders();
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { committed, close } = await orders.start();
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+    const sent = gate();
+    orders.placed.work.mockImplementationOnce(async (context) => {
+      await sent.opened;
+      await context.getChannelRef().get(orders.name);
+      context.getChannelRef().ackAll();
+    });
+    for (const order of [2, 3]) await orders.send('placed', order);
+    sent.open();
+    await expect.poll(committed).toHaveLength(3);
+    await close();
+    await expect.poll(orders.consumers).toBe(0);
+    expect(await orders.waiting()).toBe(0);
+  });
+
   it('holds at most 1,000 messages', async () => {
     const orders = await openOrders();
     orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 600_000));

@@ -27,11 +27,6 @@ export interface ConsumingChannel {
  * A call to the channel fails only if it has closed. That returns its messages to the queue, and `keepSubscribed` reports it.
  */
 export class ConsumerRotation {
-  /**
-   * With a limit of 1, the last message of a new consumer. A call that settles several messages then means only this one,
-   * and would lose the deferred ones.
-   */
-  onlyMessage: AmqpMessage | undefined;
   /** That of the server, which is the channel's first. The application may start others. */
   private subscription: Subscription | undefined;
   private firstTag: string | undefined;
@@ -42,6 +37,9 @@ export class ConsumerRotation {
   private replaced: Promise<unknown> = Promise.resolve();
   /** The unsettled messages that have been deferred, and whether their last round was. */
   private readonly held = new Map<AmqpMessage, boolean>();
+  /** Those that have left `held`, and whose acknowledgement or rejection has not been sent yet. */
+  private unsent = 0;
+  private lastMessage: AmqpMessage | undefined;
   private readonly rounds: Workload;
   private readonly retries: Workload;
   private readonly cancel: ConsumingChannel['cancel'];
@@ -70,6 +68,11 @@ export class ConsumerRotation {
     });
   }
 
+  /** With a limit of 1, a call that settles several messages means only this one. It would lose the deferred ones. */
+  get onlyMessage(): AmqpMessage | undefined {
+    return this.limit === 1 && this.held.size + this.unsent > 0 ? this.lastMessage : undefined;
+  }
+
   countsTowardLimit(message: AmqpMessage): boolean {
     return !this.held.has(message) || message.fields.consumerTag === this.currentTag;
   }
@@ -92,7 +95,8 @@ export class ConsumerRotation {
   /** Calls `send` as soon as that cannot give room to a second consumer. */
   settle(message: AmqpMessage, send: () => unknown): unknown {
     if (!this.held.delete(message)) return send();
-    return void Promise.allSettled([this.replaced.then(send)]);
+    this.unsent += 1;
+    return void Promise.allSettled([this.replaced.then(send)]).then(() => this.unsent--);
   }
 
   private get needsReplacing(): boolean {
@@ -118,7 +122,7 @@ export class ConsumerRotation {
     const received = new AbortController();
     const receive = (message: AmqpMessage | null): unknown => {
       received.abort();
-      if (this.limit === 1 && message) this.onlyMessage = message;
+      this.lastMessage = message ?? undefined;
       return onMessage(message);
     };
     await this.channel.consume(queue, receive, { ...options, consumerTag });
