@@ -11,7 +11,9 @@ const FIRST_MESSAGE_MS = 2000;
 type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
 
 /** The members of an amqplib channel that control what RabbitMQ delivers. */
-export interface ConsumingChannel {
+export interface ConsumingChannel
+  extends Record<'ack' | 'nack' | 'reject', (message: AmqpMessage, ...flags: unknown[]) => unknown>,
+    Record<'ackAll' | 'nackAll', (...flags: unknown[]) => unknown> {
   consume(...subscription: Subscription): Promise<{ readonly consumerTag: string }>;
   cancel(consumerTag: string): Promise<unknown>;
   checkQueue(queue: string): Promise<{ readonly messageCount: number }>;
@@ -119,6 +121,7 @@ export class ConsumerRotation {
   private async replace(subscription: Subscription): Promise<void> {
     const [queue, onMessage, options] = subscription;
     const consumerTag = `${this.firstTag}.${++this.started}`;
+    if (this.started === 1) this.narrowSettlingAll();
     const received = new AbortController();
     const receive = (message: AmqpMessage | null): unknown => {
       received.abort();
@@ -133,6 +136,15 @@ export class ConsumerRotation {
     if (received.signal.aborted) this.currentTag = consumerTag;
     else if (isPassedOver) this.mayReplace = false;
     await this.cancel(received.signal.aborted ? fullTag : consumerTag);
+  }
+
+  private narrowSettlingAll(): void {
+    for (const method of ['ack', 'nack'] as const) {
+      wrapRequiredMethod(this.channel, `${method}All`, (settleAll) => (...flags) => {
+        const message = this.onlyMessage;
+        return message ? this.channel[method](message, false, ...flags) : settleAll(...flags);
+      });
+    }
   }
 
   private async hasBacklog([queue]: Subscription): Promise<boolean> {

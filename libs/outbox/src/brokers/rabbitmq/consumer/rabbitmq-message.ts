@@ -6,10 +6,7 @@ import { ConsumerRotation, type ConsumingChannel } from './consumer-rotation.js'
 import { StallWatch } from './diagnostics/stall-watch.js';
 
 /** The members of an amqplib channel that are used here. */
-export interface Channel
-  extends ConsumingChannel,
-    Record<'ack' | 'nack' | 'reject', (message: AmqpMessage, ...flags: unknown[]) => unknown>,
-    Record<'ackAll' | 'nackAll', (...flags: unknown[]) => unknown> {
+export interface Channel extends ConsumingChannel {
   on(event: 'error' | 'close' | 'cancel', listener: (detail: unknown) => void): unknown;
 }
 
@@ -133,12 +130,6 @@ function settleOnce(channel: Channel): void {
       const result = rotation ? rotation.settle(message, send) : send();
       SETTLED.add(message);
       return result;
-    });
-  }
-  for (const method of ['ack', 'nack'] as const) {
-    wrapRequiredMethod(channel, `${method}All`, (settleAll) => (...flags) => {
-      const message = PREPARED.get(channel)?.rotation?.onlyMessage;
-      return message ? channel[method](message, false, ...flags) : settleAll(...flags);
     });
   }
 }
