@@ -217,10 +217,12 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
 
   it('lets nothing overtake a later event that fails', async () => {
     const orders = await openOrders();
-    orders.paid.work.mockImplementation(deferringOnce(() => 200));
     const { committed } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
-    await orders.send('paid');
-    await expect.poll(committed).toEqual(['paid']);
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+    const tagOf = ({ work }: typeof orders.paid) => work.mock.calls[0]?.[0].getMessage().fields.consumerTag;
+    expect(tagOf(orders.placed)).not.toBe(tagOf(orders.paid));
+    orders.placed.work.mockClear();
     for (const _ of [1, 2]) orders.placed.work.mockRejectedValueOnce(new Error('out of stock'));
     for (const order of [1, 2, 3]) await orders.send('placed', order);
     await expect.poll(orders.placedOrders).toEqual([1, 1, 1, 2, 3]);
@@ -367,6 +369,20 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(await orders.waiting()).toBe(0);
   });
 
+  it('starts a new consumer only once beside a single active consumer, because each try delays an acknowledgement', async () => {
+    const orders = await openOrders(SINGLE_ACTIVE);
+    let consume: unknown;
+    const deferOnce = deferringOnce(() => 200);
+    orders.paid.work.mockImplementation((context) => {
+      consume ??= vi.spyOn(context.getChannelRef(), 'consume');
+      return deferOnce(context);
+    });
+    for (const type of ['paid', 'paid', 'paid', 'placed']) await orders.send(type);
+    const { committed } = await orders.start();
+    await expect.poll(committed).toHaveLength(4);
+    expect(consume).toHaveBeenCalledOnce();
+  });
+
   it('holds at most 1,000 messages', async () => {
     const orders = await openOrders();
     orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 600_000));
@@ -486,6 +502,16 @@ describe.skipIf(rabbitmq.mayLack)('events that fill the prefetch limit stop the 
     const { logged } = await orders.start({}, { ...ACKNOWLEDGING, ...PATIENT });
     await expect.poll(() => logged(WARNING)).toHaveLength(1);
     expect(orders.placed.work).not.toHaveBeenCalled();
+  });
+
+  it('a deferral by a guard, although an interceptor acknowledges', async () => {
+    const orders = await openOrders();
+    const canActivate = () => Promise.reject(new RetryLaterError('not ready yet', 100));
+    const providers = [...ACKNOWLEDGING.providers, { provide: APP_GUARD, useValue: { canActivate } }];
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { logged } = await orders.start({}, { providers, ...PATIENT });
+    await expect.poll(() => logged(WARNING)).toHaveLength(1);
+    expect(await orders.waiting()).toBe(1);
   });
 
   it('a deferral, and a later event of its aggregate', async () => {
