@@ -70,7 +70,7 @@ export class ConsumerRotation {
     });
   }
 
-  /** With a limit of 1, a call that settles several messages means only this one. It would lose the deferred ones. */
+  /** The message to which `allUpTo`, `ackAll()` and `nackAll()` are restricted, so that they settle no deferred one. */
   get onlyMessage(): AmqpMessage | undefined {
     return this.limit === 1 && this.held.size + this.unsent > 0 ? this.lastMessage : undefined;
   }
