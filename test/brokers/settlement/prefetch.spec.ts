@@ -2,7 +2,7 @@ import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
 import { APP_GUARD, APP_INTERCEPTOR } from '@nestjs/core';
-import { type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
+import { MessagePattern, type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
 import { CloudEventDeserializer, RetryLaterError, type SourceMessage } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { tap } from 'rxjs';
@@ -13,7 +13,7 @@ import { gate } from '../../support/gate.js';
 import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { type RabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../support/rabbitmq-server.js';
 import { closedAfterTest } from '../shared/server-harness.js';
-import { inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
+import { controller, inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
 import { acknowledge } from './queues.js';
 
 const QUORUM = { 'x-queue-type': 'quorum' };
@@ -39,6 +39,10 @@ async function openOrders(args = {}, url = rabbitmq.url, options = {}, placedOpt
   const transport = closedAfterTest(new RabbitmqTransport({ url, exchange: queue.name }));
   const placed = inboxController('placed', on('order.placed'), placedOptions);
   const paid = inboxController('paid', on('order.paid'), {});
+  const mail = controller('mail', on('order.mailed'));
+  const ask = inboxController('ask', MessagePattern('ask'), {
+    source: { read: () => ({ id: randomUUID(), payload: {} }) },
+  });
   const known = new Set();
   placed.work.mockImplementation((context) => void known.add(orderOf(context)));
   paid.work.mockImplementation((context) => {
@@ -63,14 +67,22 @@ async function openOrders(args = {}, url = rabbitmq.url, options = {}, placedOpt
     ...queue,
     placed,
     paid,
+    mail,
+    ask,
     start: (options = {}, inbox: Parameters<typeof startConsumer>[2] = ACKNOWLEDGING) =>
-      startConsumer(server(options), [placed, paid], inbox),
+      startConsumer(server(options), [placed, paid, mail, ask], inbox),
     send,
+    request: () =>
+      queue.channel.sendToQueue(queue.name, Buffer.from(JSON.stringify({ pattern: 'ask', id: '1', data: {} })), {
+        replyTo: 'nobody',
+      }),
     consumers: async () => (await queue.channel.checkQueue(queue.name)).consumerCount,
     /** The order of each call of the handler. */
     placedOrders: () => placed.work.mock.calls.map(([context]) => orderOf(context)),
   };
 }
+
+type Orders = Awaited<ReturnType<typeof openOrders>>;
 
 /** Defers each message once, and then runs `work`. */
 function deferringOnce(delayMs: () => number, work: () => unknown = () => undefined) {
@@ -187,7 +199,11 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(committed).toEqual(['placed']);
   });
 
-  it('does not run beside another event if the limit is 1', async () => {
+  it.each([
+    ['another event', 'placed', (orders: Orders) => orders.send('placed')],
+    ['a handler without the inbox', 'mail', (orders: Orders) => orders.send('mailed')],
+    ['a request', 'ask', (orders: Orders) => orders.request()],
+  ] as const)('does not run beside %s if the limit is 1', async (_, handler, sendOther) => {
     const orders = await openOrders();
     let stock = 0;
     const restock = vi.fn(async () => {
@@ -195,12 +211,70 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
       await wait(20); // A slow update, so that an overlap would lose one.
       stock = loaded + 1;
     });
-    orders.placed.work.mockImplementation(restock);
+    orders[handler].work.mockImplementation(restock);
     orders.paid.work.mockImplementation(deferringOnce(() => 50, restock));
-    for (let order = 0; order < 12; order++) for (const type of ['paid', 'placed']) await orders.send(type, order);
+    for (let order = 0; order < 12; order++) {
+      await orders.send('paid', order);
+      await sendOther(orders);
+    }
     await orders.start();
     await expect.poll(() => restock).toHaveResolvedTimes(24);
     expect(stock).toBe(24);
+  });
+
+  it('discards only itself with nackAll(false), and not the message that waits for its retry', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { committed, logged } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    const [running, arrived] = [gate(), gate()];
+    orders.paid.work.mockImplementationOnce(async (context) => {
+      context.getChannelRef().once('delivery', arrived.open);
+      running.open();
+      await arrived.opened;
+      context.getChannelRef().nackAll(false);
+    });
+    orders.placed.work.mockRejectedValueOnce(new Error('out of stock'));
+    await running.opened;
+    await orders.send('placed');
+    await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
+    expect(logged(/subscription lost/)).toEqual([]);
+  });
+
+  it('does not delay a shutdown while a handler without the inbox runs', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    orders.mail.work.mockReturnValue(gate().opened);
+    for (const type of ['paid', 'mailed']) await orders.send(type);
+    const { committed, close, logged } = await orders.start({}, { ...ACKNOWLEDGING, shutdownGraceMs: 2000 });
+    await expect.poll(() => orders.mail.work).toHaveBeenCalledOnce();
+    // The retry becomes due meanwhile.
+    await committed();
+    await close();
+    expect(logged(/unfinished handlers/)).toEqual([]);
+    await expect.poll(orders.waiting).toBe(2);
+  });
+
+  it('does not pass on a message that has returned to the queue while it waited for the retry', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { committed, logged } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    const [running, finishing] = [gate(), gate()];
+    orders.paid.work.mockImplementationOnce((context) => {
+      context.getChannelRef().once('delivery', () => closeChannel(context));
+      running.open();
+      return finishing.opened;
+    });
+    await running.opened;
+    await orders.send('mailed');
+    await expect.poll(() => logged(/subscription lost/)).toHaveLength(1);
+    finishing.open();
+    await orders.send('placed');
+    await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
+    expect(orders.mail.work).toHaveBeenCalledOnce();
   });
 
   it('takes turns with new messages, so that many retries do not hold them back', async () => {

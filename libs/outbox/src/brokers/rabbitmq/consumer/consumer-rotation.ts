@@ -41,7 +41,10 @@ export class ConsumerRotation {
   private readonly held = new Map<AmqpMessage, boolean>();
   /** Those that have left `held`, and whose acknowledgement or rejection has not been sent yet. */
   private unsent = 0;
+  /** The message that has been given a slot most recently. */
   private lastMessage: AmqpMessage | undefined;
+  /** Frees the slot that `admit()` has taken. */
+  private release = (): void => undefined;
   private readonly rounds: Workload;
   private readonly retries: Workload;
   private readonly cancel: ConsumingChannel['cancel'];
@@ -49,8 +52,10 @@ export class ConsumerRotation {
   constructor(
     private readonly channel: ConsumingChannel,
     private readonly limit: number,
-    private readonly closed: AbortSignal,
+    /** Aborts when the channel closes or the shutdown begins. */
+    private readonly stopping: AbortSignal,
   ) {
+    stopping.addEventListener('abort', () => this.release(), { once: true });
     this.rounds = new Workload(limit);
     this.retries = new Workload(limit);
     this.cancel = channel.cancel.bind(channel);
@@ -90,20 +95,51 @@ export class ConsumerRotation {
 
   /** Keeps the number of running rounds within the limit. A new message waits behind at most as many retries. */
   runInSlot<T>(message: AmqpMessage, round: () => Promise<T>): Promise<T> | undefined {
+    if (!this.held.has(message)) this.release();
     if (this.held.size === 0) return undefined;
-    return this.held.has(message) ? this.retries.add(() => this.rounds.add(round)) : this.rounds.add(round);
+    const run = (): Promise<T> => this.takeSlot(message, round);
+    return this.held.has(message) ? this.retries.add(run) : run();
   }
 
   /** Calls `send` as soon as that cannot give room to a second consumer. */
   settle(message: AmqpMessage, send: () => unknown): unknown {
-    if (!this.held.delete(message)) return send();
+    if (!this.held.delete(message)) {
+      this.release();
+      return send();
+    }
     this.unsent += 1;
     return void Promise.allSettled([this.replaced.then(send)]).then(() => this.unsent--);
   }
 
+  /**
+   * With a limit of 1, the application may rely on its handlers not overlapping. So a new message waits for a running
+   * retry, and keeps the slot until it is settled or the inbox asks for a slot for it.
+   */
+  private admit(message: AmqpMessage, handle: () => unknown): unknown {
+    this.release();
+    if (this.limit > 1 || this.held.size === 0) {
+      this.lastMessage = message;
+      return handle();
+    }
+    return this.takeSlot(message, async () => {
+      if (this.stopping.aborted) return;
+      await new Promise<void>((resolve) => {
+        this.release = resolve;
+        handle();
+      });
+    });
+  }
+
+  private takeSlot<T>(message: AmqpMessage, work: () => Promise<T>): Promise<T> {
+    return this.rounds.add(() => {
+      this.lastMessage = message;
+      return work();
+    });
+  }
+
   private get needsReplacing(): boolean {
     const deferred = [...this.held].filter(([message, isDeferred]) => isDeferred && this.countsTowardLimit(message));
-    return this.mayReplace && this.held.size < MAX_HELD && deferred.length >= this.limit;
+    return this.mayReplace && !this.stopping.aborted && this.held.size < MAX_HELD && deferred.length >= this.limit;
   }
 
   private async replaceWhileFull(subscription: Subscription): Promise<void> {
@@ -112,7 +148,7 @@ export class ConsumerRotation {
       if ((await this.hasBacklog(subscription)) && this.needsReplacing) {
         this.replaced = Promise.allSettled([this.replace(subscription)]);
         await this.replaced;
-      } else await waitFor(BACKLOG_POLL_MS, this.closed);
+      } else await waitFor(BACKLOG_POLL_MS, this.stopping);
     }
     this.isWatching = false;
   }
@@ -125,8 +161,7 @@ export class ConsumerRotation {
     const received = new AbortController();
     const receive = (message: AmqpMessage | null): unknown => {
       received.abort();
-      this.lastMessage = message ?? undefined;
-      return onMessage(message);
+      return message ? this.admit(message, () => onMessage(message)) : onMessage(message);
     };
     await this.channel.consume(queue, receive, { ...options, consumerTag });
     await waitFor(FIRST_MESSAGE_MS, received.signal);

@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
@@ -103,11 +104,17 @@ export class RabbitmqMessage implements BrokerMessage {
 }
 
 /** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
-export function prepareChannel(channel: Channel, server: { readonly queue: string }, limit: number): AbortSignal {
+export function prepareChannel(
+  channel: Channel,
+  server: { readonly queue: string },
+  limit: number,
+  shutdown: InboxShutdown | undefined,
+): AbortSignal {
   settleOnce(channel);
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
-  const rotation = limit > 0 ? new ConsumerRotation(channel, limit, closed.signal) : undefined;
+  const stopping = shutdown?.signalWith(closed.signal) ?? closed.signal;
+  const rotation = limit > 0 ? new ConsumerRotation(channel, limit, stopping) : undefined;
   const limited = rotation && { rotation, stalls: new StallWatch(server, limit, rotation) };
   PREPARED.set(channel, { closed: closed.signal, ...limited });
   channel.on('close', () => closed.abort());
