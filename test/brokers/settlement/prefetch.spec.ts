@@ -242,18 +242,29 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(logged(/subscription lost/)).toEqual([]);
   });
 
-  it('does not delay a shutdown while a handler without the inbox runs', async () => {
+  it.each([
+    ['an event is handed over', 'placed', 0],
+    ['a handler without the inbox runs', 'mailed', 1],
+  ])('does not delay a shutdown that begins during its retry, after which %s', async (_, type, mails) => {
     const orders = await openOrders();
     orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
-    orders.mail.work.mockReturnValue(gate().opened);
-    for (const type of ['paid', 'mailed']) await orders.send(type);
-    const { committed, close, logged } = await orders.start({}, { ...ACKNOWLEDGING, shutdownGraceMs: 2000 });
-    await expect.poll(() => orders.mail.work).toHaveBeenCalledOnce();
-    // The retry becomes due meanwhile.
-    await committed();
-    await close();
+    for (const type of ['paid', 'paid', 'placed']) await orders.send(type);
+    const { committed, close, logged } = await orders.start({}, { ...ACKNOWLEDGING, shutdownGraceMs: 5000 });
+    await expect.poll(committed).toEqual(['placed']);
+    const [running, arrived, finishing] = [gate(), gate(), gate()];
+    orders.paid.work.mockImplementationOnce((context) => {
+      context.getChannelRef().once('delivery', arrived.open);
+      running.open();
+      return finishing.opened;
+    });
+    await running.opened;
+    await orders.send(type);
+    await arrived.opened;
+    const closed = close();
+    setImmediate(finishing.open);
+    await closed;
     expect(logged(/unfinished handlers/)).toEqual([]);
-    await expect.poll(orders.waiting).toBe(2);
+    expect(orders.mail.work).toHaveBeenCalledTimes(mails);
   });
 
   it('does not pass on a message that has returned to the queue while it waited for the retry', async () => {
@@ -275,6 +286,31 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await orders.send('placed');
     await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
     expect(orders.mail.work).toHaveBeenCalledOnce();
+  });
+
+  it('does not hold back a handler without the inbox if the limit is above 1', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    for (const type of ['paid', 'paid', 'placed']) await orders.send(type);
+    const { committed } = await orders.start({ prefetchCount: 2 });
+    await expect.poll(committed).toEqual(['placed']);
+    const finishing = gate();
+    orders.paid.work.mockReset().mockReturnValue(finishing.opened);
+    await expect.poll(() => orders.paid.work).toHaveBeenCalledTimes(2);
+    orders.mail.work.mockImplementation(finishing.open);
+    await orders.send('mailed');
+    await expect.poll(committed).toEqual(['paid', 'paid', 'placed']);
+  });
+
+  it('is retried although a handler without the inbox has thrown and left its message unsettled', async () => {
+    const orders = await openOrders();
+    orders.mail.work.mockImplementation(() => {
+      orders.paid.work.mockReset();
+      throw new Error('no mail server');
+    });
+    for (const type of ['paid', 'mailed']) await orders.send(type);
+    const { committed } = await orders.start();
+    await expect.poll(committed).toEqual(['paid']);
   });
 
   it('takes turns with new messages, so that many retries do not hold them back', async () => {

@@ -7,6 +7,8 @@ const MAX_HELD = 1000;
 const BACKLOG_POLL_MS = 500;
 /** How long a new consumer may take to receive a message that is ready. */
 const FIRST_MESSAGE_MS = 2000;
+/** How long a new message may hold back the retries. Its handler may throw and never settle it. */
+const LONGEST_SLOT_MS = 10_000;
 
 type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
 
@@ -41,10 +43,9 @@ export class ConsumerRotation {
   private readonly held = new Map<AmqpMessage, boolean>();
   /** Those that have left `held`, and whose acknowledgement or rejection has not been sent yet. */
   private unsent = 0;
-  /** The message that has been given a slot most recently. */
+  /** The message whose handling, or retry, has begun most recently. */
   private lastMessage: AmqpMessage | undefined;
-  /** Frees the slot that `admit()` has taken. */
-  private release = (): void => undefined;
+  private readonly admitted = new WeakMap<AmqpMessage, AbortController>();
   private readonly rounds: Workload;
   private readonly retries: Workload;
   private readonly cancel: ConsumingChannel['cancel'];
@@ -52,10 +53,8 @@ export class ConsumerRotation {
   constructor(
     private readonly channel: ConsumingChannel,
     private readonly limit: number,
-    /** Aborts when the channel closes or the shutdown begins. */
-    private readonly stopping: AbortSignal,
+    private readonly closed: AbortSignal,
   ) {
-    stopping.addEventListener('abort', () => this.release(), { once: true });
     this.rounds = new Workload(limit);
     this.retries = new Workload(limit);
     this.cancel = channel.cancel.bind(channel);
@@ -95,38 +94,37 @@ export class ConsumerRotation {
 
   /** Keeps the number of running rounds within the limit. A new message waits behind at most as many retries. */
   runInSlot<T>(message: AmqpMessage, round: () => Promise<T>): Promise<T> | undefined {
-    if (!this.held.has(message)) this.release();
+    this.leaveSlot(message);
     if (this.held.size === 0) return undefined;
     const run = (): Promise<T> => this.takeSlot(message, round);
     return this.held.has(message) ? this.retries.add(run) : run();
   }
 
+  /** Frees the slot that the message has taken on its arrival, if any. */
+  leaveSlot(message: AmqpMessage): void {
+    this.admitted.get(message)?.abort();
+  }
+
   /** Calls `send` as soon as that cannot give room to a second consumer. */
   settle(message: AmqpMessage, send: () => unknown): unknown {
-    if (!this.held.delete(message)) {
-      this.release();
-      return send();
-    }
+    this.leaveSlot(message);
+    if (!this.held.delete(message)) return send();
     this.unsent += 1;
     return void Promise.allSettled([this.replaced.then(send)]).then(() => this.unsent--);
   }
 
-  /**
-   * With a limit of 1, the application may rely on its handlers not overlapping. So a new message waits for a running
-   * retry, and keeps the slot until it is settled or the inbox asks for a slot for it.
-   */
+  /** With a limit of 1, the application may rely on its handlers not overlapping, so every new message takes the slot. */
   private admit(message: AmqpMessage, handle: () => unknown): unknown {
-    this.release();
     if (this.limit > 1 || this.held.size === 0) {
       this.lastMessage = message;
       return handle();
     }
     return this.takeSlot(message, async () => {
-      if (this.stopping.aborted) return;
-      await new Promise<void>((resolve) => {
-        this.release = resolve;
-        handle();
-      });
+      if (this.closed.aborted) return; // The message is back in the queue.
+      const left = new AbortController();
+      this.admitted.set(message, left);
+      handle();
+      await waitFor(LONGEST_SLOT_MS, left.signal);
     });
   }
 
@@ -139,7 +137,7 @@ export class ConsumerRotation {
 
   private get needsReplacing(): boolean {
     const deferred = [...this.held].filter(([message, isDeferred]) => isDeferred && this.countsTowardLimit(message));
-    return this.mayReplace && !this.stopping.aborted && this.held.size < MAX_HELD && deferred.length >= this.limit;
+    return this.mayReplace && this.held.size < MAX_HELD && deferred.length >= this.limit;
   }
 
   private async replaceWhileFull(subscription: Subscription): Promise<void> {
@@ -148,7 +146,7 @@ export class ConsumerRotation {
       if ((await this.hasBacklog(subscription)) && this.needsReplacing) {
         this.replaced = Promise.allSettled([this.replace(subscription)]);
         await this.replaced;
-      } else await waitFor(BACKLOG_POLL_MS, this.stopping);
+      } else await waitFor(BACKLOG_POLL_MS, this.closed);
     }
     this.isWatching = false;
   }

@@ -1,5 +1,4 @@
 import { setMaxListeners } from 'node:events';
-import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage } from '../../shared/broker-message.js';
@@ -98,23 +97,18 @@ export class RabbitmqMessage implements BrokerMessage {
 
   /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
   handOver(delayMs: number): void {
+    PREPARED.get(this.channel)?.rotation?.leaveSlot(this.message);
     // The channel of a custom server may stay open.
     if (this.revoked === undefined) this.deliverAgain(delayMs);
   }
 }
 
 /** Prepares a new channel for the inbox's messages. Returns a signal that aborts when it closes. */
-export function prepareChannel(
-  channel: Channel,
-  server: { readonly queue: string },
-  limit: number,
-  shutdown: InboxShutdown | undefined,
-): AbortSignal {
+export function prepareChannel(channel: Channel, server: { readonly queue: string }, limit: number): AbortSignal {
   settleOnce(channel);
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
-  const stopping = shutdown?.signalWith(closed.signal) ?? closed.signal;
-  const rotation = limit > 0 ? new ConsumerRotation(channel, limit, stopping) : undefined;
+  const rotation = limit > 0 ? new ConsumerRotation(channel, limit, closed.signal) : undefined;
   const limited = rotation && { rotation, stalls: new StallWatch(server, limit, rotation) };
   PREPARED.set(channel, { closed: closed.signal, ...limited });
   channel.on('close', () => closed.abort());

@@ -31,8 +31,7 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const [inbox] = guarded.inboxes;
-    const closed = prepareChannel(channel, server, Number(server.options.prefetchCount), inbox?.shutdown);
+    const closed = prepareChannel(channel, server, Number(server.options.prefetchCount));
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;
