@@ -1,4 +1,5 @@
 import { randomInt, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
 import { APP_GUARD, APP_INTERCEPTOR } from '@nestjs/core';
@@ -302,15 +303,76 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(committed).toEqual(['paid', 'paid', 'placed']);
   });
 
-  it('is retried although a handler without the inbox has thrown and left its message unsettled', async () => {
+  it('is not discarded if a slow handler without the inbox calls nackAll(false) during its retry', async () => {
     const orders = await openOrders();
-    orders.mail.work.mockImplementation(() => {
-      orders.paid.work.mockReset();
-      throw new Error('no mail server');
+    const [retrying, rejected] = [gate(), gate()];
+    orders.mail.work.mockImplementation(async (context) => {
+      orders.paid.work.mockImplementationOnce(async () => {
+        retrying.open();
+        await rejected.opened;
+        throw new RetryLaterError('not placed yet', 60_000);
+      });
+      await retrying.opened;
+      context.getChannelRef().nackAll(false);
+      rejected.open();
     });
-    for (const type of ['paid', 'mailed']) await orders.send(type);
-    const { committed } = await orders.start();
-    await expect.poll(committed).toEqual(['paid']);
+    for (const type of ['paid', 'mailed', 'placed']) await orders.send(type);
+    const { committed, close } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    await close();
+    await expect.poll(orders.consumers).toBe(0);
+    expect(await orders.waiting()).toBe(1);
+  });
+
+  describe('beside a handler without the inbox that has thrown and left its message unsettled', () => {
+    async function startWithFailedMail(retry: (context: RmqContext) => unknown) {
+      const orders = await openOrders();
+      orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+      orders.mail.work.mockImplementation(() => {
+        orders.paid.work.mockImplementation(retry);
+        throw new Error('no mail server');
+      });
+      for (const type of ['paid', 'mailed']) await orders.send(type);
+      return { orders, ...(await orders.start({}, { ...ACKNOWLEDGING, shutdownGraceMs: 5000 })) };
+    }
+
+    it('is retried, and its ackAll() does not acknowledge that message', async () => {
+      const { orders, committed, close } = await startWithFailedMail((context) => context.getChannelRef().ackAll());
+      await expect.poll(committed).toEqual(['paid']);
+      await close();
+      await expect.poll(orders.consumers).toBe(0);
+      expect(await orders.waiting()).toBe(1);
+    });
+
+    it('does not delay a shutdown', async () => {
+      const { orders, close, logged } = await startWithFailedMail(() => undefined);
+      await expect.poll(() => orders.mail.work).toHaveBeenCalled();
+      await close();
+      expect(logged(/unfinished handlers/)).toEqual([]);
+    });
+  });
+
+  it('does not wait for a message that arrived during the last retry and was acknowledged with ackAll()', async () => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 1));
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const interceptor = acknowledgingAfter((context) => orderOf(context) !== 2 && acknowledge(context));
+    const { committed } = await orders.start({}, interceptor);
+    await expect.poll(committed).toEqual(['placed']);
+    const running = gate();
+    orders.paid.work.mockImplementationOnce((context) => {
+      running.open();
+      return once(context.getChannelRef(), 'delivery');
+    });
+    orders.mail.work.mockImplementation(async (context) => {
+      await context.getChannelRef().checkQueue(orders.name);
+      context.getChannelRef().ackAll();
+    });
+    await running.opened;
+    await orders.send('mailed', 2);
+    for (const type of ['paid', 'placed']) await orders.send(type, 3);
+    // Less than the ten seconds after which the wait would end anyway.
+    await expect.poll(committed, { timeout: 9000 }).toEqual(['paid', 'placed', 'placed']);
   });
 
   it('takes turns with new messages, so that many retries do not hold them back', async () => {

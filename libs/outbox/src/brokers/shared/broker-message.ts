@@ -41,8 +41,8 @@ export interface BrokerMessage {
   raw(): RawMessage;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
-  /** Runs `round` when there is a free slot. Undefined if the broker's own limit is enough. */
-  runInSlot?<T>(round: () => Promise<T>): Promise<T> | undefined;
+  /** Runs `round` when there is a free slot. Undefined if the broker's own limit is enough. `stopping` aborts when no more rounds begin. */
+  runInSlot?<T>(round: () => Promise<T>, stopping: AbortSignal): Promise<T> | undefined;
   /** Says after each round whether the message waits here only because of a RetryLaterError, and may be overtaken. */
   setDeferred?(isDeferred: boolean): void;
   /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */

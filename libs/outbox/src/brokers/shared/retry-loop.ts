@@ -86,7 +86,7 @@ export class RetryLoop implements Sender {
           lastCall = await this.runRound(() => callHandlers(input));
           return true;
         };
-        const hasRun = await (broker.runInSlot?.(async () => this.mayBeginRound && round()) ?? round());
+        const hasRun = await (broker.runInSlot?.(async () => this.mayBeginRound && round(), this.stopping) ?? round());
         if (!hasRun) break;
         decision = this.decide();
         broker.setDeferred?.(decision === 'wait' && this.mayBeOvertaken);

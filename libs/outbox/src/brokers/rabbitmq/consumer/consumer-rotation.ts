@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { AmqpMessage } from '../../../formats/message.js';
@@ -9,6 +10,8 @@ const BACKLOG_POLL_MS = 500;
 const FIRST_MESSAGE_MS = 2000;
 /** How long a new message may hold back the retries. Its handler may throw and never settle it. */
 const LONGEST_SLOT_MS = 10_000;
+/** Has a message while the round to which the calling code belongs is running. */
+const ROUND = new AsyncLocalStorage<{ message: AmqpMessage | undefined }>();
 
 type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
 
@@ -43,9 +46,12 @@ export class ConsumerRotation {
   private readonly held = new Map<AmqpMessage, boolean>();
   /** Those that have left `held`, and whose acknowledgement or rejection has not been sent yet. */
   private unsent = 0;
-  /** The message whose handling, or retry, has begun most recently. */
+  /** The message that a replacement has most recently passed to the server. */
   private lastMessage: AmqpMessage | undefined;
-  private readonly admitted = new WeakMap<AmqpMessage, AbortController>();
+  /** Frees the slot that `lastMessage` has taken on its arrival, if any. */
+  private leaveSlot: (() => void) | undefined;
+  /** Aborts when no more retries begin. */
+  private stopping: AbortSignal | undefined;
   private readonly rounds: Workload;
   private readonly retries: Workload;
   private readonly cancel: ConsumingChannel['cancel'];
@@ -76,7 +82,8 @@ export class ConsumerRotation {
 
   /** The message to which `allUpTo`, `ackAll()` and `nackAll()` are restricted, so that they settle no deferred one. */
   get onlyMessage(): AmqpMessage | undefined {
-    return this.limit === 1 && this.held.size + this.unsent > 0 ? this.lastMessage : undefined;
+    if (this.limit > 1 || this.held.size + this.unsent === 0) return undefined;
+    return ROUND.getStore()?.message ?? this.lastMessage;
   }
 
   countsTowardLimit(message: AmqpMessage): boolean {
@@ -93,21 +100,17 @@ export class ConsumerRotation {
   }
 
   /** Keeps the number of running rounds within the limit. A new message waits behind at most as many retries. */
-  runInSlot<T>(message: AmqpMessage, round: () => Promise<T>): Promise<T> | undefined {
-    this.leaveSlot(message);
+  runInSlot<T>(message: AmqpMessage, round: () => Promise<T>, stopping: AbortSignal): Promise<T> | undefined {
+    this.stopping = stopping;
+    if (message === this.lastMessage) this.leaveSlot?.();
     if (this.held.size === 0) return undefined;
-    const run = (): Promise<T> => this.takeSlot(message, round);
+    const run = (): Promise<T> => this.rounds.add(() => runAsRoundOf(message, round));
     return this.held.has(message) ? this.retries.add(run) : run();
-  }
-
-  /** Frees the slot that the message has taken on its arrival, if any. */
-  leaveSlot(message: AmqpMessage): void {
-    this.admitted.get(message)?.abort();
   }
 
   /** Calls `send` as soon as that cannot give room to a second consumer. */
   settle(message: AmqpMessage, send: () => unknown): unknown {
-    this.leaveSlot(message);
+    if (message === this.lastMessage) this.leaveSlot?.();
     if (!this.held.delete(message)) return send();
     this.unsent += 1;
     return void Promise.allSettled([this.replaced.then(send)]).then(() => this.unsent--);
@@ -115,23 +118,22 @@ export class ConsumerRotation {
 
   /** With a limit of 1, the application may rely on its handlers not overlapping, so every new message takes the slot. */
   private admit(message: AmqpMessage, handle: () => unknown): unknown {
+    this.leaveSlot?.(); // RabbitMQ has had room, so the previous message is settled.
     if (this.limit > 1 || this.held.size === 0) {
       this.lastMessage = message;
       return handle();
     }
-    return this.takeSlot(message, async () => {
+    return this.rounds.add(async () => {
       if (this.closed.aborted) return; // The message is back in the queue.
       const left = new AbortController();
-      this.admitted.set(message, left);
-      handle();
-      await waitFor(LONGEST_SLOT_MS, left.signal);
-    });
-  }
-
-  private takeSlot<T>(message: AmqpMessage, work: () => Promise<T>): Promise<T> {
-    return this.rounds.add(() => {
+      const leave = (): void => left.abort();
       this.lastMessage = message;
-      return work();
+      this.leaveSlot = leave;
+      handle();
+      if (this.stopping?.aborted) return;
+      this.stopping?.addEventListener('abort', leave);
+      await waitFor(LONGEST_SLOT_MS, left.signal);
+      this.stopping?.removeEventListener('abort', leave);
     });
   }
 
@@ -183,4 +185,11 @@ export class ConsumerRotation {
   private async hasBacklog([queue]: Subscription): Promise<boolean> {
     return (await this.channel.checkQueue(queue)).messageCount > 0;
   }
+}
+
+function runAsRoundOf<T>(message: AmqpMessage, round: () => Promise<T>): Promise<T> {
+  const store: { message: AmqpMessage | undefined } = { message };
+  return ROUND.run(store, round).finally(() => {
+    store.message = undefined;
+  });
 }

@@ -67,8 +67,8 @@ export class RabbitmqMessage implements BrokerMessage {
     PREPARED.get(this.channel)?.stalls?.noteWait(this.message, wait);
   }
 
-  runInSlot<T>(round: () => Promise<T>): Promise<T> | undefined {
-    return PREPARED.get(this.channel)?.rotation?.runInSlot(this.message, round);
+  runInSlot<T>(round: () => Promise<T>, stopping: AbortSignal): Promise<T> | undefined {
+    return PREPARED.get(this.channel)?.rotation?.runInSlot(this.message, round, stopping);
   }
 
   setDeferred(isDeferred: boolean): void {
@@ -97,7 +97,6 @@ export class RabbitmqMessage implements BrokerMessage {
 
   /** Leaves the message to be requeued when the channel closes. An earlier nack would redeliver it to this process. */
   handOver(delayMs: number): void {
-    PREPARED.get(this.channel)?.rotation?.leaveSlot(this.message);
     // The channel of a custom server may stay open.
     if (this.revoked === undefined) this.deliverAgain(delayMs);
   }
