@@ -48,7 +48,7 @@ export class ConsumerRotation {
   private unsent = 0;
   /** The message that a replacement has most recently passed to the server. */
   private lastMessage: AmqpMessage | undefined;
-  /** Frees the slot that `lastMessage` has taken on its arrival, if any. */
+  /** Frees the slot that `lastMessage` or an earlier message has taken on its arrival, if any. */
   private leaveSlot: (() => void) | undefined;
   /** Aborts when no more retries begin. */
   private stopping: AbortSignal | undefined;
@@ -118,7 +118,6 @@ export class ConsumerRotation {
 
   /** With a limit of 1, the application may rely on its handlers not overlapping, so every new message takes the slot. */
   private admit(message: AmqpMessage, handle: () => unknown): unknown {
-    this.leaveSlot?.(); // RabbitMQ has had room, so the previous message is settled.
     if (this.limit > 1 || this.held.size === 0) {
       this.lastMessage = message;
       return handle();
