@@ -303,7 +303,10 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(committed).toEqual(['paid', 'paid', 'placed']);
   });
 
-  it('is not discarded if a slow handler without the inbox calls nackAll(false) during its retry', async () => {
+  it.each([
+    ['is slow', false],
+    ['has settled its own message', true],
+  ])('is not discarded if a plain handler that %s calls nackAll(false) during its retry', async (_, settlesFirst) => {
     const orders = await openOrders();
     const [retrying, rejected] = [gate(), gate()];
     orders.mail.work.mockImplementation(async (context) => {
@@ -312,12 +315,14 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
         await rejected.opened;
         throw new RetryLaterError('not placed yet', 60_000);
       });
+      if (settlesFirst) context.getChannelRef().nackAll(false);
       await retrying.opened;
       context.getChannelRef().nackAll(false);
       rejected.open();
     });
     for (const type of ['paid', 'mailed', 'placed']) await orders.send(type);
     const { committed, close } = await orders.start();
+    await rejected.opened;
     await expect.poll(committed).toEqual(['placed']);
     await close();
     await expect.poll(orders.consumers).toBe(0);
