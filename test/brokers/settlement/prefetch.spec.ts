@@ -329,6 +329,45 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(await orders.waiting()).toBe(1);
   });
 
+  it('is dead-lettered if its retry calls nack(message) from a callback', async () => {
+    const dead = closedAfterTest(await openRabbitmqQueue({ durable: true }));
+    const orders = await openOrders({ 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': dead.name });
+    await orders.send('paid', 1);
+    await orders.send('placed', 2);
+    const { committed } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    const [running, rejected] = [gate(), gate()];
+    orders.paid.work.mockImplementationOnce(() => {
+      running.open();
+      return rejected.opened;
+    });
+    await running.opened;
+    const context = orders.paid.work.mock.lastCall?.[0];
+    context?.getChannelRef().nack(context.getMessage(), false, false);
+    rejected.open();
+    await expect.poll(dead.waiting).toBe(1);
+  });
+
+  it("does not receive the ackAll() of another queue's handler whose callback its retry runs", async () => {
+    const [first, second] = [await openOrders(), await openOrders()];
+    for (const orders of [first, second]) {
+      orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 50));
+      for (const type of ['paid', 'placed']) await orders.send(type);
+    }
+    const interceptor = acknowledgingAfter((context) => orderOf(context) !== 2 && acknowledge(context));
+    const apps = [await first.start(), await second.start({}, interceptor)];
+    for (const { committed } of apps) await expect.poll(committed).toEqual(['placed']);
+    second.mail.work.mockImplementation((context) => {
+      first.paid.work.mockImplementationOnce(() => {
+        context.getChannelRef().ackAll();
+        throw new RetryLaterError('not placed yet', 50);
+      });
+    });
+    await second.send('mailed', 2);
+    await second.send('placed', 3);
+    await expect.poll(() => second.placedOrders()).toContain(3);
+  });
+
   describe('beside a handler without the inbox that has thrown and left its message unsettled', () => {
     async function startWithFailedMail(retry: (context: RmqContext) => unknown) {
       const orders = await openOrders();

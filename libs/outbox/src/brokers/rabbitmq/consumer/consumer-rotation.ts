@@ -11,8 +11,9 @@ const FIRST_MESSAGE_MS = 2000;
 /** How long a new message may hold back the retries. Its handler may throw and never settle it. */
 const LONGEST_SLOT_MS = 10_000;
 /** Has a message while the round to which the calling code belongs is running. */
-const ROUND = new AsyncLocalStorage<{ message: AmqpMessage | undefined }>();
+const ROUND = new AsyncLocalStorage<Round>();
 
+type Round = { readonly channel: ConsumingChannel; message: AmqpMessage | undefined };
 type Subscription = [queue: string, onMessage: (message: AmqpMessage | null) => unknown, options?: object];
 
 /** The members of an amqplib channel that control what RabbitMQ delivers. */
@@ -83,7 +84,8 @@ export class ConsumerRotation {
   /** The message to which `allUpTo`, `ackAll()` and `nackAll()` are restricted, so that they settle no deferred one. */
   get onlyMessage(): AmqpMessage | undefined {
     if (this.limit > 1 || this.held.size + this.unsent === 0) return undefined;
-    return ROUND.getStore()?.message ?? this.lastMessage;
+    const round = ROUND.getStore();
+    return round?.message && round.channel === this.channel ? round.message : this.lastMessage;
   }
 
   countsTowardLimit(message: AmqpMessage): boolean {
@@ -104,7 +106,7 @@ export class ConsumerRotation {
     this.stopping = stopping;
     if (message === this.lastMessage) this.leaveSlot?.();
     if (this.held.size === 0) return undefined;
-    const run = (): Promise<T> => this.rounds.add(() => runAsRoundOf(message, round));
+    const run = (): Promise<T> => this.rounds.add(() => runAs({ channel: this.channel, message }, round));
     return this.held.has(message) ? this.retries.add(run) : run();
   }
 
@@ -186,9 +188,8 @@ export class ConsumerRotation {
   }
 }
 
-function runAsRoundOf<T>(message: AmqpMessage, round: () => Promise<T>): Promise<T> {
-  const store: { message: AmqpMessage | undefined } = { message };
-  return ROUND.run(store, round).finally(() => {
-    store.message = undefined;
+function runAs<T>(round: Round, work: () => Promise<T>): Promise<T> {
+  return ROUND.run(round, work).finally(() => {
+    round.message = undefined;
   });
 }
