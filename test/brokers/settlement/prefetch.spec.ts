@@ -569,20 +569,24 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
   it('leaves ackAll() as it is once it has succeeded', async () => {
     const orders = await openOrders();
     for (const type of ['paid', 'placed']) await orders.send(type);
-    const { committed, close } = await orders.start();
+    const interceptor = acknowledgingAfter((context) => orderOf(context) !== 2 && acknowledge(context));
+    const { committed, close, logged } = await orders.start({}, interceptor);
     await expect.poll(committed).toEqual(['paid', 'placed']);
     const sent = gate();
-    orders.placed.work.mockImplementationOnce(async (context) => {
+    orders.mail.work.mockImplementationOnce(async (context) => {
       await sent.opened;
       await context.getChannelRef().get(orders.name);
       context.getChannelRef().ackAll();
+      await context.getChannelRef().checkQueue(orders.name);
     });
-    for (const order of [2, 3]) await orders.send('placed', order);
+    await orders.send('mailed', 2);
+    await orders.send('placed', 3);
     sent.open();
-    await expect.poll(committed).toHaveLength(3);
+    await expect.poll(() => orders.mail.work).toHaveResolved();
     await close();
     await expect.poll(orders.consumers).toBe(0);
     expect(await orders.waiting()).toBe(0);
+    expect(logged(/subscription lost/)).toEqual([]);
   });
 
   it('starts a new consumer only once beside a single active consumer, because each try delays an acknowledgement', async () => {
