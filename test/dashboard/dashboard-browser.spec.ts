@@ -377,15 +377,15 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
   });
 
   it('sends requests only to the application, and loads a payload only on request', async () => {
-    await emitDead(noted(randomUUID(), 4711));
+    await emitDead(noted(randomUUID(), 471100471));
     const page = await open({ section: 'dead-letters' });
     const [{ requests }] = opened as [OpenPage];
     await page.getByRole('button', { name: /^Show dead letter/ }).click();
     await page.getByRole('button', { name: 'Show payload' }).waitFor();
     expect(requests.filter((url) => url.endsWith('/payload'))).toEqual([]);
-    expect(await page.content()).not.toContain('4711');
+    expect(await page.content()).not.toContain('471100471');
     await page.getByRole('button', { name: 'Show payload' }).click();
-    await page.getByText('4711').waitFor();
+    await page.getByText('471100471').waitFor();
     for (const section of ['blocked-aggregates', 'replay', 'inbox', 'changes']) {
       await page.evaluate(`location.hash = '${section}'`);
       await page.locator(`nav a[href="#${section}"][aria-current]`).waitFor();

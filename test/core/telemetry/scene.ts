@@ -19,8 +19,8 @@ import { OrderNoted } from '../../support/outbox-app.js';
 import { type OutboxQueue, startOutboxQueue } from '../../support/outbox-queue.js';
 import { type InboxApp, OrderPlaced, SECRET, Shipment, startInboxApp } from '../inbox/inbox-app.js';
 
-/** Fails for this amount. */
-export const REFUSED_CENTS = 666;
+/** Fails for this amount. It is long, so that a search for it does not match a random id. */
+export const REFUSED_CENTS = 666_000_666;
 
 @Controller('events')
 class ShippingController {
