@@ -348,6 +348,31 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     await expect.poll(dead.waiting).toBe(1);
   });
 
+  it.each<[string, (context: RmqContext) => unknown]>([
+    ['ackAll()', (context) => context.getChannelRef().ackAll()],
+    ['nackAll(false)', (context) => context.getChannelRef().nackAll(false)],
+  ])('does not settle the first message behind it if its retry calls %s from a callback', async (_, settle) => {
+    const orders = await openOrders();
+    const [running, settled] = [gate(), gate()];
+    const retry = () => {
+      running.open();
+      return settled.opened;
+    };
+    orders.paid.work.mockImplementation(deferringOnce(() => 1, retry));
+    orders.placed.work.mockRejectedValueOnce(new Error('out of stock'));
+    await orders.send('paid');
+    const { committed, logged } = await orders.start();
+    await running.opened;
+    const context = orders.paid.work.mock.lastCall?.[0];
+    const arrived = once(context.getChannelRef(), 'delivery');
+    await orders.send('placed');
+    await arrived;
+    settle(context);
+    settled.open();
+    await expect.poll(committed).toEqual(['paid', 'placed']);
+    expect(logged(/subscription lost/)).toEqual([]);
+  });
+
   it("does not receive the ackAll() of another queue's handler whose callback its retry runs", async () => {
     const [first, second] = [await openOrders(), await openOrders()];
     for (const orders of [first, second]) {
