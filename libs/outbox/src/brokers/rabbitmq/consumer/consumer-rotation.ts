@@ -47,7 +47,7 @@ export class ConsumerRotation {
   private readonly held = new Map<AmqpMessage, boolean>();
   /** Those that have left `held`, and whose acknowledgement or rejection has not been sent yet. */
   private unsent = 0;
-  /** The message that was most recently passed to the server. */
+  /** The message that a replacement has most recently passed to the server. Before the first, the last held one. */
   private lastMessage: AmqpMessage | undefined;
   /** Frees the slot that `lastMessage` or an earlier message has taken on its arrival, if any. */
   private leaveSlot: (() => void) | undefined;
@@ -66,13 +66,9 @@ export class ConsumerRotation {
     this.retries = new Workload(limit);
     this.cancel = channel.cancel.bind(channel);
     wrapRequiredMethod(channel, 'consume', (consume) => async (...subscription) => {
-      if (this.subscription) return consume(...subscription);
-      const [queue, onMessage, options] = subscription;
-      const receive: typeof onMessage = (message) =>
-        message ? this.admit(message, () => onMessage(message)) : onMessage(message);
-      this.subscription = [queue, receive, options];
-      const reply = await consume(...this.subscription);
-      this.firstTag = this.currentTag = reply.consumerTag;
+      this.subscription ??= subscription;
+      const reply = await consume(...subscription);
+      if (this.subscription === subscription) this.firstTag = this.currentTag = reply.consumerTag;
       return reply;
     });
     // A graceful shutdown cancels the first consumer.
@@ -163,10 +159,11 @@ export class ConsumerRotation {
     const [queue, onMessage, options] = subscription;
     const consumerTag = `${this.firstTag}.${++this.started}`;
     if (this.started === 1) this.narrowSettlingAll();
+    this.lastMessage ??= [...this.held.keys()].at(-1);
     const received = new AbortController();
     const receive = (message: AmqpMessage | null): unknown => {
       received.abort();
-      return onMessage(message);
+      return message ? this.admit(message, () => onMessage(message)) : onMessage(message);
     };
     await this.channel.consume(queue, receive, { ...options, consumerTag });
     await waitFor(FIRST_MESSAGE_MS, received.signal);
