@@ -54,9 +54,13 @@ export async function openSender() {
       const shift = (...columns: string[]) =>
         columns.map((name) => `${name} = ${name} - interval '${interval}'`).join();
       const evidence = shift('resume_at', 'failing_since', 'failed_at', 'accepted_at', 'recovered_at');
-      await queue.database.query(`update outbox_destination set ${evidence};
+      // A dispatcher may be running. Waiting for it while holding a lock could cause a deadlock.
+      const statements = `lock table outbox_delivery in exclusive mode;
+        lock table outbox_destination, outbox_destination_receiver in exclusive mode nowait;
+        update outbox_destination set ${evidence};
         update outbox_destination_receiver set ${evidence};
-        update outbox_delivery set ${shift('created_at', 'available_at', 'failed_at', 'redriven_at')}`);
+        update outbox_delivery set ${shift('created_at', 'available_at', 'failed_at', 'redriven_at')}`;
+      await eventually(() => queue.database.query(statements), PATIENT);
     },
   };
 }
