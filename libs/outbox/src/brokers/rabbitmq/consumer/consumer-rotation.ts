@@ -47,7 +47,7 @@ export class ConsumerRotation {
   private readonly held = new Map<AmqpMessage, boolean>();
   /** Those that have left `held`, and whose acknowledgement or rejection has not been sent yet. */
   private unsent = 0;
-  /** The message that a replacement has most recently passed to the server. Before the first, the last held one. */
+  /** The newest message that a replacement has passed to the server. It starts as the newest deferred message. */
   private lastMessage: AmqpMessage | undefined;
   /** Frees the slot that `lastMessage` or an earlier message has taken on its arrival, if any. */
   private leaveSlot: (() => void) | undefined;
