@@ -4,7 +4,12 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { CallHandler, ExecutionContext } from '@nestjs/common';
 import { APP_GUARD, APP_INTERCEPTOR } from '@nestjs/core';
 import { MessagePattern, type MicroserviceOptions, type RmqContext, Transport } from '@nestjs/microservices';
-import { CloudEventDeserializer, RetryLaterError, type SourceMessage } from 'nestjs-transactional-outbox';
+import {
+  CloudEventDeserializer,
+  NonRetryableError,
+  RetryLaterError,
+  type SourceMessage,
+} from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { tap } from 'rxjs';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -84,6 +89,12 @@ async function openOrders(args = {}, url = rabbitmq.url, options = {}, placedOpt
 }
 
 type Orders = Awaited<ReturnType<typeof openOrders>>;
+
+async function openOrdersWithDeadLetters() {
+  const dead = closedAfterTest(await openRabbitmqQueue({ durable: true }));
+  const orders = await openOrders({ 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': dead.name });
+  return { orders, dead };
+}
 
 /** Defers each message once, and then runs `work`. */
 function deferringOnce(delayMs: () => number, work: () => unknown = () => undefined) {
@@ -329,49 +340,85 @@ describe.skipIf(rabbitmq.mayLack)('a deferred event whose acknowledgement was wi
     expect(await orders.waiting()).toBe(1);
   });
 
-  it('is dead-lettered if its retry calls nack(message) from a callback', async () => {
-    const dead = closedAfterTest(await openRabbitmqQueue({ durable: true }));
-    const orders = await openOrders({ 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': dead.name });
+  it('is parked, and not dead-lettered, if its retry throws NonRetryableError', async () => {
+    const { orders, dead } = await openOrdersWithDeadLetters();
+    await orders.send('paid', 1);
+    await orders.send('placed', 2);
+    const { committed, parked, close } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    orders.paid.work.mockRejectedValueOnce(new NonRetryableError('canceled'));
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'paid' }]);
+    await close();
+    await expect.poll(orders.consumers).toBe(0);
+    expect([await orders.waiting(), await dead.waiting()]).toEqual([0, 0]);
+  });
+
+  it.each<[string, (context: RmqContext) => unknown]>([
+    ['nack(message)', (context) => context.getChannelRef().nack(context.getMessage(), false, false)],
+    ['reject(message)', (context) => context.getChannelRef().reject(context.getMessage(), false)],
+  ])('stays in the queue if %s is called between two attempts', async (_, reject) => {
+    const orders = await openOrders();
+    orders.paid.work.mockRejectedValue(new RetryLaterError('not placed yet', 60_000));
+    for (const type of ['paid', 'placed']) await orders.send(type);
+    const { committed, close } = await orders.start();
+    await expect.poll(committed).toEqual(['placed']);
+    const context = orders.paid.work.mock.lastCall?.[0];
+    reject(context);
+    await context.getChannelRef().checkQueue(orders.name);
+    await close();
+    await expect.poll(orders.consumers).toBe(0);
+    expect(await orders.waiting()).toBe(1);
+  });
+
+  it('is dead-lettered, but still retried, if its retry calls nack(message) from a callback', async () => {
+    const { orders, dead } = await openOrdersWithDeadLetters();
     await orders.send('paid', 1);
     await orders.send('placed', 2);
     const { committed } = await orders.start();
     await expect.poll(committed).toEqual(['placed']);
     const [running, rejected] = [gate(), gate()];
-    orders.paid.work.mockImplementationOnce(() => {
+    orders.paid.work.mockImplementationOnce(async () => {
       running.open();
-      return rejected.opened;
+      await rejected.opened;
+      throw new RetryLaterError('not placed yet', 100);
     });
     await running.opened;
     const context = orders.paid.work.mock.lastCall?.[0];
     context?.getChannelRef().nack(context.getMessage(), false, false);
     rejected.open();
     await expect.poll(dead.waiting).toBe(1);
+    await orders.send('placed', 1);
+    await expect.poll(committed).toEqual(['paid', 'placed', 'placed']);
   });
 
-  it.each<[string, (context: RmqContext) => unknown]>([
-    ['ackAll()', (context) => context.getChannelRef().ackAll()],
-    ['nackAll(false)', (context) => context.getChannelRef().nackAll(false)],
-  ])('does not settle the first message behind it if its retry calls %s from a callback', async (_, settle) => {
-    const orders = await openOrders();
-    const [running, settled] = [gate(), gate()];
-    const retry = () => {
-      running.open();
-      return settled.opened;
-    };
-    orders.paid.work.mockImplementation(deferringOnce(() => 1, retry));
-    orders.placed.work.mockRejectedValueOnce(new Error('out of stock'));
-    await orders.send('paid');
-    const { committed, logged } = await orders.start();
-    await running.opened;
-    const context = orders.paid.work.mock.lastCall?.[0];
-    const arrived = once(context.getChannelRef(), 'delivery');
-    await orders.send('placed');
-    await arrived;
-    settle(context);
-    settled.open();
-    await expect.poll(committed).toEqual(['paid', 'placed']);
-    expect(logged(/subscription lost/)).toEqual([]);
-  });
+  it.each<[string, (context: RmqContext) => unknown, number]>([
+    ['ackAll()', (context) => context.getChannelRef().ackAll(), 0],
+    ['nackAll(false)', (context) => context.getChannelRef().nackAll(false), 1],
+  ])(
+    'does not settle the first message behind it if its retry calls %s from a callback',
+    async (_, settle, deadLetters) => {
+      const { orders, dead } = await openOrdersWithDeadLetters();
+      const [running, settled] = [gate(), gate()];
+      const retry = () => {
+        running.open();
+        return settled.opened;
+      };
+      orders.paid.work.mockImplementation(deferringOnce(() => 1, retry));
+      orders.placed.work.mockRejectedValueOnce(new Error('out of stock'));
+      await orders.send('paid');
+      const { committed, logged } = await orders.start();
+      await running.opened;
+      const context = orders.paid.work.mock.lastCall?.[0];
+      const arrived = once(context.getChannelRef(), 'delivery');
+      await orders.send('placed');
+      await arrived;
+      settle(context);
+      settled.open();
+      await expect.poll(committed).toEqual(['paid', 'placed']);
+      await expect.poll(dead.waiting).toBe(deadLetters);
+      expect(logged(/subscription lost/)).toEqual([]);
+    },
+  );
 
   it("does not receive the ackAll() of another queue's handler whose callback its retry runs", async () => {
     const [first, second] = [await openOrders(), await openOrders()];
