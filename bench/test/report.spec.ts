@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Comparison, compare, figure } from '../src/measure/comparison.js';
+import { compare, figure } from '../src/measure/comparison.js';
 import * as markdown from '../src/report/markdown.js';
 import {
   mergeResults,
@@ -95,15 +95,6 @@ describe('the benchmark report', () => {
     const { page } = contributorReport({ P4: result({ comparisons: [missed] }) });
     expect(page).toContain('| 3.00 | at most 2 | **missed** |');
     expect(page).toContain('| **1** of 1 | slow: 3.00 (at most 2) |');
-  });
-
-  it('counts a row that is slower than every round of the last release as a missed target', () => {
-    const row = (ours: number[]): Comparison =>
-      compare('row', figure('a', 'events/s', ours), figure('b', 'events/s', [90, 100, 110]), undefined);
-    const comparisons = [row([80, 89, 120]), row([80, 91, 92])];
-    expect(contributorReport({ 'last-release': result({ comparisons }) }).page).toContain(
-      '(#last-release) | **1** of 2 |',
-    );
   });
 
   it('counts a slow view of the dashboard after a long outage as a missed target', () => {

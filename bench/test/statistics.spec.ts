@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { compare, figure } from '../src/measure/comparison.js';
+import { compare, figure, isWorseThanEveryRound } from '../src/measure/comparison.js';
 import { interleave } from '../src/measure/interleave.js';
 import { Progress, readable } from '../src/measure/progress.js';
 import { median, percentile } from '../src/measure/statistics.js';
@@ -21,6 +21,15 @@ describe('benchmark statistics', () => {
 
   it('an empty list has no median', () => {
     expect(() => median([])).toThrow('there is no sample');
+  });
+
+  it('a rate is worse than every round if its median is below the slowest round of the baseline', () => {
+    const isWorse = (ours: number[]) =>
+      isWorseThanEveryRound(
+        compare('row', figure('a', 'events/s', ours), figure('b', 'events/s', [90, 100, 110]), undefined),
+      );
+    expect(isWorse([80, 89, 120])).toBe(true);
+    expect(isWorse([80, 91, 92])).toBe(false);
   });
 
   it('a ratio is computed per round, so a machine that slows down does not change it', () => {

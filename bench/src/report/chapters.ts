@@ -1,4 +1,3 @@
-import { isWorseThanEveryRound } from '../measure/comparison.js';
 import type { TargetResult } from '../targets/target.js';
 
 /** One question that users ask, and the targets that answer it. */
@@ -62,17 +61,6 @@ so the table separates their shares.`,
 /** The chapters of docs/contributing/benchmarks.md. */
 export const CONTRIBUTOR_CHAPTERS: readonly Chapter[] = [
   {
-    title: 'Is the library slower than its last release?',
-    text: 'The workloads are those of [whole-job](../performance.md#whole-job). The target for each row is a median that is no worse than the worst round of the last release.',
-    ids: ['last-release'],
-    verdicts: ({ comparisons }) => comparisons.map((comparison) => !isWorseThanEveryRound(comparison)),
-  },
-  {
-    title: 'Does the library use more CPU time than its last release?',
-    text: 'Rates vary too much to show a difference of a few percent. Two processes that run at the same time share that noise, so their CPU times can be compared.',
-    ids: ['last-release-cpu'],
-  },
-  {
     title: 'How fast does an event reach another service?',
     text: 'The baseline saves the orders and does nothing else, so the ratio shows what delivering and applying them costs on the same cores.',
     ids: ['end-to-end'],
@@ -128,6 +116,14 @@ export const UNPUBLISHED = `Run one of these with \`npm run bench -- --only NAME
 Its output has the details of its method.`;
 
 export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: string])[] = [
+  [
+    '`last-release`',
+    'The listeners of [whole-job](../performance.md#whole-job), beside those of the last release. Target: no median is worse than the worst round of that release',
+  ],
+  [
+    '`last-release-cpu`',
+    "Node's CPU time for an emit, a default listener and an inbox route. Target: at most 3% more than the last release. A rate varies too much to show that, so both versions run at the same time and share the noise",
+  ],
   [
     '`large-backlog`',
     'The rate of dispatch along a backlog of a million events, and while a long transaction prevents vacuum',
