@@ -125,7 +125,7 @@ itSendsTheResultOfEncode({
 });
 
 it('signs the bytes of the documented encoder', async () => {
-  const { encode } = await loadExample<{ encode: EventEncoder }>('guides/wire-formats.md', 'Encoding');
+  const { encode } = await loadExample<{ encode: EventEncoder }>('transports/README.md', 'Custom wire formats');
   await publishOne(open({ encode, secret: secrets.a }), outgoingEvent({ payload: { total: '5 €' } }));
   expect(verify('/', secrets.a)).toEqual({ name: 'order.placed', attributes: { total: '5 €' } });
 });

@@ -2,7 +2,13 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { pause } from '../../core/support/timing.js';
 import { isStaleMetadata } from './kafka-failure.js';
 
-/** The producer methods that the transport uses, in the form that KafkaJS defines. */
+/**
+ * The producer methods that the transport uses, in the form that KafkaJS defines.
+ *
+ * A wrapper around a KafkaJS producer, for example for metrics, should pass the argument of `sendBatch` on unchanged and
+ * return the result. The transport detects retries through the `messages` arrays in that argument. With copies of them it
+ * has to send one request per key, which is slower.
+ */
 export interface KafkaProducer {
   /**
    * Set to true if `sendBatch` resolves only after every record was acknowledged, keeps the order of each key, and may be
