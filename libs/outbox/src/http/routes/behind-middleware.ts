@@ -27,6 +27,10 @@ const CONCLUSIVE_ROLLBACKS = 3;
  * Applies an event when middleware has opened a transaction that commits only after the response. The route uses its
  * own transaction, unless the handler may depend on what the middleware did, such as setting a tenant. In that case the
  * route joins and responds 503. If the commit succeeds, the next delivery is acknowledged as a duplicate.
+ *
+ * After a rollback, that event's retry gets 2xx before the commit, and after `CONCLUSIVE_ROLLBACKS` every event of the route
+ * does. Neither happens once this process has seen the middleware commit after a 503 on the route. The deferred constraints
+ * are checked before any response. An acknowledged event that does not commit is parked as soon as the database is available.
  */
 export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
   return async (handler, event, call) => {

@@ -23,6 +23,19 @@ export interface SelectingServer {
 /**
  * Finds the inbox handlers of a message that is too large to parse, by deserializing its outline. Returns none
  * if it is a request, is only for other handlers, or has a type without a handler, which is counted as a skip.
+ *
+ * The outline has an empty value in place of each string, array or deeply nested object above 1 kB. A body that is not a
+ * JSON object becomes an empty string. If the deserializer throws or needs an omitted value, the first of these rules
+ * that finds a handler applies:
+ *
+ * 1. The handlers that the deserializer selects without any data, even as a default, and those that name the header's type.
+ * 2. If a handler names the header's type: each such handler, and those that the deserializer has selected.
+ * 3. The handlers that match the deserializer's result, the routing key, the header's type or the body's `pattern`, or any
+ *    `type` in the body. Without a type header, all handlers that name types are added.
+ * 4. The first inbox handler, which may be the wrong one.
+ *
+ * If the deserializer returns the body's `type`, and that selects a handler without the inbox, the message is left to
+ * Nest, even if the deserializer has read an omitted string.
  */
 export async function handlersOfOversized(
   server: SelectingServer,

@@ -21,6 +21,15 @@ export interface Settlement {
 /**
  * The `@Ctx()` value in the library's servers. A message is settled once: by the inbox after the commit, or otherwise
  * by the server when the handler ends.
+ *
+ * The context of a custom server needs `getMessage()`, `accept()` and `deliverAgain()`. These members are optional:
+ *
+ * - `signal` aborts when the server closes, and enables holding and ordering. Add it only if a running message stays reserved.
+ * - `idle(wait)` frees the message's concurrency slot until the promise resolves.
+ * - `isRedelivered` enables the search for a message that kills the process.
+ * - `isNearDeliveryLimit`, together with `signal`, makes the inbox retry a failing message in the process.
+ *
+ * For the health check, the server itself can have `health()`, which returns `{ state, reason }` with a state of `'up'` or `'down'`.
  */
 export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   #isSettled = false;
