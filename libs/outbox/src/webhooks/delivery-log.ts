@@ -26,16 +26,23 @@ export interface WebhookDelivery {
   readonly type: string;
   readonly createdAt: Date;
   /**
-   * `failed`: its attempts are spent, or the endpoint was disabled or no longer receives its type. `discarded`: it was
-   * skipped, has expired, or an operator discarded it.
+   * - `pending`: it waits to be sent.
+   * - `retrying`: an attempt has failed, and the next one is at `nextAttemptAt`.
+   * - `delivered`: the endpoint has responded with 2xx.
+   * - `failed`: its attempts are spent, or the endpoint was disabled or no longer receives its type.
+   * - `discarded`: `enable()` has discarded it, it has expired, or an operator discarded it.
    */
   readonly state: 'pending' | 'retrying' | 'delivered' | 'failed' | 'discarded';
   /** The last 20, oldest first. They contain no response body. */
   readonly failures: readonly (Omit<WebhookAttempt, 'response'> & { readonly error: string })[];
-  /** Why it is not delivered. A pending message has one while it waits for a failing endpoint, or for the sender. */
+  /**
+   * Why it is not delivered: the reason of its last failure. A pending message has one while it waits for a failing
+   * endpoint, or for the sender, as when an operator has paused delivery.
+   */
   readonly reason?: WebhookFailureReason;
   /** The reason in words. */
   readonly error?: string;
+  /** When a retrying message is sent again. A pending message that has a `reason` can have it too. */
   readonly nextAttemptAt?: Date;
   /** When it was last delivered, if that was recorded. */
   readonly deliveredAt?: Date;
