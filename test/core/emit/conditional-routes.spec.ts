@@ -20,7 +20,7 @@ import { ModuleHarness } from '../../support/module-harness.js';
 import { noted, OrderNoted, OrderStep, step } from '../../support/outbox-app.js';
 
 const example = await loadExample<{ routes: RouteOptions[]; PaymentReceived: new () => object }>(
-  'guides/configuration.md',
+  'guides/getting-started.md',
   'Conditional routes',
 );
 const when = vi.fn();
