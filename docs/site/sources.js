@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { extname, relative } from 'node:path';
 import { Converter, ReflectionKind } from 'typedoc';
 
-const SHOWN_BY_BROWSERS = ['.png', '.svg', '.json', '.yml'];
+const SHOWN_BY_BROWSERS = ['.png', '.svg', '.json', '.yml', '.sql'];
 
 /** A plugin of TypeDoc: the site has no sources, so a link to one becomes its text, with the path that it would have led to. */
 export function load(app) {

@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { EventLogService, InboxModule, PartitionService } from 'nestjs-transactional-outbox';
 import { webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findingOf } from '../../cli/database-with-past.js';
-import { codeBlocks } from '../../docs/pages.js';
 import { createTestDatabase, serverVersion, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 import { logEvents, makeDay, partitionOf } from '../../support/partitioned-log.js';
 
-const [STOP_SAMPLING = '', RESET_TYPES = ''] = codeBlocks('sql')
-  .filter(({ place }) => place.startsWith('docs/reference/personal-data.md'))
-  .map(({ text }) => text);
+const script = (name: string) => readFileSync(new URL(`../../../docs/operations/${name}`, import.meta.url), 'utf8');
+const STOP_SAMPLING = script('stop-sampling.sql');
+const RESET_TYPES = script('remove-samples.sql');
 const PHONE = '+1 555 0100';
 
 /** Two rows for each table, with the number as text (`t`) or JSON (`j`) wherever more than an id is stored. */
