@@ -52,7 +52,7 @@ describe('the published package', { timeout: 120_000 }, () => {
   it('contains the compiled code, its types, the dashboard page and the manual, and no development files', () => {
     const page = /^dist\/dashboard\/page\/[\w-]+\.(html|css|js|svg)$/;
     const compiled = /^dist\/[\w/.-]+(?<!\.spec)\.(c?js|d\.c?ts)$/;
-    const manual = /^(docs\/(?!contributing\/)[\w/.-]+\.(md|png|svg|json|yml)|(README|CHANGELOG|SECURITY)\.md)$/;
+    const manual = /^(docs\/(?!contributing\/)[\w/.-]+\.(md|png|svg|json|sql|yml)|(README|CHANGELOG|SECURITY)\.md)$/;
     const others = paths.filter((path) => ![compiled, page, manual].some((kind) => kind.test(path)));
     expect(others.sort()).toEqual(['LICENSE', 'bin/outbox.js', 'package.json']);
     const named = [
