@@ -112,7 +112,7 @@ export const NOT_MEASURED = `- Separate machines. A delay on loopback stands in 
 - PgBouncer, replication, and a database with other load.
 - \`@nestjs/outbox\`, Debezium, a replicated Kafka cluster and sharded outboxes.`;
 
-export const UNPUBLISHED = `Run one of these with \`npm run bench -- --only NAME\` before and after a change to its subject, and do not commit its figures.
+export const UNPUBLISHED = `Run one of these with \`npm run bench -- --only NAME\` before and after a change to its subject, and do not publish its figures in these pages.
 Its output has the details of its method.`;
 
 export const UNPUBLISHED_CHECKS: readonly (readonly [benchmark: string, checks: string])[] = [
