@@ -42,7 +42,7 @@ export interface WebhookDelivery {
   readonly reason?: WebhookFailureReason;
   /** The reason in words. */
   readonly error?: string;
-  /** When a retrying message is sent again. A pending message that has a `reason` can have it too. */
+  /** When a retrying message is sent again. A pending message can have it too. */
   readonly nextAttemptAt?: Date;
   /** When it was last delivered, if that was recorded. */
   readonly deliveredAt?: Date;

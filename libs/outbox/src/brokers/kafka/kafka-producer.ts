@@ -7,7 +7,8 @@ import { isStaleMetadata } from './kafka-failure.js';
  *
  * A wrapper around a KafkaJS producer, for example for metrics, should pass the argument of `sendBatch` on unchanged and
  * return the result. The transport detects retries through the `messages` arrays in that argument. With copies of them it
- * has to send one request per key, which is slower.
+ * has to send one request per key, which is slower. Also pass on `isIdempotent()`, or the transport runs one request
+ * at a time.
  */
 export interface KafkaProducer {
   /**

@@ -31,8 +31,8 @@ export interface SelectingServer {
  * 1. The handlers that the deserializer selects without any data, even as a default, and those that name the header's type.
  * 2. If a handler names the header's type: each such handler, and those that the deserializer has selected.
  * 3. The handlers that match the deserializer's result, the routing key, the header's type or the body's `pattern`, or any
- *    `type` in the body. Without a type header, all handlers that name types are added.
- * 4. The first inbox handler, which may be the wrong one.
+ *    `type` in the body. Handlers that name types are added if there is no type header, or if they have a source.
+ * 4. The first inbox handler that may take it, or else the first of all. It may be the wrong one.
  *
  * If the deserializer returns the body's `type`, and that selects a handler without the inbox, the message is left to
  * Nest, even if the deserializer has read an omitted string.
