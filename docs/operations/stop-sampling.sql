@@ -23,4 +23,5 @@ begin
       delete from pg_statistic where starelid = c.oid and staattnum = c.attnum;
     end if;
   end loop;
+  if not found then raise exception 'No table of the library was found. Add their schema to search_path.'; end if;
 end $$;

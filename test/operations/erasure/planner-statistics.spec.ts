@@ -111,6 +111,10 @@ describe.each(['plain', 'partitioned'])("the manual's statements about statistic
     expect(await sampled()).toEqual(OF_APPLICATION);
   });
 
+  it('fail if the tables are not in the search path', async () => {
+    await expect(asOwner(`set local search_path = pg_catalog; ${STOP_SAMPLING}`)).rejects.toThrow('search_path');
+  });
+
   it('stop the sampling beside an open transaction that has emitted', async () => {
     await app.outbox.transaction(async () => {
       await app.outbox.emit(step('o', 3));
