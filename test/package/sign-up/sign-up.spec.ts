@@ -2,7 +2,7 @@ import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from 'embedded-postgres-server';
 import pg from 'pg';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { type ChildProgram, endAllChildren, startChild } from '../../support/child-process.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
@@ -64,12 +64,37 @@ describe.each(VERSIONS)('the sign-up guide with the %s Nest CLI and TypeORM', { 
     return server;
   }
 
-  it('passes its end-to-end test, which exits by itself', async () => {
+  async function runEndToEndTest(settings: Record<string, string>): Promise<unknown> {
     const options = versions === 'newest' ? ['--reporter=json', '--hookTimeout=90000'] : ['--json'];
     const args = ['run', '--silent', 'test:e2e', '--', ...options, '--maxWorkers=1', '--testTimeout=90000'];
     const report = join(application.folder, 'report.json');
-    await application.run('npm', [...args, `--outputFile=${report}`], { TEST_DATABASE_URL: database.url });
-    expect(JSON.parse(await readFile(report, 'utf8'))).toMatchObject({ numPassedTests: 1 });
+    await application.run('npm', [...args, `--outputFile=${report}`], settings);
+    return JSON.parse(await readFile(report, 'utf8'));
+  }
+
+  it('does not let its end-to-end test clear the database of an application that reads the URL at its import', async () => {
+    const emitter = await start('dist/main.js', { DELIVERY: 'manual' });
+    await signUp(ADA);
+    await emitter.kill('SIGTERM');
+    const queue = () => database.query('select id, attempts from outbox_delivery order by id');
+    const before = await queue();
+    expect(before).not.toEqual([]);
+
+    const original = await readFile(join(application.folder, 'src/app.module.ts'), 'utf8');
+    onTestFinished(() => application.edit('src/app.module.ts', () => original));
+    await application.edit('src/app.module.ts', (text) =>
+      text
+        .replace('url: process.env.DATABASE_URL', 'url')
+        .replace('@Module(', 'const url = process.env.DATABASE_URL;\n$&'),
+    );
+    const run = runEndToEndTest({ DATABASE_URL: database.url, TEST_DATABASE_URL: `${database.url}_test` });
+    const [{ status }] = await Promise.allSettled([run]);
+    expect({ status, queue: await queue() }).toEqual({ status: 'rejected', queue: before });
+    expect(await readFile(join(application.folder, 'report.json'), 'utf8')).toContain('connected to another database');
+  });
+
+  it('passes its end-to-end test, which exits by itself', async () => {
+    expect(await runEndToEndTest({ TEST_DATABASE_URL: database.url })).toMatchObject({ numPassedTests: 1 });
     expect(await database.query('select credits from users')).toEqual([{ credits: 10 }, { credits: 10 }]);
     expect(
       await database.query("select payload ->> 'email' as email from outbox_event where type = 'user.reminder-due'"),
