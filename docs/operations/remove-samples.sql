@@ -21,5 +21,6 @@ begin
   loop
     execute format('alter table %I alter %I type %s', c.relname, c.attname, c.type);
   end loop;
+  if not found then raise exception 'No column was found. Add the schema to search_path, and run stop-sampling.sql first.'; end if;
   if status is not null then execute definition; end if;
 end $$;

@@ -112,7 +112,8 @@ describe.each(['plain', 'partitioned'])("the manual's statements about statistic
   });
 
   it('fail if the tables are not in the search path', async () => {
-    await expect(asOwner(`set local search_path = pg_catalog; ${STOP_SAMPLING}`)).rejects.toThrow('search_path');
+    for (const sql of [STOP_SAMPLING, RESET_TYPES])
+      await expect(asOwner(`set local search_path = pg_catalog; ${sql}`)).rejects.toThrow('search_path');
   });
 
   it('stop the sampling beside an open transaction that has emitted', async () => {
