@@ -6,7 +6,7 @@ import { type RawMessage, toAmqpMessage } from '../../formats/message.js';
 /**
  * The `@Ctx()` value for a parked message that is redriven. For one from RabbitMQ, it has the methods of `RmqContext`.
  *
- * It is no instance of that class. Its headers are strings, and its channel only has the methods that settle a message,
+ * It is not an instance of that class. Its headers are strings, and its channel only has methods that settle a message,
  * which do nothing. If your code uses the methods of `RmqContext`, and then denies the message or causes a TypeError, the
  * redrive tries once more without them.
  */
