@@ -218,14 +218,22 @@ describe('a parked message is redriven through an interceptor', () => {
     shipping.work.mockReset();
     expect((await parked.redrive()).processed).toHaveLength(1);
     expect(await committed()).toEqual(['shipping']);
+    expect(shipping.work).toHaveBeenCalledOnce();
     const context = shipping.work.mock.calls[0]?.[0];
     expect(context).toBeInstanceOf(ParkedMessageContext);
     return { event, context };
   }
 
-  it.skipIf(rabbitmq.mayLack)('that acknowledges it on RabbitMQ', async () => {
+  it.skipIf(rabbitmq.mayLack)('that acknowledges it afterwards, with one call of the handler', async () => {
+    await redrive(await openRabbitmq());
+  });
+
+  it.skipIf(rabbitmq.mayLack)('that reads the message before the handler', async () => {
     const queue = await openRabbitmq();
-    const { event, context } = await redrive(queue);
+    const { event, context } = await redrive(queue, (call, _, context) => {
+      const [message, channel] = context.getArgs();
+      return call.pipe(tap(() => channel.ack(message)));
+    });
     expect(context.getPattern()).toBe('order.placed');
     expect(context.getMessage()).toMatchObject({
       content: Buffer.from(JSON.stringify(event.payload)),
@@ -270,7 +278,7 @@ describe('a parked message is redriven through an interceptor', () => {
     const { parked } = await startConsumer(queue.consumer(), [shipping], options);
     await publish(queue, UNORDERED);
     await expect.poll(() => parked.list()).toHaveLength(1);
-    shipping.work.mockClear();
+    shipping.work.mockReset();
     await expect(parked.redrive()).rejects.toThrow(/interceptor/);
     expect(shipping.work).toHaveBeenCalledOnce();
   });
@@ -290,12 +298,43 @@ describe('a parked message is redriven through an interceptor', () => {
     },
   );
 
-  it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ name, mayLack, open }, { skip }) => {
+  it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ mayLack, open }, { skip }) => {
     skip(mayLack);
     const { context } = await redrive(await open(), (call, ack, context) =>
       'getChannelRef' in context ? call.pipe(tap(ack)) : call,
     );
-    expect('getChannelRef' in context).toBe(name === 'RabbitMQ');
+    expect('getChannelRef' in context).toBe(false);
+  });
+});
+
+describe.skipIf(rabbitmq.mayLack)('a parked message is redriven to a handler', () => {
+  async function redrive(work: (context: RmqContext) => unknown) {
+    const queue = await openRabbitmq();
+    const shipping = inboxController('shipping', on('order.placed'));
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const { parked } = await startConsumer(queue.consumer(), [shipping]);
+    await publish(queue, UNORDERED);
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    shipping.work.mockReset().mockImplementation(work);
+    const result = await parked.redrive();
+    expect(shipping.work).toHaveBeenCalledOnce();
+    return result;
+  }
+
+  it('that sends no mail for a redelivery, if the context has a message', async () => {
+    const sendMail = vi.fn();
+    await redrive((context) => context.getMessage?.().fields.redelivered || sendMail());
+    expect(sendMail).toHaveBeenCalledOnce();
+  });
+
+  it('that replies, if the context has a channel', async () => {
+    const { processed } = await redrive((context) => context.getChannelRef?.().sendToQueue('replies', Buffer.from('')));
+    expect(processed).toHaveLength(1);
+  });
+
+  it('that returns it to the queue, and stays parked', async () => {
+    const { failed } = await redrive((context) => context.getChannelRef().nack(context.getMessage(), false, true));
+    expect(failed).toHaveLength(1);
   });
 });
 

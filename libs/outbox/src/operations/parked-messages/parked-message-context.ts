@@ -4,11 +4,11 @@ import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js
 import { type RawMessage, toAmqpMessage } from '../../formats/message.js';
 
 /**
- * The `@Ctx()` value for a parked message that is redriven. For one from RabbitMQ, it has the methods of `RmqContext`.
+ * The `@Ctx()` value for a parked message that is redriven.
  *
- * It is not an instance of that class. Its headers are strings, and its channel only has methods that settle a message,
- * which do nothing. If your code uses the methods of `RmqContext`, and then denies the message or causes a TypeError, the
- * redrive tries once more without them.
+ * If a guard, or a global or class interceptor, throws a TypeError for a message from RabbitMQ, the redrive tries once more
+ * with the methods of `RmqContext`. The message then has only its id, its content type and its headers as strings, and the channel
+ * has only the methods that settle a message, which do nothing.
  */
 export class ParkedMessageContext {
   constructor(readonly message: RawMessage) {}
@@ -17,8 +17,7 @@ export class ParkedMessageContext {
 /**
  * Calls the handler of a parked message, with its guards and interceptors, and returns the message with its outcome.
  *
- * Compatibility: code that looks for the methods of `RmqContext` may then need more than was parked. If it has used them,
- * and has stopped the message or caused a TypeError, the call is repeated without them.
+ * The first call lacks the methods of `RmqContext`, because code that looks for them would expect more than was parked.
  */
 export async function callInContext(
   parked: ParkedMessage,
@@ -26,44 +25,36 @@ export async function callInContext(
   sender: Sender,
   call: (message: InboundMessage, context: ParkedMessageContext) => Promise<unknown>,
 ): Promise<InboundMessage> {
-  let hasUsedMethods = false;
-  const methods = rmqMethods(parked, () => {
-    hasUsedMethods = true;
-  });
-  const mayLackData = (error: unknown): boolean => hasUsedMethods && error instanceof TypeError;
-  const failures: boolean[] = [];
-  // Only the first failure is stored, because a missing method could cause the second.
-  const fail: Sender['fail'] = async (failure, inbox) =>
-    failures.push(mayLackData(failure.error)) === 1 ? sender.fail(failure, inbox) : undefined;
-  const first = new InboundMessage(handler, { ...sender, fail });
-  const [result] = await Promise.allSettled([call(first, Object.assign(new ParkedMessageContext(parked), methods))]);
-  const thrown: unknown = result.status === 'rejected' ? result.reason : undefined;
-  if ((hasUsedMethods && !first.hasReachedInbox) || failures[0] || mayLackData(thrown)) {
-    const second = new InboundMessage(handler, { ...sender, fail });
-    const [repeated] = await Promise.allSettled([call(second, new ParkedMessageContext(parked))]);
-    if (repeated.status === 'fulfilled') return second;
+  const first = new InboundMessage(handler, sender);
+  try {
+    await call(first, new ParkedMessageContext(parked));
+    return first;
+  } catch (error) {
+    const methods = rmqMethods(parked);
+    if (methods === undefined || !(error instanceof TypeError)) throw error;
+    // A failed handler must not run again. One that has committed is skipped, because its event is now a duplicate.
+    if (first.hasReachedInbox && first.outcome === undefined) return first;
+    const second = new InboundMessage(handler, sender);
+    await call(second, Object.assign(new ParkedMessageContext(parked), methods));
+    return second;
   }
-  if (result.status === 'rejected') throw thrown;
-  return first;
 }
 
 /** Undefined for a message from another broker. */
-function rmqMethods(parked: ParkedMessage, onUse: () => void): object | undefined {
+function rmqMethods(parked: ParkedMessage): object | undefined {
   const message = toAmqpMessage(parked);
   if (message === undefined) return undefined;
   // The message was acknowledged when it was parked, so there is nothing to settle.
   const settle = (): void => undefined;
   const channel = { ack: settle, nack: settle, reject: settle, ackAll: settle, nackAll: settle };
-  const getArgs = () => {
-    onUse();
-    return [message, channel, parked.eventType ?? message.fields.routingKey] as const;
-  };
+  const pattern = parked.eventType ?? message.fields.routingKey;
+  const args = [message, channel, pattern];
   return {
-    getArgs,
-    getArgByIndex: (index: number) => getArgs()[index],
-    getMessage: () => getArgs()[0],
-    getChannelRef: () => getArgs()[1],
-    getPattern: () => getArgs()[2],
-    getMetadata: () => getArgs()[0].properties.headers,
+    getArgs: () => args,
+    getArgByIndex: (index: number) => args[index],
+    getMessage: () => message,
+    getChannelRef: () => channel,
+    getPattern: () => pattern,
+    getMetadata: () => message.properties.headers,
   };
 }
