@@ -57,6 +57,7 @@ describe('a broker message', () => {
   it.each([
     ['another format', raw(EVENT.data, IDS)],
     ['two different ids', raw(PACKET, { ...IDS, cloudEvents_id: 'e2' })],
+    ['the "id" header of a Debezium record', raw(PACKET, { ...IDS, id: 'e1' })],
     ['a type but no version', raw(PACKET, { ...IDS, cloudEvents_type: 'a' })],
   ])('with an id header is rejected if it has %s', (_, message) => {
     expect(() => readMessage(message)).toThrow(/"specversion"/);

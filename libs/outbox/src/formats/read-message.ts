@@ -116,7 +116,8 @@ function messageIn({ source }: RawMessage, notification: SnsNotification): RawMe
 /** Whether RabbitmqTransport has sent a Nest packet from `encode`. The id header that it adds makes it no CloudEvent. */
 export function isEncodedPacket({ headers, body }: RawMessage): boolean {
   const id = headers.cloudEvents_id;
-  if (id === undefined || id !== headers[MESSAGE_ID_HEADER]) return false;
+  // With an "id" header, the whole packet would be read as the payload of a Debezium record.
+  if (id === undefined || id !== headers[MESSAGE_ID_HEADER] || headers.id !== undefined) return false;
   const isAttribute = (name: string): boolean => BINDINGS.some(({ prefix }) => name.startsWith(prefix));
   return Object.keys(headers).filter(isAttribute).length === 1 && isNestPacket(peekJson(body.toString()));
 }

@@ -215,7 +215,8 @@ export class InboundMessage {
       this.state = 'admitted';
       this.event = event;
     } else if (this.sender.rejectsOtherTypes) {
-      this.reject(otherTypeError(consumer, event.type), event);
+      // A broker's message is parked without this type, for which a redrive would find no handler.
+      this.reject(otherTypeError(consumer, event.type), this.sender.isHttp ? event : undefined);
     } else if (isRealType(event.type)) {
       this.ignore(event.type);
     } else {

@@ -221,7 +221,7 @@ function parkedAsSender(parked: ParkedMessage, handler: GuardedHandler, caller: 
 
 /** What a handler gets as `@Payload()`; for a format that needs a source, what the server would have passed. */
 function payloadOf(message: ParkedMessage): unknown {
-  const event = peekMessage(message);
+  const event = isEncodedPacket(message) ? undefined : peekMessage(message);
   if (event !== undefined) return event.payload;
   const text = message.body.toString('utf8');
   const body = peekJson(quoteRoundedNumbers(text)) ?? text;
