@@ -398,8 +398,9 @@ describe('an Observable as the result', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('is recognized without reading a property that the result lacks', async () => {
-    const strict = new Proxy({}, { get: (_, key) => (key === 'then' ? undefined : expect.unreachable(String(key))) });
+  it.each([{}, { subscribe: true }])('is recognized without reading a property of the result %o', async (result) => {
+    const refuse = (_: object, key: string | symbol) => (key === 'then' ? undefined : expect.unreachable(String(key)));
+    const strict = new Proxy(result, { get: refuse, has: () => expect.unreachable() });
     expect((await outbox.transaction(async () => strict)) === strict).toBe(true);
   });
 

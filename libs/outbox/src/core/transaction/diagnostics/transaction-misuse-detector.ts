@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { isObservable } from 'rxjs';
+import { Observable } from 'rxjs';
 import { type DataSource, getMetadataArgsStorage, type QueryRunner } from 'typeorm';
 import { isSameRunner, poolOf } from '../connection/pg-client.js';
 import {
@@ -108,8 +108,8 @@ export class TransactionMisuseDetector {
   }
 
   noteResult(result: unknown): void {
-    // A proxy may throw when a property that it lacks is read.
-    this.hasReturnedObservable ||= 'subscribe' in Object(result) && isObservable(result);
+    // isObservable() would read properties, for which a proxy may throw.
+    this.hasReturnedObservable ||= result instanceof Observable;
   }
 
   /** @param enclosing takes over the writes of an `outbox.transaction()` that has no event. */
