@@ -127,10 +127,10 @@ describe('TLS settings in .env, for a server with a private certificate', () => 
     ['DB_', 'DB_SSL_MODE=verify-full', 'verifies'],
     ['DB_', 'DB_SSL=no-verify', 'encrypts'],
     ['DB_', 'DB_SSL=require', 'verifies'],
-    ['DB_', 'DB_SSL=on', 'verifies'],
+    ['DB_', 'DB_SSL=on', 'encrypts'],
     ['DB_', 'DB_SSLMODE=on', 'encrypts'],
     ['DB_', 'DB_SSL=verify-full', 'verifies'],
-    ['DB_', 'DB_SSL_ENABLED=yes', 'verifies'],
+    ['DB_', 'DB_SSL_ENABLED=yes', 'encrypts'],
     ['DB_', 'DB_SSL=true PGSSLMODE=require', 'verifies'],
     ['DB_', 'DB_SSL=false PGSSLMODE=require', 'does not encrypt'],
     ['URL', 'PGSSLMODE=require', 'encrypts'],
@@ -162,7 +162,7 @@ describe('TLS settings in .env, for a server with a private certificate', () => 
     for (const [line, PGSSLMODE, expected] of [
       ['DB_SSLMODE=require', 'verify-full', 'verifies'],
       ['DB_SSL=no-verify', 'verify-full', 'verifies'],
-      ['DB_SSL=yes', 'no-verify', 'encrypts'],
+      ['DB_SSL=yes', 'verify-full', 'verifies'],
       ['DB_SSL=true', 'no-verify', 'verifies'],
     ] as const)
       expect(await connection(`${separate('DB_')}\n${line}`, { PGSSLMODE })).toEqual([expected]);

@@ -206,8 +206,7 @@ function tlsIn(variables: Variables, names: readonly string[], address: string, 
     if (!value) continue;
     if (/^(false|0|no|off|none|disabled?|allow|prefer(red)?)$/.test(value)) return {};
     if (/^verify(ca|full)$/.test(value)) return { ssl: true };
-    if (/^(true|1|yes|on|enabled?|required?|noverify)$/.test(value))
-      return { ssl: name.endsWith('MODE') || value === 'noverify' ? { rejectUnauthorized: false } : true };
+    if (/^(true|1|yes|on|enabled?|required?|noverify)$/.test(value)) return { ssl: { rejectUnauthorized: false } };
     warn(`Warning: ${name} has an unknown value, so it does not turn on TLS. Use verify-full, no-verify or disable.`);
   }
   return {};
