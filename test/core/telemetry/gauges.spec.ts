@@ -63,8 +63,16 @@ describe('the gauges', () => {
   it('wait once for a busy pool with the WAL relay', async () => {
     const shop = await startWithWal({ poolSize: 1 });
     await isReading(shop);
-    const text = await inOneTurn(shop, 3, shop.scrape);
-    expect([valuesOf(text, 'outbox_down'), valuesOf(text, 'outbox_relay_reader')]).toEqual([[0], [1]]);
+    expect(await inOneTurn(shop, 3, () => down(shop))).toEqual([0]);
+  });
+
+  it("report the backlog while the relay's table is locked", async () => {
+    const shop = await startWithWal();
+    await isReading(shop);
+    const holder = await poolOf(shop).connect();
+    await holder.query('begin; lock table outbox_delivery_relay');
+    const text = await shop.scrape().finally(() => holder.release(true));
+    expect(valuesOf(text, 'outbox_backlog_oldest_age')).toEqual([0]);
   });
 
   it('report the backlog although the relay cannot be read', async () => {

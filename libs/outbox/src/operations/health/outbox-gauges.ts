@@ -1,6 +1,5 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { DataSourceClient } from '../../core/database/application-clients.js';
-import type { SqlClient } from '../../core/database/sql.js';
 import { monotonicMs, resolvesWithin } from '../../core/support/timing.js';
 import type {
   BacklogFigures,
@@ -47,7 +46,7 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
   onApplicationBootstrap(): void {
     const { names, destinations } = this.outbox;
     const checkIsUp = shareWithDeadline(() => this.checkIsUp());
-    const countQueue = shareWithDeadline(() => this.client.withOneConnection((client) => this.readQueue(client)));
+    const countQueue = shareWithDeadline(() => readBacklog(this.client, names));
     this.unsubscribers = [
       this.telemetry.observeDown(async () => {
         // The gauge reports the failure.
@@ -55,11 +54,13 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
         // A check that the shutdown has interrupted is not an outage.
         return this.reportsHealth && this.unsubscribers.length > 0 ? !isUp : undefined;
       }),
-      this.telemetry.observeBacklog(() => countQueue().then((queue) => queue && this.figuresOf(queue.backlog))),
+      this.telemetry.observeBacklog(() => countQueue().then((backlog) => backlog && this.figuresOf(backlog))),
       this.telemetry.observeOwnFaults(
         shareWithDeadline(() => queryRows<OwnFaultFigures>(this.client, readOwnFaultsSql(names), [destinations])),
       ),
-      this.telemetry.observeRelay(() => countQueue().then((queue) => queue?.relay)),
+      this.telemetry.observeRelay(
+        shareWithDeadline(() => countQueue().then((backlog) => backlog && this.readRelay(backlog))),
+      ),
     ];
   }
 
@@ -80,14 +81,6 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
     return status !== 'down';
   }
 
-  private async readQueue(client: SqlClient): Promise<{ backlog: Backlog; relay: Promise<RelayFigures | undefined> }> {
-    const backlog = await readBacklog(client, this.outbox.names);
-    const relay = this.readRelay(client, backlog);
-    // Its failure concerns only the relay's gauges.
-    await Promise.allSettled([relay]);
-    return { backlog, relay };
-  }
-
   /** An idle or retired destination reports zeros. */
   private figuresOf({ destinations: backlogs }: Backlog): readonly BacklogFigures[] {
     const busy = new Map(backlogs.map((backlog) => [backlog.destination, backlog]));
@@ -95,10 +88,10 @@ export class OutboxGauges implements OnApplicationBootstrap, OnModuleDestroy {
     return [...this.reported].map((name) => busy.get(name) ?? emptyBacklog(name));
   }
 
-  private async readRelay(client: SqlClient, { isReadFromWal }: Backlog): Promise<RelayFigures | undefined> {
+  private async readRelay({ isReadFromWal }: Backlog): Promise<RelayFigures | undefined> {
     if (!isReadFromWal) return this.reportsRelay ? { isRead: undefined, unreadBytes: 0, retainedBytes: 0 } : undefined;
     this.reportsRelay = true;
-    const { status, unreadBytes, retainedBytes } = relayHealthOf(await readRelay(client, this.outbox.names));
+    const { status, unreadBytes, retainedBytes } = relayHealthOf(await readRelay(this.client, this.outbox.names));
     return { isRead: status === 'up', unreadBytes, retainedBytes };
   }
 }
