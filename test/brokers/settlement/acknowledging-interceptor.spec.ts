@@ -4,8 +4,10 @@ import { APP_INTERCEPTOR } from '@nestjs/core';
 import { MessagePattern, RmqContext } from '@nestjs/microservices';
 import { InboxService, ParkedMessageContext, RetryLaterError } from 'nestjs-transactional-outbox';
 import {
+  catchError,
   concat,
   defer,
+  EMPTY,
   finalize,
   ignoreElements,
   lastValueFrom,
@@ -297,6 +299,34 @@ describe('a parked message is redriven through an interceptor', () => {
       expect(shipping.work).toHaveBeenCalledOnce();
     },
   );
+
+  it.skipIf(rabbitmq.mayLack).each([
+    ['hides', () => undefined],
+    ['rejects it after', (context: RmqContext) => reject(context)],
+  ])('that %s a rollback of its own transaction, and stays parked', async (_, onError) => {
+    const queue = await openRabbitmq();
+    const request = { consumer: 'audit', event: { id: '1', type: 'request', payload: {} } };
+    const { interceptor } = acknowledging((call, _ack, context) => {
+      if (context instanceof RmqContext) return call;
+      const audited = () => lastValueFrom(call).then(() => Promise.reject(new Error('the audit log is full')));
+      return defer(() => app.get(InboxService).process(request, audited)).pipe(
+        catchError(() => {
+          onError(context);
+          return EMPTY;
+        }),
+      );
+    });
+    const shipping = inboxController('shipping', on('order.placed'));
+    UseInterceptors(interceptor)(shipping);
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const { app, parked, committed } = await startConsumer(queue.consumer(), [shipping]);
+    await publish(queue, UNORDERED);
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    shipping.work.mockReset();
+    expect((await parked.redrive()).failed).toHaveLength(1);
+    expect(await committed()).toEqual([]);
+    expect(await parked.list()).toMatchObject([{ error: expect.stringContaining('rolled back') }]);
+  });
 
   it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ mayLack, open }, { skip }) => {
     skip(mayLack);

@@ -170,6 +170,7 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
     const message = await callInContext(parked, handler, sender, call).catch((error: unknown) => {
       throw caller.watch.explain(error, handler.where) ?? error;
     });
+    await message.confirmCommit();
     const isAdmitted = message.event !== undefined;
     if (isAdmitted) return message.outcome !== undefined;
     isIgnoredByAll &&= message.outcome === 'ignored';
