@@ -18,7 +18,7 @@ import {
   tap,
   throwError,
 } from 'rxjs';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { gate } from '../../support/gate.js';
@@ -326,6 +326,25 @@ describe('a parked message is redriven through an interceptor', () => {
     expect((await parked.redrive()).failed).toHaveLength(1);
     expect(await committed()).toEqual([]);
     expect(await parked.list()).toMatchObject([{ error: expect.stringContaining('rolled back') }]);
+  });
+
+  it.skipIf(rabbitmq.mayLack)('that commits its own transaction under fake timers', async () => {
+    const queue = await openRabbitmq();
+    const request = { consumer: 'audit', event: { id: '1', type: 'request', payload: {} } };
+    const { options } = acknowledging((call, _ack, context) =>
+      context instanceof RmqContext
+        ? call
+        : defer(() => app.get(InboxService).process(request, () => lastValueFrom(call))),
+    );
+    const shipping = inboxController('shipping', on('order.placed'));
+    shipping.work.mockRejectedValue(new Error('out of stock'));
+    const { app, parked } = await startConsumer(queue.consumer(), [shipping], options);
+    await publish(queue, UNORDERED);
+    await expect.poll(() => parked.list()).toHaveLength(1);
+    shipping.work.mockReset();
+    vi.useFakeTimers({ toFake: ['setImmediate'] });
+    onTestFinished(() => void vi.runAllTimers().useRealTimers());
+    expect((await parked.redrive()).processed).toHaveLength(1);
   });
 
   it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ mayLack, open }, { skip }) => {

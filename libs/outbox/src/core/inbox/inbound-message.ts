@@ -10,7 +10,7 @@ import {
   TransactionNotCommittedError,
 } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
-import { rollbackOf } from '../transaction/outer-transaction.js';
+import { rollbackCheckOf, rollbackOf } from '../transaction/outer-transaction.js';
 import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
 import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry, warnOnce } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
@@ -101,6 +101,8 @@ export class InboundMessage {
   stoppedBy: unknown;
   /** Whether the handler ran in a transaction of the application, such as an interceptor's, which commits later. */
   isJoined = false;
+  /** Set if the handler has joined such a transaction. */
+  isRolledBack: (() => boolean) | undefined;
   /** False once an outer interceptor, such as a timeout, no longer waits for the handler. */
   isAwaited = true;
 
@@ -265,7 +267,9 @@ export class InboundMessage {
     try {
       applied = await this.applyEvent(this.handler, event, async (input) => {
         this.input = input;
-        this.rollback = this.isJoined && input.manager ? rollbackOf(input.manager) : undefined;
+        const joined = this.isJoined ? input.manager : undefined;
+        this.rollback = joined && rollbackOf(joined);
+        this.isRolledBack = joined && rollbackCheckOf(joined);
         events = [input.envelope].flat();
         if (input.manager) this.sender.watch?.handlerBegins(this, input.manager);
         try {

@@ -63,6 +63,12 @@ export function commitCheckOf({ queryRunner }: EntityManager): () => boolean {
   return () => scope?.activeOrOutcome() === 'committed';
 }
 
+/** Returns a function that tells whether the work of the running code has been rolled back by then. */
+export function rollbackCheckOf({ queryRunner }: EntityManager): () => boolean {
+  const scope = queryRunner && scopeOn(queryRunner);
+  return () => scope?.activeOrOutcome() === 'rolled-back';
+}
+
 /** Returns a function that tells whether its caller belongs to the running call, and not merely to the same transaction. */
 export function callerCheckOf({ queryRunner }: EntityManager): () => boolean {
   const call = queryRunner && scopeOn(queryRunner);
