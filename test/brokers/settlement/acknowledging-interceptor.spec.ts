@@ -211,6 +211,12 @@ it.skipIf(rabbitmq.mayLack).each([
 });
 
 describe('a parked message is redriven through an interceptor', () => {
+  /** A redrive must not wait for the notification that a transaction has ended. */
+  function fakeImmediates() {
+    vi.useFakeTimers({ toFake: ['setImmediate'] });
+    onTestFinished(() => void vi.runAllTimers().useRealTimers());
+  }
+
   async function redrive(queue: Queue, around?: Around) {
     const shipping = inboxController('shipping', on('order.placed'));
     shipping.work.mockRejectedValue(new Error('out of stock'));
@@ -323,6 +329,7 @@ describe('a parked message is redriven through an interceptor', () => {
     await publish(queue, UNORDERED);
     await expect.poll(() => parked.list()).toHaveLength(1);
     shipping.work.mockReset();
+    fakeImmediates();
     expect((await parked.redrive()).failed).toHaveLength(1);
     expect(await committed()).toEqual([]);
     expect(await parked.list()).toMatchObject([{ error: expect.stringContaining('rolled back') }]);
@@ -342,8 +349,7 @@ describe('a parked message is redriven through an interceptor', () => {
     await publish(queue, UNORDERED);
     await expect.poll(() => parked.list()).toHaveLength(1);
     shipping.work.mockReset();
-    vi.useFakeTimers({ toFake: ['setImmediate'] });
-    onTestFinished(() => void vi.runAllTimers().useRealTimers());
+    fakeImmediates();
     expect((await parked.redrive()).processed).toHaveLength(1);
   });
 

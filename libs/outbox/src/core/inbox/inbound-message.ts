@@ -101,12 +101,11 @@ export class InboundMessage {
   stoppedBy: unknown;
   /** Whether the handler ran in a transaction of the application, such as an interceptor's, which commits later. */
   isJoined = false;
-  /** Set if the handler has joined such a transaction. */
-  isRolledBack: (() => boolean) | undefined;
   /** False once an outer interceptor, such as a timeout, no longer waits for the handler. */
   isAwaited = true;
 
   private rollback: ReturnType<typeof rollbackOf> | undefined;
+  private checkRollback: ReturnType<typeof rollbackCheckOf> | undefined;
   private verification: Promise<void> | undefined;
   private isVerified = false;
   private processing: Promise<unknown> | undefined;
@@ -170,9 +169,14 @@ export class InboundMessage {
     return this.process(() => Promise.reject(error));
   }
 
-  /** Call it after the interceptors. Fails a processed message whose joined transaction was rolled back after all. */
-  async confirmCommit(): Promise<void> {
-    const rollback = this.outcome === 'processed' ? await this.rollback : undefined;
+  /**
+   * Call it after the interceptors. Fails a processed message whose joined transaction was rolled back after all.
+   *
+   * @param options.waits whether to wait for a transaction that is still open.
+   */
+  async confirmCommit({ waits = true } = {}): Promise<void> {
+    if (this.outcome !== 'processed') return;
+    const rollback = waits ? await this.rollback : this.checkRollback?.();
     if (rollback === undefined) return;
     const { handler, event } = this;
     const error = new TransactionNotCommittedError(
@@ -269,7 +273,7 @@ export class InboundMessage {
         this.input = input;
         const joined = this.isJoined ? input.manager : undefined;
         this.rollback = joined && rollbackOf(joined);
-        this.isRolledBack = joined && rollbackCheckOf(joined);
+        this.checkRollback = joined && rollbackCheckOf(joined);
         events = [input.envelope].flat();
         if (input.manager) this.sender.watch?.handlerBegins(this, input.manager);
         try {

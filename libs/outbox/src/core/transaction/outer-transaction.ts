@@ -63,10 +63,10 @@ export function commitCheckOf({ queryRunner }: EntityManager): () => boolean {
   return () => scope?.activeOrOutcome() === 'committed';
 }
 
-/** Returns a function that tells whether the work of the running code has been rolled back by then. */
-export function rollbackCheckOf({ queryRunner }: EntityManager): () => boolean {
-  const scope = queryRunner && scopeOn(queryRunner);
-  return () => scope?.activeOrOutcome() === 'rolled-back';
+/** Returns a function that gives the cause if the work of the running code has been rolled back by then. */
+export function rollbackCheckOf({ queryRunner }: EntityManager): () => Pick<Rollback, 'cause'> | undefined {
+  const savepoint = queryRunner && scopeOn(queryRunner)?.currentSavepoint;
+  return () => savepoint?.undone;
 }
 
 /** Returns a function that tells whether its caller belongs to the running call, and not merely to the same transaction. */

@@ -170,8 +170,8 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
     const message = await callInContext(parked, handler, sender, call).catch((error: unknown) => {
       throw caller.watch.explain(error, handler.where) ?? error;
     });
-    // A test's transaction may end only after the redrive, so do not wait for one that is still open.
-    if (message.isRolledBack?.()) await message.confirmCommit();
+    // A test's transaction may end only after the redrive.
+    await message.confirmCommit({ waits: false });
     const isAdmitted = message.event !== undefined;
     if (isAdmitted) return message.outcome !== undefined;
     isIgnoredByAll &&= message.outcome === 'ignored';
