@@ -105,7 +105,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ with TLS, accounts and a lowered si
     'amqp://app:s3cret@HOST/a%2Fb',
     'amqp://app:s3cret@HOST/a@b',
     'amqp://a%40b:s3cret%2F%23%3F%40%3A%25@HOST',
-    'amqp://umlaut:s3cret%E4@HOST',
+    'amqp://umlaut:s3cret%C3%A4@HOST',
     'amqp://app:s3cret@HOST?heartbeat=5&connection_timeout=10000&channel_max=8&auth_mechanism=plain',
   ])('%j delivers', async (form) => {
     expect(await publishAndClose(open(form))).toBe('delivered');
@@ -120,7 +120,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ with TLS, accounts and a lowered si
     ['amqp://app:s3cret/1@HOST', /percent-encode/],
     ['amqp://app:s3cret@HOST,HOST', /one address/],
     ['amqp://app:s3cret@HOST/,amqp://app:s3cret@HOST/', /one address/],
-    ['amqp://umlaut:s3cret%C3%A4@HOST', /ACCESS.REFUSED.*ASCII/],
+    ['amqp://umlaut:s3cret%C3%B6@HOST', /ACCESS.REFUSED.*ASCII/],
     ['amqp://HOST?auth_mechanism=external', /ignores "auth_mechanism"/],
     ['amqps://app:s3cret@TLS', /self.signed/],
     ['amqps://app:s3cret@TLS?cacertfile=ca.pem&password=s3cret', /SELF_SIGNED.*ignores "cacertfile"/],

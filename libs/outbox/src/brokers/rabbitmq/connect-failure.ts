@@ -27,7 +27,7 @@ function adviceFor(message: string, url: URL | undefined): string | undefined {
     return 'check that the virtual host exists, and that the user may connect to it';
   if (url === undefined) return undefined;
   if (message.includes('ACCESS_REFUSED') && /%[89a-f]/i.test(url.username + url.password)) {
-    return 'amqplib misreads a login that is not ASCII; set "url" to connection options';
+    return 'amqplib before 2.4.5 misreads a login that is not ASCII; set "url" to connection options';
   }
   if (url.protocol === 'amqp:' && message.includes('closed abruptly')) return 'a port with TLS needs amqps://';
   const ignored = IGNORED_PARAMETER.exec(url.search)?.[1];
