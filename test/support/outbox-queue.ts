@@ -11,8 +11,8 @@ import type {
 } from '../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import { PostgresReceiverStore } from '../../libs/outbox/src/core/dispatch/store/postgres-receiver-store.js';
 import type { ReceiverStore } from '../../libs/outbox/src/core/dispatch/store/receiver-store.js';
-import type { DeliveryStore } from '../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import { noted, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from './outbox-app.js';
+import type { DeliveryStore } from './store-under-test.js';
 import { TestDeliveryStore } from './test-delivery-store.js';
 
 export const DESTINATION = 'memory';

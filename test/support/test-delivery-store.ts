@@ -5,7 +5,7 @@ import type {
   Finalization,
 } from '../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import { PostgresDeliveryStore } from '../../libs/outbox/src/core/dispatch/store/postgres-delivery-store.js';
-import type { DeliveryStore } from '../../libs/outbox/src/testing/store-contract/store-under-test.js';
+import type { DeliveryStore } from './store-under-test.js';
 
 /** Adds the single-claim methods of the store contract. Each calls the method that the dispatcher uses. */
 export class TestDeliveryStore extends PostgresDeliveryStore implements DeliveryStore {

@@ -36,7 +36,7 @@ function pauseMs({ baseMs, capMs, jitter }: TripRequest, failures: number): numb
 
 export type Passage =
   | { readonly kind: 'open'; readonly isProbe: boolean }
-  | { readonly kind: 'paused'; readonly resumeMs: number }
+  | { readonly kind: 'breaker-open'; readonly resumeMs: number }
   | { readonly kind: 'nothing'; readonly isProbe: false };
 
 /** Whether a claim may take something. The one that comes after a pause is the probe; others wait a lease for it. */
@@ -45,7 +45,7 @@ export function passBreaker(queue: InMemoryQueue, destination: string, leaseMs: 
   if (known === undefined) return { kind: 'nothing', isProbe: false };
   if (known.failures === 0) return { kind: 'open', isProbe: false };
   const now = queue.clock();
-  if (known.resumeAt > now) return { kind: 'paused', resumeMs: known.resumeAt - now };
+  if (known.resumeAt > now) return { kind: 'breaker-open', resumeMs: known.resumeAt - now };
   known.resumeAt = now + leaseMs;
   return { kind: 'open', isProbe: true };
 }

@@ -9,7 +9,7 @@ import type {
   ReapedDelivery,
   WindowRequest,
 } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
-import type { DeliveryStore } from '../../../libs/outbox/src/testing/store-contract/store-under-test.js';
+import type { DeliveryStore } from '../store-under-test.js';
 import { passBreaker } from './in-memory-breaker-store.js';
 import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';
@@ -56,7 +56,6 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     const claim: Claim = {
       token: String(token),
       destination: request.destination,
-      lane: undefined,
       ...state,
       atMs: queue.clock(),
       deliveries,

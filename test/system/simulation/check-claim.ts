@@ -103,12 +103,12 @@ function checkBreakerAtClaim(ledger: Ledger, request: ClaimRequest, answer: Clai
   const { now } = effect.before;
   const isProbe = answer.kind === 'claimed' ? answer.claim.isProbe : answer.kind === 'nothing' && answer.isProbe;
   if (breaker.failures === 0) {
-    if (isProbe || answer.kind === 'paused')
+    if (isProbe || answer.kind === 'breaker-open')
       effect.complain(`a claim was ${answer.kind} as if the destination was down`);
     return;
   }
   const isPaused = breaker.resumeAt > now;
-  if (isPaused !== (answer.kind === 'paused'))
+  if (isPaused !== (answer.kind === 'breaker-open'))
     effect.complain(`a claim was ${answer.kind} while the pause ${isPaused ? 'lasts' : 'is over'}`);
   if (isPaused) return;
   if (!isProbe) effect.complain('a claim that is no probe got through to a destination that could not be reached');

@@ -14,8 +14,8 @@ import type {
   ReceiverStore,
   TripRequest,
 } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
-import type { DeliveryStore } from '../../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import type { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
+import type { DeliveryStore } from '../../support/store-under-test.js';
 import { checkClaim, type Effect } from './check-claim.js';
 import { checkOutageCharges } from './check-outage.js';
 import { checkFinalize, checkRenew, noteTrip } from './check-writes.js';

@@ -199,7 +199,7 @@ function describeAnswer(answer: unknown): string | undefined {
   if ('answer' in answer) return describeAnswer(answer.answer) ?? 'written';
   if ('failedCount' in answer) return JSON.stringify(answer);
   const claimed = answer as ClaimAnswer;
-  if (claimed.kind === 'paused') return `paused for ${claimed.resumeMs.toFixed(1)} ms`;
+  if (claimed.kind === 'breaker-open') return `paused for ${claimed.resumeMs.toFixed(1)} ms`;
   if (claimed.kind === 'nothing') return claimed.isProbe ? 'nothing, is the probe' : undefined;
   if (claimed.kind !== 'claimed') return claimed.kind;
   const { token, isProbe, deliveries, reaped } = claimed.claim;

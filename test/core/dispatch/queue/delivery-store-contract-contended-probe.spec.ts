@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { claimRequest } from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
 import {
   DESTINATION,
   mustClaim,
@@ -8,6 +7,7 @@ import {
   type QueueStore,
   startOutboxQueue,
 } from '../../../support/outbox-queue.js';
+import { claimRequest } from '../../../support/store-under-test.js';
 
 describe('a probe whose only due delivery is locked by another dispatcher', () => {
   let queue: OutboxQueue;

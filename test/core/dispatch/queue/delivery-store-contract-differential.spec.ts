@@ -2,11 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Completion } from '../../../../libs/outbox/src/core/config/module-options.js';
 import type { ClaimAnswer } from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
-import {
-  DESTINATION,
-  OTHER_DESTINATION,
-  type StoreUnderTest,
-} from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
+import { DESTINATION, OTHER_DESTINATION, type StoreUnderTest } from '../../../support/store-under-test.js';
 import { SeededRandom } from '../../../system/simulation/seeded-random.js';
 import { openInMemoryStore } from './delivery-store-contract-memory.js';
 import { openPostgresStore } from './delivery-store-contract-postgres.js';

@@ -1,5 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import type { Completion } from '../../../../libs/outbox/src/core/config/module-options.js';
+import { InMemoryDeadLetterStore } from '../../../support/in-memory/in-memory-dead-letter-store.js';
+import { InMemoryDeliveryStore } from '../../../support/in-memory/in-memory-delivery-store.js';
+import { type InMemoryDelivery, InMemoryQueue } from '../../../support/in-memory/in-memory-queue.js';
+import { InMemoryReceiverStore } from '../../../support/in-memory/in-memory-receiver-store.js';
 import {
   DESTINATION,
   type DeliveryState,
@@ -7,11 +11,7 @@ import {
   type QueueState,
   START_MS,
   type StoreUnderTest,
-} from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
-import { InMemoryDeadLetterStore } from '../../../support/in-memory/in-memory-dead-letter-store.js';
-import { InMemoryDeliveryStore } from '../../../support/in-memory/in-memory-delivery-store.js';
-import { type InMemoryDelivery, InMemoryQueue } from '../../../support/in-memory/in-memory-queue.js';
-import { InMemoryReceiverStore } from '../../../support/in-memory/in-memory-receiver-store.js';
+} from '../../../support/store-under-test.js';
 
 /** The in-memory stores under the hands of the contract suite. */
 export function openInMemoryStore(completion: Completion = 'delete'): StoreUnderTest {
@@ -63,9 +63,6 @@ export function openInMemoryStore(completion: Completion = 'delete'): StoreUnder
 function stateOf(queue: InMemoryQueue): QueueState {
   return {
     deliveries: [...queue.deliveries.values()].map(toState),
-    lanes: queue.lanes
-      .filter(({ token }) => token > 0)
-      .map(({ destination, lane, leaseUntil, token }) => ({ destination, lane, leaseUntil, token: String(token) })),
     breakers: [...queue.destinations]
       .map(([destination, { failures, resumeAt }]) => ({ destination, failures, resumeAt }))
       .sort((one, other) => one.destination.localeCompare(other.destination)),

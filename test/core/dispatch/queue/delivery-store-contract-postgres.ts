@@ -19,6 +19,7 @@ import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/postgre
 import { orderingKey } from '../../../../libs/outbox/src/core/event/envelope.js';
 import { outboxSchemaSql } from '../../../../libs/outbox/src/core/schema/outbox-schema.js';
 import { PostgresDeadLetterStore } from '../../../../libs/outbox/src/operations/dead-letters/dead-letter.service.js';
+import { createTestDatabase } from '../../../support/database.js';
 import {
   DESTINATION,
   type DeliveryState,
@@ -26,8 +27,7 @@ import {
   type QueueState,
   START_MS,
   type StoreUnderTest,
-} from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
-import { createTestDatabase } from '../../../support/database.js';
+} from '../../../support/store-under-test.js';
 import { TestDeliveryStore } from '../../../support/test-delivery-store.js';
 
 /**
@@ -158,9 +158,6 @@ const stateSql = (completion: Completion): string => `select jsonb_build_object(
       'status', case d.status when 0 then 'pending' when 1 then 'dead' else 'done' end, 'holdsKey', d.holds_key,
       'attempts', d.attempts, 'availableAt', ${MS('d.available_at')}, 'leaseUntil', ${MS('d.lease_until')},
       'token', d.lease_version::text, 'error', d.last_error) order by d.id), '[]') from ${names.delivery} d),
-  'lanes', (select coalesce(jsonb_agg(jsonb_build_object('destination', l.destination, 'lane', l.lane,
-      'leaseUntil', ${MS('l.lease_until')}, 'token', l.lease_version::text) order by l.destination, l.lane), '[]')
-    from ${names.lane} l where l.lease_version > 0),
   'breakers', (select coalesce(jsonb_agg(jsonb_build_object('destination', t.destination, 'failures', t.failures,
       'resumeAt', ${MS('t.resume_at')}) order by t.destination), '[]')
     from ${names.destination} t),
@@ -181,7 +178,6 @@ function withUndefined(state: QueueState | undefined, tokens: string[]): QueueSt
         error: blank(one.error),
       }),
     ),
-    lanes: state.lanes.map((one) => ({ ...one, leaseUntil: blank(one.leaseUntil) })),
     breakers: state.breakers,
     archive: state.archive,
   };

@@ -3,14 +3,14 @@ import type {
   Finalization,
   WindowRequest,
 } from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import { byHand } from '../../../support/by-hand.js';
 import {
   claimRequest,
   DESTINATION,
   type Emitted,
   OTHER_DESTINATION,
   type StoreUnderTest,
-} from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
-import { byHand } from '../../../support/by-hand.js';
+} from '../../../support/store-under-test.js';
 import type { SeededRandom } from '../../../system/simulation/seeded-random.js';
 
 /** One random operation that is applied to every store. Returns the result of the store. */

@@ -7,7 +7,7 @@ import {
   finalization,
   idsOf,
   mustClaim,
-} from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
+} from '../../../support/store-under-test.js';
 import { testDeliveryStore } from './delivery-store-contract.js';
 import { openInMemoryStore } from './delivery-store-contract-memory.js';
 import { openPostgresStore } from './delivery-store-contract-postgres.js';

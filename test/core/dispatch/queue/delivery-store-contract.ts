@@ -1,19 +1,22 @@
-import { afterAll, beforeAll, describe, it } from 'vitest';
-import { type StoreUnderTest, storeContract } from '../../../../libs/outbox/src/testing/store-contract/index.js';
+import { beforeAll, beforeEach, describe } from 'vitest';
+import { DESTINATION, OTHER_DESTINATION, type StoreUnderTest } from '../../../support/store-under-test.js';
+import { claimCases, orderCases } from './delivery-store-contract-claims.js';
+import { breakerCases, fencingCases, outcomeCases } from './delivery-store-contract-outcomes.js';
 
 /** Registers the cases of the store contract. `open` is called once. */
 export function testDeliveryStore(title: string, open: () => StoreUnderTest | Promise<StoreUnderTest>): void {
   describe(title, () => {
-    let opened: StoreUnderTest | undefined;
+    let store: StoreUnderTest;
     beforeAll(async () => {
-      opened = await open();
+      store = await open();
+      return () => store.close();
     });
-    afterAll(() => opened?.close());
+    beforeEach(async () => {
+      await store.reset();
+      await store.deliveries.prepare(DESTINATION);
+      await store.deliveries.prepare(OTHER_DESTINATION);
+    });
 
-    const store = (): StoreUnderTest => {
-      if (opened === undefined) throw new Error('the store is not open');
-      return opened;
-    };
-    for (const { title: promise, run } of storeContract(store)) it(promise, run);
+    for (const register of [claimCases, orderCases, outcomeCases, fencingCases, breakerCases]) register(() => store);
   });
 }

@@ -3,12 +3,7 @@ import {
   destinationReceiver,
   type ReceiverStore,
 } from '../../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
-import {
-  claimRequest,
-  DESTINATION,
-  finalization,
-  type StoreUnderTest,
-} from '../../../../libs/outbox/src/testing/store-contract/store-under-test.js';
+import { claimRequest, DESTINATION, finalization, type StoreUnderTest } from '../../../support/store-under-test.js';
 import { SeededRandom } from '../../../system/simulation/seeded-random.js';
 import { openInMemoryStore } from './delivery-store-contract-memory.js';
 import { openPostgresStore } from './delivery-store-contract-postgres.js';

@@ -18,7 +18,6 @@ const CONTEXT: ClaimContext = {
 const CLAIM: Claim = {
   token: '1',
   destination: 'mail',
-  lane: undefined,
   isProbe: false,
   deliveries: [],
   reaped: [],
@@ -28,7 +27,7 @@ const REAPED = { id: '1', eventId: 'event', attempts: 3, orderingKey: undefined,
 const NOTHING = { kind: 'nothing', isProbe: false } as const;
 const EMPTY_PROBE = { ...NOTHING, isProbe: true };
 const THROTTLED = { ...NOTHING, throttledMs: 40 };
-const BREAKER_OPEN = { kind: 'paused', resumeMs: 700 } as const;
+const BREAKER_OPEN = { kind: 'breaker-open', resumeMs: 700 } as const;
 const CONTENDED = { kind: 'contended' } as const;
 const PAUSE: NextClaim = { kind: 'pause', ms: Number.POSITIVE_INFINITY };
 

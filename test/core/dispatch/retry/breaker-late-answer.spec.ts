@@ -49,7 +49,7 @@ describe('a late database response that reports an open circuit breaker', () => 
     });
     const late = dispatcher.dispatchOnce();
     await asked.opened;
-    expect(kinds).toEqual(['paused']);
+    expect(kinds).toEqual(['breaker-open']);
     probed.open();
     expect(await probe).toMatchObject({ delivered: 1 });
     answered.open();

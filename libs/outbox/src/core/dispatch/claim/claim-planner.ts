@@ -195,7 +195,7 @@ export class ClaimPlanner {
       if (result.throttledMs !== undefined) return;
       if (scanStart) this.lowWater.note(scanStart, undefined);
       this.expectWorkIn(result.nextDueMs ?? Number.POSITIVE_INFINITY);
-    } else if (result.kind === 'paused' && planned.closings === this.breakers.closings) {
+    } else if (result.kind === 'breaker-open' && planned.closings === this.breakers.closings) {
       this.expectsProbe = true;
     }
   }

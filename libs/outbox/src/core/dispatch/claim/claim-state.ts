@@ -52,7 +52,7 @@ export function nextClaim(result: ClaimAnswer, context: ClaimContext): NextClaim
       }
       if (context.wasFullScan) return WHEN_WOKEN;
       return result.isProbe ? UNTIL_CHECKED : AT_ONCE;
-    case 'paused':
+    case 'breaker-open':
       return context.hasProbeEnded ? AT_ONCE : { kind: 'pause', ms: result.resumeMs };
     case 'contended':
       if (result.madeProgress) return AT_ONCE;

@@ -49,7 +49,6 @@ export function toClaimResult(
     const claim: Claim = {
       token: String(facts.token),
       destination,
-      lane: undefined,
       isProbe,
       isFailing,
       atMs: facts.nowMs,
@@ -64,7 +63,7 @@ export function toClaimResult(
     return { kind: 'claimed', claim };
   }
   if (facts.isPaused) return { kind: 'paused-by-hand' };
-  if (facts.admits === false) return { kind: 'paused', resumeMs: Math.max(0, facts.resumeMs ?? 0) };
+  if (facts.admits === false) return { kind: 'breaker-open', resumeMs: Math.max(0, facts.resumeMs ?? 0) };
   if (facts.needsLanes || facts.blocked) return { kind: 'contended', madeProgress };
   if (facts.throttledMs != null && facts.lastUs != null) {
     return { kind: 'nothing', isProbe: false, isFailing, throttledMs: facts.throttledMs };

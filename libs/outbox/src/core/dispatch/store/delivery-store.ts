@@ -1,6 +1,6 @@
 import type { EventEnvelope } from '../../event/envelope.js';
 
-/** Begins the error of a call that ran out of time. A claim looks for it in the history, which releases have written too. */
+/** Begins the error of a call that ran out of time. Stored histories contain it, and a claim looks for it there. */
 export const TIMEOUT_PHRASE = 'no response within';
 
 /** The destination, limits and lease duration of a claim. */
@@ -71,8 +71,6 @@ export interface Claim {
   /** Fencing token; every later write names it. */
   readonly token: string;
   readonly destination: string;
-  /** The lane leased with this claim; undefined without ordered deliveries, and in a store that leases single aggregates. */
-  readonly lane: number | undefined;
   /** The circuit breaker is open, and this claim's single delivery tests whether the destination has recovered. */
   readonly isProbe: boolean;
   /** The destination has accepted nothing since its last failure. */
@@ -105,8 +103,8 @@ export type ClaimAnswer =
   | { readonly kind: 'contended'; readonly madeProgress?: boolean }
   /** An operator has paused the destination. */
   | { readonly kind: 'paused-by-hand' }
-  /** The circuit breaker is open for `resumeMs`, or until a probe succeeds. The released store contract fixes this name. */
-  | { readonly kind: 'paused'; readonly resumeMs: number };
+  /** The circuit breaker is open for `resumeMs`, or until a probe succeeds. */
+  | { readonly kind: 'breaker-open'; readonly resumeMs: number };
 
 /** A delivery to retry later. */
 export interface Rescheduled {
@@ -126,8 +124,6 @@ export interface Rescheduled {
   readonly endpoint?: string | undefined;
   /** The key of the receiver at which it failed, or for which it is postponed. */
   readonly receiver?: string | undefined;
-  /** @deprecated It is ignored. */
-  readonly failedAtMs?: number | undefined;
   /** The delivery was not sent. It keeps its last error, and becomes due early when its receiver is resumed. */
   readonly isPostponed?: boolean;
 }

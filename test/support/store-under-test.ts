@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import type { Claim, ClaimAnswer, ClaimRequest, Finalization } from '../../core/dispatch/store/delivery-store.js';
-import type { BreakerStore } from '../../core/dispatch/store/receiver-store.js';
-import type { ManualChange } from '../../core/manual-changes/manual-change.js';
-import type { DeadLetterStore } from '../../operations/dead-letters/dead-letter.service.js';
+import type {
+  Claim,
+  ClaimAnswer,
+  ClaimRequest,
+  Finalization,
+} from '../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import type { BreakerStore } from '../../libs/outbox/src/core/dispatch/store/receiver-store.js';
+import type { ManualChange } from '../../libs/outbox/src/core/manual-changes/manual-change.js';
+import type { DeadLetterStore } from '../../libs/outbox/src/operations/dead-letters/dead-letter.service.js';
 
-/**
- * The queue of deliveries. Contract: the database's clock decides; every write after the claim names its token and
- * changes only deliveries that still carry it; two claims never hold one delivery, nor one aggregate, under valid leases.
- *
- * @deprecated Together with `storeContract`. The dispatcher does not use this interface.
- */
+/** A `DispatchStore` with methods for one claim at a time. */
 export interface DeliveryStore {
   /** Makes a destination known. Called once before its first claim. */
   prepare(destination: string): Promise<void>;
@@ -17,7 +17,7 @@ export interface DeliveryStore {
   claim(request: ClaimRequest): Promise<ClaimAnswer>;
   /** Extends the lease of the deliveries in `ids` that the claim still holds, and returns their number. */
   renew(claim: Claim, ids: readonly string[], leaseMs: number): Promise<number>;
-  /** Writes all outcomes and releases the lane, if there is one; returns how many were not held any more and did not change. */
+  /** Writes all outcomes; returns how many were not held any more and did not change. */
   finalize(claim: Claim, outcomes: Finalization): Promise<number>;
   /** `finalize` and then `claim`, both or neither: one round trip and one commit for the whole step from batch to batch. */
   finalizeAndClaim(
@@ -49,20 +49,10 @@ export interface DeliveryState {
   readonly error: string | undefined;
 }
 
-/** A snapshot of a lane, with times in ms of the store's clock. */
-export interface LaneState {
-  readonly destination: string;
-  readonly lane: number;
-  readonly leaseUntil: number | undefined;
-  readonly token: string;
-}
-
 /** A snapshot of the queue that can be compared between stores. */
 export interface QueueState {
   /** Oldest first. */
   readonly deliveries: readonly DeliveryState[];
-  /** Lanes that a single claim has ever leased; none in a store that leases single aggregates. */
-  readonly lanes: readonly LaneState[];
   readonly breakers: readonly { readonly destination: string; readonly failures: number; readonly resumeAt: number }[];
   /** Ids of archived deliveries. */
   readonly archive: readonly string[];
@@ -70,8 +60,6 @@ export interface QueueState {
 
 /**
  * A store with the controls that the contract tests need. Its clock advances only through `passTime`.
- *
- * @deprecated Together with `storeContract`.
  */
 export interface StoreUnderTest {
   readonly deliveries: DeliveryStore;
