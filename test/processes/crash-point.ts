@@ -14,7 +14,7 @@ const STATEMENTS: Readonly<Record<string, RegExp>> = {
   commit: /^COMMIT$/,
   'wake-up': /pg_notify/,
   claim: /^with\stoken as/,
-  'ordered-claim': /^with\stoken as.*"outbox_lane"/s,
+  'ordered-claim': /^with\stoken as.*false as needs_order/s,
   renewal: /"outbox_delivery" d set lease_until/,
   finalize: /^with gone as \(\s+delete from "public"\."outbox_delivery" where|^with rescheduled as/,
   release: /^with rescheduled as/,

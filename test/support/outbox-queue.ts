@@ -88,8 +88,9 @@ export async function startOutboxQueue(options: OutboxAppOptions = {}): Promise<
         from outbox_delivery d order by d.id`,
       ),
     async expireLeases() {
-      const ended = `set lease_until = now() - interval '1 millisecond' where lease_until is not null`;
-      await app.database.query(`with lanes as (update outbox_lane ${ended}) update outbox_delivery ${ended}`);
+      await app.database.query(
+        `update outbox_delivery set lease_until = now() - interval '1 millisecond' where lease_until is not null`,
+      );
     },
     async makeDue() {
       await app.database.query('update outbox_delivery set available_at = now() where available_at > now()');

@@ -6,13 +6,9 @@ export type EventKind = 'unordered' | 'ordered';
 export const DESTINATIONS = ['left', 'right'] as const;
 const AGGREGATES = 1000;
 
-/**
- * Writes the same backlog for two destinations, by one statement, into emptied tables. The lanes are given back, as
- * those of a process that was killed are not.
- */
+/** Writes the same backlog for two destinations, by one statement, into emptied tables. */
 export async function fillTwoDestinations(database: BenchDatabase, events: number, kind: EventKind): Promise<void> {
   await database.query('truncate outbox_event, outbox_delivery, outbox_aggregate');
-  await database.query('update outbox_lane set lease_owner = null, lease_until = null');
   await database.query(
     `with input as materialized (
        select n, gen_random_uuid() as id, (n % $2::int)::text as aggregateid, $3::boolean as is_ordered

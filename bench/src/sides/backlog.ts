@@ -22,7 +22,6 @@ export async function fillBacklog(database: BenchDatabase, backlog: Backlog): Pr
 
 async function emptyOutbox(database: BenchDatabase): Promise<void> {
   await database.query('truncate outbox_event, outbox_delivery, outbox_aggregate');
-  await database.query('update outbox_lane set lease_owner = null, lease_until = null');
 }
 
 /** Vacuums, and takes statistics of what is there now. */

@@ -7,7 +7,7 @@ export async function withPinnedXmin<T>(database: BenchDatabase, work: () => Pro
   await session.connect();
   try {
     await session.query('begin isolation level repeatable read');
-    await session.query('select count(*) from outbox_lane'); // the first query takes the snapshot
+    await session.query('select count(*) from outbox_destination'); // the first query takes the snapshot
     return await work();
   } finally {
     await session.end();

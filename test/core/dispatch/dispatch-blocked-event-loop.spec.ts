@@ -44,10 +44,7 @@ describe('a dispatcher whose event loop was blocked past its lease, while anothe
     async (_, late) => {
       await queue.emitUnordered(2);
       await queue.emitOrdered('o', 2);
-      const allRows = (): Promise<unknown> =>
-        queue.database.query(
-          'select d.*, l.lease_version as lane_token, l.lease_until as lane_until from outbox_delivery d left join outbox_lane l using (destination, lane) order by d.id',
-        );
+      const allRows = (): Promise<unknown> => queue.database.query('select * from outbox_delivery order by id');
       let takenOver: unknown;
       const sent: string[] = [];
       const dispatcher = new BareDispatcher({

@@ -55,7 +55,6 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(idsOf(current)).toEqual([first, second, third]);
 
     const before = await queue.database.query('select * from outbox_delivery order by id');
-    const lanes = await queue.database.query('select * from outbox_lane order by lane');
     const late = finalization({
       rescheduled: [{ id: second, delayMs: 60_000, refundAttempt: false, error: 'late' }],
       dead: [{ id: third, error: 'late', blocksKey: true }],
@@ -64,7 +63,6 @@ describe('a dispatcher that crashed after its claim', () => {
     expect(await crashed.finalize(stale, late)).toBe(3);
     expect(await crashed.renewHeld(stale, idsOf(stale), 60_000)).toHaveLength(0);
     expect(await queue.database.query('select * from outbox_delivery order by id')).toEqual(before);
-    expect(await queue.database.query('select * from outbox_lane order by lane')).toEqual(lanes);
   });
 
   it('can still finalize after its lease has expired if no other dispatcher took over', async () => {

@@ -2,7 +2,6 @@ import { randomUUID } from 'node:crypto';
 import type { OutgoingEvent, PublishOutcome } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
 import { delivered } from '../../../libs/outbox/src/core/transport/publish-outcome.js';
 import { BareDispatcher } from '../../support/bare-dispatcher.js';
 import { eventually } from '../../support/eventually.js';
@@ -28,16 +27,6 @@ class Overlaps {
   }
 }
 
-const laneOf = (orderId: string): bigint => BigInt(orderingKey('order', orderId)) & 31n;
-
-/** An order in another lane: those that share one wait for a dispatcher that died with it. */
-function besideLaneOf(orderId: string): string {
-  for (;;) {
-    const other = randomUUID();
-    if (laneOf(other) !== laneOf(orderId)) return other;
-  }
-}
-
 describe('three dispatchers with the ordered aggregates X and Y', () => {
   let queue: OutboxQueue;
   let x: string;
@@ -50,7 +39,7 @@ describe('three dispatchers with the ordered aggregates X and Y', () => {
   beforeEach(async () => {
     queue = await startOutboxQueue();
     x = randomUUID();
-    y = besideLaneOf(x);
+    y = randomUUID();
     answers = [];
     overlaps = new Overlaps();
     const respond = async ({ envelope }: OutgoingEvent): Promise<PublishOutcome> => {

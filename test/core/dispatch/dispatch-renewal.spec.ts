@@ -41,10 +41,10 @@ describe('while a publish runs,', () => {
 
   /** Lets time pass for the stored leases, the dispatcher's clock and its renewal timer. */
   async function skip(ms: number): Promise<void> {
-    for (const table of ['outbox_lane', 'outbox_delivery']) {
-      // The table lock prevents a deadlock with a finalize, which locks the rows in another order.
-      await queue.database.query(`lock ${table}; update ${table} set lease_until = lease_until - interval '${ms} ms'`);
-    }
+    // The table lock prevents a deadlock with a finalize, which locks the rows in another order.
+    await queue.database.query(
+      `lock outbox_delivery; update outbox_delivery set lease_until = lease_until - interval '${ms} ms'`,
+    );
     skippedMs += ms;
     vi.advanceTimersByTime(ms);
   }

@@ -67,11 +67,9 @@ describe('a late publish by a dispatcher that lost its lease', () => {
     await stale.outbox.transaction(() => stale.outbox.emit([step(order, 1), step(order, 2), step(order, 3)]));
     const overtaken = stale.dispatcher.dispatchOnce();
     await isStuck;
-    for (const table of ['outbox_delivery', 'outbox_lane']) {
-      await stale.database.query(
-        `update ${table} set lease_until = now() - interval '1 second' where lease_until is not null`,
-      );
-    }
+    await stale.database.query(
+      `update outbox_delivery set lease_until = now() - interval '1 second' where lease_until is not null`,
+    );
     await eventually(async () => {
       await successor.dispatcher.drain();
       expect(applied).toEqual([1n, 2n, 3n]);

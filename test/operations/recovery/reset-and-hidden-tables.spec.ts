@@ -78,16 +78,6 @@ describe('tables that a test tool resets', () => {
     expect((await outboxHere(['status', '--url', database.url])).code).toBe(0);
   });
 
-  it('ordered events are still delivered after outbox_lane alone was truncated', async () => {
-    const app = await start();
-    await emitSteps(app, 'a', 1);
-    await app.dispatcher.drain();
-    await database.query('truncate outbox_lane');
-    await emitSteps(app, 'a', 2);
-    await app.dispatcher.drain();
-    expect(stepsOf(app)).toEqual([1, 2]);
-  });
-
   it.each(['verify', 'auto'] as const)(
     'an application starts on truncated tables with migrate: %s',
     async (migrate) => {
@@ -257,7 +247,7 @@ describe('row-level security on all tables', () => {
   });
 
   it('a process that only emits starts although the tables of the dispatcher are hidden from it', async () => {
-    await database.query('alter table outbox_lane enable row level security');
+    await database.query('alter table outbox_destination enable row level security');
     const log = captureLog('warn', 'error');
     const emitter = await start({ database: asRole, outbox: { migrate: 'verify', dispatcher: { enabled: false } } });
     expect(log).not.toContainEqual(expect.stringMatching(REFUSED));
@@ -348,7 +338,7 @@ describe('row-level security on all tables', () => {
       await expect(app.outbox.erase(request)).rejects.toThrow(/row-level security.*"outbox_event"/);
     });
 
-    it.each(['outbox_delivery', 'outbox_event', 'outbox_destination', 'outbox_lane'])(
+    it.each(['outbox_delivery', 'outbox_event', 'outbox_destination'])(
       'on %s makes health of a dispatching process down',
       async (table) => {
         const app = await startWithPolicies(table, []);

@@ -19,14 +19,11 @@ export function selectDue(queue: InMemoryQueue, request: WindowRequest, allowanc
     one.status === 'pending' && hasEnded(one.leaseUntil, now) && (one.availableAt <= now || !one.holdsKey);
   const isPlain = (one: InMemoryDelivery): boolean => isFree(one) && !isSuspect(one, request) && !isSpent(one, request);
   const chains = chainsByHead(queue, request.destination);
-  const lanes = [...chains.keys()].some((head) => isOrdered(head) && isFree(head))
-    ? queue.shareLanes(request.destination, request.leaseMs)
-    : undefined;
   const due = [...chains]
     .filter(([head, chain]) => isFree(head) && chain.some((one) => one.availableAt <= now))
     .filter(([head, chain]) => head.redrives === 0 || chain.every((one) => hasEnded(one.leaseUntil, now)))
     .map(([head]) => head)
-    .filter((head) => head.availableAt * 1000 >= fromUs && (head.lane === undefined || lanes?.has(head.lane)))
+    .filter((head) => head.availableAt * 1000 >= fromUs)
     .filter((head) => request.mayIsolate || !isSuspect(head, request))
     .sort((one, other) => one.availableAt - other.availableAt || byId(one, other));
   const limit = Math.min(batchSize, maxChains ?? batchSize);
@@ -105,8 +102,8 @@ function byId(one: InMemoryDelivery, other: InMemoryDelivery): number {
   return Number(one.id) - Number(other.id);
 }
 
-function isOrdered({ lane }: InMemoryDelivery): boolean {
-  return lane !== undefined;
+function isOrdered({ orderingKey }: InMemoryDelivery): boolean {
+  return orderingKey !== undefined;
 }
 
 /** Selects from the ordered and the unordered deliveries separately, and keeps the order of the list. */

@@ -73,12 +73,9 @@ export class InMemoryDeliveryStore implements DeliveryStore {
     const { queue } = this;
     const token = Number(claim.token);
     const leaseUntil = queue.clock() + leaseMs;
-    const hasOrdered = claim.deliveries.some(({ orderingKey }) => orderingKey !== undefined);
-    const lanes = hasOrdered ? queue.shareLanes(claim.destination, leaseMs) : undefined;
     const held = ids
       .flatMap((id) => queue.deliveries.get(id) ?? [])
-      .filter((one) => one.token === token && one.status === 'pending' && one.leaseUntil !== undefined)
-      .filter((one) => one.lane === undefined || lanes?.has(one.lane));
+      .filter((one) => one.token === token && one.status === 'pending' && one.leaseUntil !== undefined);
     for (const delivery of held) delivery.leaseUntil = leaseUntil;
     return held.map(({ id }) => id);
   }

@@ -1,4 +1,3 @@
-import { LANES, SHARED_LANE } from '../../../libs/outbox/src/core/database/fragments.sql.js';
 import { type EventEnvelope, orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
 
 /** Milliseconds since 1970; what the database's clock is to PostgreSQL. */
@@ -11,7 +10,6 @@ export interface InMemoryDelivery {
   readonly payloadBytes: number;
   /** Undefined for unordered events. */
   readonly orderingKey: string | undefined;
-  readonly lane: number | undefined;
   readonly createdAt: number;
   status: 'pending' | 'dead' | 'done';
   /** While it waits or is dead, later events of its key stay where they are. */
@@ -31,14 +29,6 @@ export interface InMemoryDelivery {
   /** The time of its first failure, and whether its last outcome was a failure. */
   failedAt?: number | undefined;
   awaitsReceiver?: boolean;
-}
-
-export interface InMemoryLane {
-  readonly destination: string;
-  readonly lane: number;
-  leaseUntil: number | undefined;
-  /** `SHARED_LANE`, or the token of a dispatcher of version 0.1.0. */
-  token: number;
 }
 
 export interface InMemoryDestination {
@@ -65,7 +55,6 @@ export interface NewDelivery {
 export class InMemoryQueue {
   /** Oldest first; ids count up. */
   readonly deliveries = new Map<string, InMemoryDelivery>();
-  readonly lanes: InMemoryLane[] = [];
   readonly destinations = new Map<string, InMemoryDestination>();
   /** Deliveries that are done, with completion `archive`, and those that were discarded. */
   readonly archive: InMemoryDelivery[] = [];
@@ -87,7 +76,6 @@ export class InMemoryQueue {
       envelope,
       payloadBytes,
       orderingKey: key,
-      lane: key === undefined ? undefined : laneOf(key),
       createdAt: now,
       status: 'pending',
       holdsKey: false,
@@ -106,7 +94,6 @@ export class InMemoryQueue {
   prepare(destination: string): void {
     if (this.destinations.has(destination)) return;
     this.destinations.set(destination, { failures: 0, resumeAt: 0 });
-    for (let lane = 0; lane < LANES; lane += 1) this.lanes.push({ destination, lane, leaseUntil: undefined, token: 0 });
   }
 
   nextToken(): number {
@@ -124,22 +111,4 @@ export class InMemoryQueue {
   deliveriesOf(destination: string): InMemoryDelivery[] {
     return [...this.deliveries.values()].filter((one) => one.destination === destination);
   }
-
-  /** Leases the free lanes to all current dispatchers. Returns the shared lanes. */
-  shareLanes(destination: string, leaseMs: number): ReadonlySet<number> {
-    const now = this.clock();
-    const shared = new Set<number>();
-    for (const lane of this.lanes) {
-      if (lane.destination !== destination || (lane.token !== SHARED_LANE && (lane.leaseUntil ?? 0) >= now)) continue;
-      lane.token = SHARED_LANE;
-      lane.leaseUntil = Math.max(lane.leaseUntil ?? 0, now + leaseMs);
-      shared.add(lane.lane);
-    }
-    return shared;
-  }
-}
-
-/** The low bits of the key's two's complement, as PostgreSQL's `&` takes them. */
-function laneOf(key: string): number {
-  return Number(BigInt(key) & BigInt(LANES - 1));
 }

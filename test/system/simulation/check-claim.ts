@@ -5,7 +5,7 @@ import type {
   ReapedDelivery,
 } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
-import { changedRows, isLaneTaken, type QueueSnapshot } from './queue-snapshot.js';
+import { changedRows, type QueueSnapshot } from './queue-snapshot.js';
 
 /** A store operation, as it took effect. */
 export interface Effect {
@@ -48,13 +48,11 @@ export function checkClaim(ledger: Ledger, request: ClaimRequest, answer: ClaimA
   for (const delivery of claim.reaped) checkReaped(ledger, delivery, request.maxAttempts, effect);
 }
 
-/** No other claim may hold it: its last lease has ended, and no released dispatcher has its lane. */
+/** No other claim may hold it: its last lease has ended. */
 function checkTaken(ledger: Ledger, entry: LedgerEntry, { before, complain }: Effect): void {
   const row = before.rows.get(entry.id);
   if (row?.status !== 'pending') complain(`delivery ${entry.id} was claimed although it is ${row?.status ?? 'gone'}`);
   const hasEnded = row?.leaseUntil === undefined || row.leaseUntil < before.now;
-  if (isLaneTaken(before, entry.lane))
-    complain(`lane ${entry.lane} was claimed under the valid lease of a released dispatcher`);
   if (!hasEnded) complain(`delivery ${entry.id} was claimed under the valid lease of token ${entry.token}`);
   if (entry.isOpen) ledger.counts.takeovers += 1;
 }
@@ -88,7 +86,7 @@ function checkReaped(ledger: Ledger, { id }: ReapedDelivery, maxAttempts: number
   if (!entry.isOpen || entry.attempts < maxAttempts) {
     effect.complain(`delivery ${id} was reaped after ${entry.attempts} of ${maxAttempts} attempts`);
   }
-  if (row?.status !== 'dead' || row.attempts !== entry.attempts || row.holdsKey !== (entry.lane !== undefined)) {
+  if (row?.status !== 'dead' || row.attempts !== entry.attempts || row.holdsKey !== (entry.orderingKey !== undefined)) {
     effect.complain(`delivery ${id} was reaped, but is not as a dead letter must be`);
   }
   if (!entry.isIsolated) effect.complain(`delivery ${id} was reaped although it was never isolated`);

@@ -2,7 +2,7 @@ import type { Claim, Finalization } from '../../../libs/outbox/src/core/dispatch
 import type { TripRequest } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
 import type { Effect } from './check-claim.js';
 import type { Ledger, LedgerEntry } from './ledger.js';
-import { changedRows, isLaneTaken } from './queue-snapshot.js';
+import { changedRows } from './queue-snapshot.js';
 
 interface Expected {
   readonly status: 'pending' | 'dead' | 'gone';
@@ -96,7 +96,7 @@ function applyChange(ledger: Ledger, entry: LedgerEntry, change: Expected, { aft
   const status = row === undefined || row.status === 'done' ? 'gone' : row.status;
   if (status !== change.status) complain(`delivery ${entry.id} is ${status} and should be ${change.status}`);
   if (row === undefined || status === 'gone') return;
-  const isOrdered = entry.lane !== undefined;
+  const isOrdered = entry.orderingKey !== undefined;
   if (row.attempts !== entry.attempts)
     complain(`delivery ${entry.id} has spent ${entry.attempts} attempts: ${row.attempts} stored`);
   if (row.leaseUntil !== undefined) complain(`delivery ${entry.id} has its outcome and is still leased`);
@@ -119,7 +119,7 @@ export function checkRenew(
   const token = Number(claim.token);
   const held = ids.filter((id) => {
     const entry = ledger.entry(id);
-    return entry.token === token && entry.isOpen && !isLaneTaken(before, entry.lane);
+    return entry.token === token && entry.isOpen;
   });
   for (const id of changedRows(before, after)) {
     if (!held.includes(id)) complain(`token ${token} renewed delivery ${id}, which it does not hold`);

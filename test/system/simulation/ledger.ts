@@ -7,7 +7,6 @@ export interface LedgerEntry {
   readonly id: string;
   readonly event: EventEnvelope;
   readonly orderingKey: string | undefined;
-  readonly lane: number | undefined;
   state: 'pending' | 'dead' | 'gone';
   /** Claims that took it, less the refunds, since it was emitted or redriven. */
   attempts: number;
@@ -61,7 +60,6 @@ export interface Counts {
   freeFailures: number;
   chargedFailures: number;
   hopelessDeadLetters: number;
-  releasedClaims: number;
   crashes: number;
   redriven: number;
   skipped: number;
@@ -91,7 +89,6 @@ export class Ledger {
     freeFailures: 0,
     chargedFailures: 0,
     hopelessDeadLetters: 0,
-    releasedClaims: 0,
     crashes: 0,
     redriven: 0,
     skipped: 0,
@@ -99,12 +96,11 @@ export class Ledger {
     longestCalmMs: 0,
   };
 
-  open({ id, envelope, orderingKey, lane }: InMemoryDelivery): void {
+  open({ id, envelope, orderingKey }: InMemoryDelivery): void {
     this.entries.set(id, {
       id,
       event: envelope,
       orderingKey,
-      lane,
       state: 'pending',
       attempts: 0,
       expiries: 0,
@@ -133,9 +129,10 @@ export class Ledger {
   /** Under this claim, or under an earlier one of its process whose lease expired during the call. */
   was(step: 'published' | 'acknowledged', id: string, record: ClaimRecord): boolean {
     if (record[step].has(id)) return true;
-    const ofProcess = [...this.claims.values()].filter((other) => other.process === record.process);
-    // A release resets `expiries`, so any claim of the process can be the one that found the lease expired.
-    const hasExpired = ofProcess.some(({ claim }) => claim.deliveries.some((one) => one.id === id && one.expiries));
+    const claims = [...this.claims.values()];
+    const ofProcess = claims.filter((other) => other.process === record.process);
+    // A release or a retry resets `expiries`, so any claim, also of another process, can have found the lease expired.
+    const hasExpired = claims.some(({ claim }) => claim.deliveries.some((one) => one.id === id && one.expiries));
     return hasExpired && ofProcess.some((other) => other[step].has(id));
   }
 

@@ -61,17 +61,6 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
-    name: 'a claim ignores the lease of the lane',
-    violates: /was claimed under the valid lease/,
-    inStore: (queue, store) => ({
-      ...store,
-      async claim(request) {
-        for (const lane of queue.lanes) if (lane.token > 0) lane.leaseUntil = undefined;
-        return store.claim(request);
-      },
-    }),
-  },
-  {
     name: 'a claim takes followers without the head that was rescheduled a moment ago',
     violates: /was claimed before \d+ of its key/,
     inStore: (queue, store) => {
@@ -99,7 +88,8 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
       async claim(request) {
         const spent = [...queue.deliveries.values()].filter((row) => isSpent(row, request.maxAttempts));
         const keys = spent.map(({ orderingKey }) => orderingKey);
-        for (const row of spent) if (row.lane !== undefined) Object.assign(row, { orderingKey: `no key, ${row.id}` });
+        for (const row of spent)
+          if (row.orderingKey !== undefined) Object.assign(row, { orderingKey: `no key, ${row.id}` });
         const answer = store.claim(request);
         for (const [index, row] of spent.entries()) Object.assign(row, { orderingKey: keys[index] });
         return answer;
@@ -112,34 +102,10 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     inStore: (queue, store) => ({
       ...store,
       async claim(request) {
-        const early = [...queue.deliveries.values()].filter((row) => row.lane !== undefined && isEarly(queue, row));
+        const early = [...queue.deliveries.values()].filter(
+          (row) => row.orderingKey !== undefined && isEarly(queue, row),
+        );
         return whileHidden(early, () => store.claim(request));
-      },
-    }),
-  },
-  {
-    name: 'a dispatcher that lost its lane may still renew in it',
-    knownSeed: 218,
-    violates: /which it does not hold/,
-    inStore: (queue, store) => ({
-      ...store,
-      async renewHeld(claim, ids, leaseMs) {
-        for (const lane of queue.lanes) if (lane.token > 0) lane.leaseUntil = undefined;
-        return store.renewHeld(claim, ids, leaseMs);
-      },
-    }),
-  },
-  {
-    name: 'a renewal does not extend the shared lanes',
-    knownSeed: 48,
-    violates: /a released dispatcher took delivery/,
-    inStore: (queue, store) => ({
-      ...store,
-      async renewHeld(claim, ids, leaseMs) {
-        const before = queue.lanes.map((lane) => ({ ...lane }));
-        const answer = store.renewHeld(claim, ids, leaseMs);
-        queue.lanes.splice(0, before.length, ...before);
-        return answer;
       },
     }),
   },

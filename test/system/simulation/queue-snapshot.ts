@@ -1,30 +1,22 @@
-import type { InMemoryDelivery, InMemoryLane, InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
+import type { InMemoryDelivery, InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 
 /** The queue at one moment; what the store does later does not change it. */
 export interface QueueSnapshot {
   /** By the clock of the database. */
   readonly now: number;
   readonly rows: ReadonlyMap<string, Readonly<InMemoryDelivery>>;
-  readonly lanes: ReadonlyMap<number, Readonly<InMemoryLane>>;
 }
 
 export function snapshotOf(queue: InMemoryQueue): QueueSnapshot {
   return {
     now: queue.clock(),
     rows: new Map([...queue.deliveries].map(([id, row]) => [id, { ...row }])),
-    // Only lanes that a released dispatcher has claimed.
-    lanes: new Map(queue.lanes.filter(({ token }) => token > 0).map((lane) => [lane.lane, { ...lane }])),
   };
 }
 
 /** Ids of the deliveries that one operation changed or took away. */
 export function changedRows(before: QueueSnapshot, after: QueueSnapshot): string[] {
   return [...before.rows].filter(([id, row]) => !isSame(row, after.rows.get(id))).map(([id]) => id);
-}
-
-/** Whether a released dispatcher holds the lane under a valid lease. */
-export function isLaneTaken({ lanes, now }: QueueSnapshot, lane: number | undefined): boolean {
-  return lane !== undefined && (lanes.get(lane)?.leaseUntil ?? 0) >= now;
 }
 
 function isSame<Row extends object>(one: Row, other: Row | undefined): boolean {

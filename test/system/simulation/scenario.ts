@@ -10,7 +10,7 @@ export interface Faults {
   readonly failedStatement: number;
   /** Probability that a statement takes effect and its response is lost. */
   readonly lostAnswer: number;
-  /** Probability that a claim meets another one at a lane. */
+  /** Probability that a claim meets another one. */
   readonly contention: number;
   /** Times between which no call of the database succeeds. */
   readonly outages: readonly Span[];
@@ -22,8 +22,6 @@ export interface Faults {
   readonly badEvents: number;
   /** Whether the destination stays down when nothing else goes wrong any more. */
   readonly isGone: boolean;
-  /** Times between which a dispatcher of the released version holds the lanes that were free. */
-  readonly releasedClaims: readonly Span[];
   readonly crashes: readonly Incident[];
   readonly shutdowns: readonly Incident[];
   /** A dispatcher stands still: a blocked event loop, a paused machine. */
@@ -84,7 +82,6 @@ export interface Scenario {
   readonly capabilities: TransportCapabilities;
   readonly completion: Completion;
   readonly pollMs: number;
-  readonly doAggregatesShareLane: boolean;
   readonly events: readonly PlannedEvent[];
   readonly faults: Faults;
   /** From then on nothing goes wrong any more. */
@@ -126,7 +123,6 @@ export function drawScenario(random: SeededRandom): Scenario {
     capabilities: random.pick(CAPABILITIES),
     completion: random.pick(['delete', 'delete', 'keep', 'archive']),
     pollMs: random.between(20, 120),
-    doAggregatesShareLane: random.chance(0.4),
     events: drawEvents(random, calmAfterMs, faults),
     faults,
     calmAfterMs,
@@ -185,7 +181,6 @@ function drawFaults(random: SeededRandom, { calmAfterMs, leaseMs, dispatchers, m
     isBehindProxy: isOn(),
     badEvents: maxOutageMs === SHORT_OUTAGE_MS ? rate(0.3) : 0,
     isGone: maxOutageMs === SHORT_OUTAGE_MS && random.chance(0.25),
-    releasedClaims: spans(20, leaseMs),
     crashes: incidents(6, leaseMs),
     shutdowns: incidents(3, leaseMs),
     stalls: incidents(8, 2 * leaseMs),

@@ -52,7 +52,6 @@ function plan(world: World): void {
   time.after(calmAfterMs, () => world.calm());
   for (const event of events) time.after(event.at, () => world.emit(event));
   for (const { at, byMs } of faults.clockSteps) time.after(at, () => world.stepClock(byMs));
-  for (const { from, until } of faults.releasedClaims) time.after(from, () => world.claimAsReleased(until - from));
   for (const at of faults.decisions) time.after(at, () => world.decide());
   for (const { at, dispatcher, lastsMs } of faults.stalls) {
     time.after(at, () => world.dispatcher(dispatcher)?.stall(lastsMs));
@@ -73,14 +72,11 @@ function hasUnsettled({ ledger }: World): boolean {
   return [...ledger.entries.values()].some(({ state }) => state !== 'gone');
 }
 
-/** No event is lost or left in the queue, and no lease is orphaned. */
+/** No event is lost or left in the queue. */
 function checkEnd({ ledger, queue, complain }: World): void {
   for (const { id, state, arrivals, isDiscarded } of ledger.entries.values()) {
     if (state !== 'gone') complain(`delivery ${id} is still ${state} although nothing goes wrong any more`);
     else if (arrivals === 0 && !isDiscarded) complain(`delivery ${id} is lost`);
     else if ((queue.deliveries.get(id)?.status ?? 'done') !== 'done') complain(`delivery ${id} came back`);
-  }
-  for (const { lane, leaseUntil } of queue.lanes) {
-    if (leaseUntil !== undefined && leaseUntil >= queue.clock()) complain(`lane ${lane} is leased for nobody`);
   }
 }

@@ -1,5 +1,5 @@
 import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-options.js';
-import { type EventEnvelope, orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
+import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import { InMemoryDeadLetterStore } from '../../support/in-memory/in-memory-dead-letter-store.js';
 import { InMemoryDeliveryStore } from '../../support/in-memory/in-memory-delivery-store.js';
 import { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
@@ -39,14 +39,12 @@ export class World {
   private readonly handouts: Handouts = new WeakMap();
   private readonly poisonous = new Set<string>();
   private readonly dispatchers: SimulatedDispatcher[] = [];
-  private readonly aggregateIds: readonly string[];
   private clockOffsetMs = 0;
   private started = 0;
 
   constructor(seed: number, plant: Plant) {
     this.random = new SeededRandom(seed);
     this.scenario = drawScenario(this.random);
-    this.aggregateIds = aggregatesOf(this.scenario);
     this.queue = new InMemoryQueue(() => EPOCH_MS + this.time.now + this.clockOffsetMs);
     const { time, random, scenario, ledger, trace, poisonous, complain } = this;
     const store = plant(this.queue, inMemoryStore(this.queue, scenario));
@@ -99,7 +97,7 @@ export class World {
       id: `event-${number}`,
       type,
       aggregateType: 'aggregate',
-      aggregateId: this.aggregateIds[aggregate ?? 0] ?? '',
+      aggregateId: String(aggregate ?? 0),
       payload: {},
       headers: {},
       version: 1,
@@ -112,26 +110,9 @@ export class World {
     this.ledger.open(row);
     this.ledger.entry(id).isHopeless = this.random.chance(this.scenario.faults.badEvents);
     if (this.random.chance(this.scenario.faults.poison)) this.poisonous.add(id);
-    const about = aggregate === undefined ? 'unordered' : `aggregate ${aggregate}, lane ${row.lane}, ${type}`;
+    const about = aggregate === undefined ? 'unordered' : `aggregate ${aggregate}, ${type}`;
     this.trace.note('', `emitted ${id}: ${about}`);
     if (this.random.chance(0.5)) for (const dispatcher of this.dispatchers) dispatcher.wake();
-  }
-
-  /** A released dispatcher leases every free lane, and would publish whatever is in it. */
-  claimAsReleased(forMs: number): void {
-    const now = this.queue.clock();
-    this.trace.note('released', `leases the free lanes for ${forMs} ms`);
-    for (const lane of this.queue.lanes.filter(({ leaseUntil = 0 }) => leaseUntil < now)) {
-      Object.assign(lane, { token: 1, leaseUntil: now + forMs });
-      this.ledger.counts.releasedClaims += 1;
-      const leased = this.queue
-        .deliveriesOf(DESTINATION)
-        .find((row) => row.lane === lane.lane && (row.leaseUntil ?? 0) >= now);
-      // After the clock went back, an expired lease looks valid again.
-      if (leased !== undefined && this.scenario.faults.clockSteps.length === 0) {
-        this.complain(`a released dispatcher took delivery ${leased.id}, which is leased`);
-      }
-    }
   }
 
   stepClock(byMs: number): void {
@@ -194,12 +175,4 @@ function inMemoryStore(queue: InMemoryQueue, { completion }: Scenario): Store {
     close: (destination) => breakers.close(destination),
     giveProbeBack: (destination) => breakers.giveProbeBack(destination),
   };
-}
-
-/** Two aggregates whose keys share a lane, or do not. */
-function aggregatesOf({ doAggregatesShareLane }: Scenario): string[] {
-  const laneOf = (id: string): bigint => BigInt(orderingKey('aggregate', id)) & 31n;
-  for (let number = 1; ; number += 1) {
-    if ((laneOf('0') === laneOf(String(number))) === doAggregatesShareLane) return ['0', String(number)];
-  }
 }

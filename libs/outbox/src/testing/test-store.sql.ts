@@ -67,7 +67,7 @@ update ${names.destination} ${ended}`;
 
 /**
  * Empties the log, queue, archive, counters and audit log, and closes all circuit breakers. The rows of destinations
- * and lanes stay. Locks what it deletes. Returns one row with the number of `events`.
+ * stay. Locks what it deletes. Returns one row with the number of `events`.
  */
 export function clearOutboxSql(names: OutboxNames): string {
   return `with queue as (delete from ${names.delivery}),

@@ -116,15 +116,7 @@ export async function openPostgresStore(
       return withUndefined(row?.state, tokens);
     },
     async reset() {
-      const tables = [
-        names.event,
-        names.delivery,
-        names.archive,
-        names.operation,
-        names.lane,
-        names.aggregate,
-        names.destination,
-      ];
+      const tables = [names.event, names.delivery, names.archive, names.operation, names.aggregate, names.destination];
       await rows(`truncate ${tables.join(', ')} restart identity`);
       await rows(`alter sequence ${names.token} restart`);
       tokens = ['0'];

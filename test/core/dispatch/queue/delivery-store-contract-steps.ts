@@ -19,8 +19,7 @@ export interface Step {
   readonly apply: (store: StoreUnderTest) => Promise<unknown>;
 }
 
-/** The first and the last share a lane (their keys are hashes). */
-const AGGREGATES = ['a', 'b', 'c', 'a-22'];
+const AGGREGATES = ['a', 'b', 'c', 'd'];
 
 /** Draws steps that fit the results of the stores so far, including stale and repeated ones. */
 export class StepSource {

@@ -3,7 +3,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SESSION_SETTINGS } from '../../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/store/claim-deliveries.sql.js';
 import { claimValues } from '../../../../libs/outbox/src/core/dispatch/store/claim-steps.sql.js';
-import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/store/leases.sql.js';
 import {
   claimRequest,
   type OutboxQueue,
@@ -65,7 +64,6 @@ describe.each(SCENARIOS)('a claim with $what, and 50 more events pending', ({ ba
     await tryClaim(queue.openStore(), { leaseMs: 600_000 });
     await queue.emitUnordered(25);
     for (const aggregate of ['a', 'b', 'c', 'd', 'e']) await queue.emitOrdered(aggregate, 5);
-    await queue.database.query(shareLanesSql(tableNames), ['memory', 600_000]);
   });
   afterAll(() => queue.close());
 

@@ -2,7 +2,6 @@ import pg from 'pg';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { claimDeliveriesSql } from '../../../../libs/outbox/src/core/dispatch/store/claim-deliveries.sql.js';
 import { claimValues } from '../../../../libs/outbox/src/core/dispatch/store/claim-steps.sql.js';
-import { shareLanesSql } from '../../../../libs/outbox/src/core/dispatch/store/leases.sql.js';
 import { eventually } from '../../../support/eventually.js';
 import {
   claimRequest,
@@ -16,7 +15,7 @@ import {
 } from '../../../support/outbox-queue.js';
 
 const LOCK = 77;
-const GATE = 'false) as needs_lanes\n  from';
+const GATE = 'false as needs_order\n  from';
 
 /** The very claim, which stops between its snapshot and its first lock until the advisory lock is free. */
 function stoppingClaim(): string {
@@ -41,7 +40,6 @@ describe('a claim with an outdated snapshot', () => {
 
   /** @returns ids that the claim took, although `meanwhile` was committed after its snapshot. */
   const claimAcross = async (meanwhile: () => Promise<unknown>): Promise<string[]> => {
-    await gate.query(shareLanesSql(tableNames), ['memory', 600_000]);
     await gate.query('select pg_advisory_lock($1)', [LOCK]);
     const claiming = slow.query(
       stoppingClaim(),

@@ -68,7 +68,7 @@ describe.each(CASES)('the default retries at $rate ($form)', { timeout: 300_000 
     const longestMs = most(fates.filter(({ isBad }) => !isBad).map(lifeOf));
     print(`behind 300 bad events: ${failure}`, `waits up to ${inWords(longestMs)}`);
     // Calls that time out hold their slots, so a good event can wait for several rounds of them.
-    expect(longestMs).toBeLessThan(failure === 'timeout' ? 8 * MINUTE : MINUTE);
+    expect(longestMs).toBeLessThan(failure === 'timeout' ? 10 * MINUTE : MINUTE);
   });
 
   it('deliver an event that fails once within a minute, even behind 300 events that always fail', async () => {

@@ -11,11 +11,11 @@ export const DEAD = 1;
 /** Delivered, and kept because of `completion: 'keep'`. */
 export const DONE = 2;
 
-/** Lanes of each destination; a power of two. Part of the stored data: changing it needs a migration. */
+/**
+ * An ordered delivery's `lane` is its ordering key modulo this power of two. Health reads the oldest delivery of each lane.
+ * Part of the stored data: changing it needs a migration.
+ */
 export const LANES = 32;
-
-/** Compatibility: the token of a lane that all current dispatchers hold together, to exclude dispatchers of version 0.1.0. */
-export const SHARED_LANE = -1;
 
 /** A receiver counts as down after this many failures with no delivery in between, even if each may be the event's fault. */
 export const FAILURES_IN_A_ROW = 5;

@@ -102,14 +102,12 @@ from locked`;
 }
 
 /**
- * Deletes the pause, the circuit breakers and the lanes of destination $1, if no running dispatcher has it. Locks those rows.
+ * Deletes the pause and the circuit breakers of destination $1, if no running dispatcher has it. Locks those rows.
  * Returns no rows.
  */
 export function forgetDestinationSql(names: OutboxNames): string {
   return `with forgotten as (
   delete from ${names.destination} where destination = $1 and unconfigured_at <= now() returning destination
-), receivers as (
-  delete from ${names.receiver} where destination in (select destination from forgotten)
 )
-delete from ${names.lane} where destination in (select destination from forgotten)`;
+delete from ${names.receiver} where destination in (select destination from forgotten)`;
 }

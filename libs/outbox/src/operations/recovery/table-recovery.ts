@@ -228,7 +228,6 @@ export function outboxTables(names: OutboxNames): TableSet {
       },
       { ...essential(names.event), dispatcherNeeds: 'select', dispatcherRuns: ['select'] },
       { ...essential(names.destination), dispatcherNeeds: 'update', dispatcherRuns: ['select', 'update'] },
-      { ...essential(names.lane), dispatcherRuns: ['select', 'update'] },
       { ...other(names.scheduled), dispatcherRuns: ['select', 'update', 'delete'] },
       ...[names.aggregate, names.dedupe].map(other),
       { ...other(names.receiver), dispatcherRuns: ['select', 'update'] },

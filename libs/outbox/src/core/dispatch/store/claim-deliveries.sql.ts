@@ -14,7 +14,6 @@ import {
   IS_SPENT,
   IS_SUSPECT,
   LEASE_END,
-  lanes,
   MOST_SEEN,
   p,
   pacing,
@@ -42,10 +41,6 @@ const TIMEOUT_ERRORS = `'$[*].error ? (@ like_regex "^(retries exhausted after [
  * old snapshot is safe: it can show a predecessor that has gone, and the lock rechecks the head itself
  * (docs/contributing/decisions/0001).
  *
- * A lane is one of 32 groups of aggregates.
- * Compatibility: a dispatcher of version 0.1.0 leases whole lanes, so current ones take ordered deliveries only from the
- * lanes that they hold together (`shareLanesSql`).
- *
  * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate
  * limit. One row has the ClaimFacts in its last column; it has no `id` if nothing was taken. PostgreSQL skips a step
  * that no other step reads, and inlines one that is read once.
@@ -56,8 +51,7 @@ token as materialized (${newToken(names)}),
 
 -- 1. How much may be taken?
 pacing as (${pacing(names)}),
-lanes as (${lanes(names, variant)}),
-gate as materialized (${gate(names)}),
+gate as materialized (${gate(names, variant)}),
 
 -- 2. What is due?
 due_unordered as (${dueUnordered(names)}),
@@ -137,7 +131,7 @@ function facts(names: OutboxNames, variant: ClaimVariant): string {
     'isFailing', g.is_failing,
     'recoveredAtMs', ${inMs('g.recovered_at')},
     'resumeMs', ${inMs('g.resume_at - now()')},
-    'needsLanes', g.needs_lanes,
+    'needsOrder', g.needs_order,
     'throttledMs', case when g.allowance = 0 then ${inMs('g.rate_at - now()')} end,
     'lastUs', ${LAST_US},
     'blocked', ${variant === 'unordered' ? 'null' : BLOCKED},

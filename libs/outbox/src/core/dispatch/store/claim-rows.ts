@@ -17,8 +17,8 @@ export interface ClaimFacts {
   readonly recoveredAtMs?: number | null;
   readonly isPaused?: boolean;
   readonly resumeMs?: number;
-  /** Nothing was taken, because shareLanesSql must run first. */
-  readonly needsLanes?: boolean;
+  /** Nothing was taken, because an ordered delivery is due and the claim was of the variant `unordered`. */
+  readonly needsOrder?: boolean;
   /** The time until the rate limit allows the next delivery. */
   readonly throttledMs?: number | null;
   /** The due time that the claim reached, in µs since 1970; null if it took everything that was due. */
@@ -64,7 +64,7 @@ export function toClaimResult(
   }
   if (facts.isPaused) return { kind: 'paused-by-hand' };
   if (facts.admits === false) return { kind: 'breaker-open', resumeMs: Math.max(0, facts.resumeMs ?? 0) };
-  if (facts.needsLanes || facts.blocked) return { kind: 'contended', madeProgress };
+  if (facts.needsOrder || facts.blocked) return { kind: 'contended', madeProgress };
   if (facts.throttledMs != null && facts.lastUs != null) {
     return { kind: 'nothing', isProbe: false, isFailing, throttledMs: facts.throttledMs };
   }

@@ -1,4 +1,4 @@
-import { inMs, LANES, milliseconds, PENDING, SHARED_LANE } from '../../database/fragments.sql.js';
+import { inMs, milliseconds, PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { headOf, IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from './delivery-expressions.sql.js';
@@ -63,29 +63,19 @@ export function pacing(names: OutboxNames): string {
   for update`;
 }
 
-/** One row: the bit mask of the lanes that current dispatchers share, and whether more must be shared first. */
-export function lanes(names: OutboxNames, variant: ClaimVariant): string {
-  const hasOrdered = `(select d.id ${oldestDue(names, IS_READY)} limit 1) is not null`;
-  if (variant === 'unordered') return `select null::bigint as shared, ${hasOrdered} as needs_lanes`;
-  const isShared = `l.lease_version = ${SHARED_LANE}`;
-  return `select bit_or(1::bigint << l.lane) filter (where ${isShared} and l.lease_until >= ${LEASE_END}) as shared,
-    bool_or(l.lease_until is null or l.lease_until < case when ${isShared} then ${LEASE_END} else now() end) as needs_lanes
-  from ${names.lane} l
-  where l.destination = ${p.destination} and ${hasOrdered}`;
-}
-
 /** One row for a prepared destination. `allowance` is the most deliveries that may be taken; null for no limit. */
-export function gate(names: OutboxNames): string {
+export function gate(names: OutboxNames, variant: ClaimVariant): string {
+  const needsOrder =
+    variant === 'unordered' ? `(select d.id ${oldestDue(names, IS_READY)} limit 1) is not null` : 'false';
   const rateAllows = `greatest(0, floor(${inMs('now() - pacing.rate_at')} / ${p.spacingMs}) + 1)`;
   return `select t.paused_at is not null as is_paused,
     t.paused_at is null and (pacing.is_probe is not null or (t.failures = 0 and ${p.spacingMs} is null)) as admits,
     coalesce(pacing.is_probe, false) as is_probe,
     least(case when pacing.is_probe then 1 end, case when ${p.spacingMs} is not null then ${rateAllows} end)::bigint as allowance,
     t.failing_since is not null as is_failing, t.recovered_at,
-    t.resume_at, pacing.rate_at, lanes.shared as lanes, coalesce(lanes.needs_lanes, false) as needs_lanes
+    t.resume_at, pacing.rate_at, ${needsOrder} as needs_order
   from ${names.destination} t
   left join pacing on true
-  cross join lanes
   where t.destination = ${p.destination}`;
 }
 
@@ -96,13 +86,13 @@ export function chargeGate(names: OutboxNames): string {
     else g.rate_at + cardinality(taken.ids) * ${milliseconds(p.spacingMs)} end
   from gate g, taken
   where t.destination = ${p.destination} and g.allowance is not null
-    and (cardinality(taken.ids) > 0 or (g.is_probe and not g.needs_lanes and not exists (select from seen)))`;
+    and (cardinality(taken.ids) > 0 or (g.is_probe and not g.needs_order and not exists (select from seen)))`;
 }
 
 // The steps of a claim that choose its deliveries. The conditions are for the alias `d`.
 
 /**
- * `all` is the normal claim. With `unordered`, the claim is cheaper, but takes nothing and reports `needsLanes` if an
+ * `all` is the normal claim. With `unordered`, the claim is cheaper, but takes nothing and reports `needsOrder` if an
  * ordered delivery is due. With `narrow`, it looks for the followers of every head, and not only of those that are
  * known to have some.
  */
@@ -140,20 +130,18 @@ export function dueUnordered(names: OutboxNames): string {
   return lockOldest(names, IS_UNORDERED);
 }
 
-/** Locks the oldest due ordered deliveries of the shared lanes. */
+/** Locks the oldest due ordered deliveries. */
 export function dueOrdered(names: OutboxNames): string {
-  const isInSharedLane = `(select lanes is not null from gate)
-    and ((select lanes from gate) >> (d.ordering_key & ${LANES - 1})::int) & 1 = 1`;
   // A skipped dead letter that is redriven becomes the head while later deliveries may be in flight.
   const hasNoLaterInFlight = `(d.redrives = 0 or d.lease_version = 0 or (
     select not coalesce(bool_and(other.id > d.id) and bool_or(other.lease_until >= now()), false)
     from (select k.id, k.lease_until ${ofAggregate(names, 'd.ordering_key', p.destination)} and k.id <> d.id
       order by k.ordering_key, k.id limit 100) other))`;
-  return lockOldest(names, `${IS_READY} and ${isInSharedLane} and ${hasNoLaterInFlight}`);
+  return lockOldest(names, `${IS_READY} and ${hasNoLaterInFlight}`);
 }
 
 function lockOldest(names: OutboxNames, kind: string): string {
-  const isClaimable = `(select admits and not needs_lanes from gate) and ${IS_FREE}
+  const isClaimable = `(select admits and not needs_order from gate) and ${IS_FREE}
     and (${p.mayTakeSuspect} or not ${IS_SUSPECT})`;
   return `select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters,
     ${IS_SUSPECT} as is_suspect, ${IS_SPENT} as is_spent

@@ -1,17 +1,11 @@
-import { LANES, milliseconds, PENDING } from '../../database/fragments.sql.js';
+import { milliseconds, PENDING } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { IS_UNORDERED } from './delivery-expressions.sql.js';
 
-/** Creates the rows of destination $1 and its lanes if they are missing. Neither locks nor waits for existing rows. */
+/** Creates the row of destination $1 if it is missing. Neither locks nor waits for an existing row. */
 export function prepareDestinationSql(names: OutboxNames): string {
-  return `with known as (
-  insert into ${names.destination} (destination)
-  select $1::text where not exists (select from ${names.destination} where destination = $1::text)
-  on conflict do nothing
-)
-insert into ${names.lane} (destination, lane)
-select $1::text, lane from generate_series(0, ${LANES - 1}) as lane
-where (select count(*) from ${names.lane} where destination = $1::text) < ${LANES}
+  return `insert into ${names.destination} (destination)
+select $1::text where not exists (select from ${names.destination} where destination = $1::text)
 on conflict do nothing`;
 }
 

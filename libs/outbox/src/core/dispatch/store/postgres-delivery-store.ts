@@ -26,14 +26,7 @@ import {
 import { findBusySql, prepareDestinationSql, refundRateSql } from './destinations.sql.js';
 import * as earlySql from './early-retries.sql.js';
 import * as finalizeSql from './finalize.sql.js';
-import {
-  MARK_ISOLATED,
-  markIsolatedSql,
-  RENEW_LEASES,
-  renewLeasesSql,
-  SHARE_LANES,
-  shareLanesSql,
-} from './leases.sql.js';
+import { MARK_ISOLATED, markIsolatedSql, RENEW_LEASES, renewLeasesSql } from './leases.sql.js';
 import { NarrowClaims } from './narrow-claims.js';
 import { SET_ASIDE, setAsideSql } from './set-aside.sql.js';
 import * as waitingSql from './waiting-deliveries.sql.js';
@@ -41,7 +34,7 @@ import * as waitingSql from './waiting-deliveries.sql.js';
 /** setAsideSql examines this many rows per blocked delivery that a claim saw, because more usually follow. */
 const EXAMINED_PER_BLOCKED = 32;
 const MOST_EXAMINED = 2000;
-/** Enough to share the lanes, set deliveries aside and claim. The caller's lease deadline runs from the first try. */
+/** Enough to change the variant, set deliveries aside and claim. The caller's lease deadline runs from the first try. */
 const CLAIM_TRIES = 3;
 
 function statementsOf(names: OutboxNames, completion: Completion) {
@@ -52,7 +45,6 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     claimUnordered: statement('claim-unordered', claimDeliveriesSql(names, 'unordered')),
     prepare: statement('prepare', prepareDestinationSql(names)),
     renew: statement('renew', renewLeasesSql(names)),
-    shareLanes: statement('share-lanes', shareLanesSql(names)),
     setAside: statement('set-aside', setAsideSql(names)),
     delivered: statement('delivered', finalizeSql.finalizeDeliveredSql(names, completion)),
     withoutHistory: statement('without-history', finalizeSql.finalizeWithoutHistorySql(names)),
@@ -72,8 +64,8 @@ function statementsOf(names: OutboxNames, completion: Completion) {
 
 export class PostgresDeliveryStore implements DispatchStore {
   private readonly sql: ReturnType<typeof statementsOf>;
-  /** By destination: the unshared lanes or waiting deliveries that blocked the last claim, for the next to clear. */
-  private readonly obstacles = new Map<string, ClaimFacts>();
+  /** By destination: the waiting deliveries that blocked the last claim, for the next to set aside. */
+  private readonly obstacles = new Map<string, ClaimFacts['blocked']>();
   /** Destinations that have had ordered deliveries. The others use a cheaper claim. */
   private readonly withOrder = new Set<string>();
   /** Destinations that this store has prepared, and those of them whose row has since been deleted by another tool. */
@@ -105,14 +97,10 @@ export class PostgresDeliveryStore implements DispatchStore {
     }
   }
 
-  async renewHeld(claim: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
-    const { token, destination } = claim;
-    const values = RENEW_LEASES.values({ token, ids: bigints(ids), leaseMs, destination });
-    const steps: Step[] = [{ statement: this.sql.renew, values }];
-    if (claim.deliveries.some(({ orderingKey }) => orderingKey !== undefined)) {
-      steps.unshift({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
-    }
-    return (await this.client.execute(steps)).at(-1)?.rows.flatMap(([id]) => id ?? []) ?? [];
+  async renewHeld({ token }: Claim, ids: readonly string[], leaseMs: number): Promise<readonly string[]> {
+    const values = RENEW_LEASES.values({ token, ids: bigints(ids), leaseMs });
+    const [result] = await this.client.execute([{ statement: this.sql.renew, values }]);
+    return result?.rows.flatMap(([id]) => id ?? []) ?? [];
   }
 
   finalizeMany(groups: readonly ClaimOutcomes[], request: WindowRequest | undefined): Promise<Finalized> {
@@ -199,20 +187,18 @@ export class PostgresDeliveryStore implements DispatchStore {
   }
 
   /**
-   * One transaction: prepare the destination again, share the lanes, write the outcomes, resume postponed deliveries,
+   * One transaction: prepare the destination again, write the outcomes, resume postponed deliveries,
    * set blocked ones aside, and claim. All steps but the claim are optional. `results` starts at `writes`.
    */
   private async claimAfter(
     writes: readonly Step[],
     request: WindowRequest,
   ): Promise<{ results: readonly StepResult[]; answer: ClaimAnswer }> {
-    const { destination, leaseMs, resumes } = request;
-    const { needsLanes, blocked } = this.obstacles.get(destination) ?? {};
+    const { destination, resumes } = request;
+    const blocked = this.obstacles.get(destination);
     this.obstacles.delete(destination);
     const preparesAgain = this.deleted.delete(destination);
     const first: Step[] = preparesAgain ? [{ statement: this.sql.prepare, values: [destination] }] : [];
-    if (needsLanes)
-      first.push({ statement: this.sql.shareLanes, values: SHARE_LANES.values({ destination, leaseMs }) });
     const steps = [...first, ...writes];
     if (resumes?.length) {
       const values = waitingSql.RESUME_CHOSEN.values({ destination, resumes: JSON.stringify(resumes) });
@@ -237,8 +223,8 @@ export class PostgresDeliveryStore implements DispatchStore {
       this.deleted.add(destination);
       return { results: results.slice(first.length), answer: { kind: 'contended', madeProgress: true } };
     }
-    if (facts.needsLanes) this.withOrder.add(destination);
-    if (facts.needsLanes || facts.blocked) this.obstacles.set(destination, facts);
+    if (facts.needsOrder) this.withOrder.add(destination);
+    if (facts.blocked) this.obstacles.set(destination, facts.blocked);
     const answer = toClaimResult(destination, rows, facts, { madeProgress: hasChanged ?? true });
     if (claim.statement === this.sql.claimNarrow) this.narrowingOf(destination).noteNarrow(answer);
     else this.narrowingOf(destination).noteOrdinary(request, facts);
