@@ -17,7 +17,6 @@ export class DispatchLog {
   isDatabaseDown = false;
   private isPausedByOperator = false;
   private hasExplainedBlock = false;
-  private readonly givenAdvice = new Set<string>();
   private readonly retries = new LogThrottle();
   private respondedAt = Number.NEGATIVE_INFINITY;
   private failedAt = Number.NEGATIVE_INFINITY;
@@ -51,12 +50,6 @@ export class DispatchLog {
     const explains = blockedMs !== undefined && !this.hasExplainedBlock;
     this.hasExplainedBlock ||= explains;
     this.logger.warn(explains ? `${line}. ${blockAdvice(blockedMs)}` : line);
-  }
-
-  adviseOnce(advice: string): void {
-    if (this.givenAdvice.has(advice)) return;
-    this.givenAdvice.add(advice);
-    this.logger.warn(logLine(advice, this.where()));
   }
 
   retriesWait({ left, hasMore }: WaitingRetries): void {

@@ -128,7 +128,6 @@ export class ReceiverMonitor {
         receiver: visit.receiver.key,
         breakerOpenMs: pauseMs ?? 0,
       });
-      this.adviseOnChosenAttempts(failure, decision);
     }
     return { retries, pauseMs };
   }
@@ -158,22 +157,6 @@ export class ReceiverMonitor {
     if (this.singledOutAfterMs.size >= MOST_SINGLED_OUT) this.singledOutAfterMs.clear();
     this.singledOutAfterMs.set(deliveryId, firstMs);
     return Math.min(beforeStreakMs, eventFailingMs - firstMs);
-  }
-
-  /** Compatibility: an application that chose `maxAttempts` for version 0.2.0 expects the opposite result in these two cases. */
-  private adviseOnChosenAttempts(failure: CallFailure, { isExhausted }: RetryDecision): void {
-    const { destination, log } = this.parts;
-    const { isChosen } = destination;
-    if (!isChosen.maxAttempts || failure.isOutage !== 'maybe') return;
-    if (failure.didNothing && !isChosen.maxOutageMs) {
-      log.adviseOnce(
-        'a refusal such as 429 or 503 does not count towards maxAttempts; set maxOutageMs to limit its retries',
-      );
-    } else if (!failure.didNothing && isExhausted) {
-      log.adviseOnce(
-        'a failure that may be an outage has used up maxAttempts; raise or remove the option to outlast one',
-      );
-    }
   }
 
   private async recordFailures(
