@@ -7,7 +7,9 @@ import { runProgram } from '../../libs/outbox/src/cli/program.js';
 const PROGRAM = fileURLToPath(new URL('../../libs/outbox/bin/outbox.js', import.meta.url));
 
 /** What the sample application ships for the command line. */
-export const ORDERS_CONFIG = fileURLToPath(new URL('../../apps/orders/dist/outbox.config.js', import.meta.url));
+export const ORDERS_CONFIG = fileURLToPath(
+  new URL('../../apps/orders-extended/dist/outbox.config.js', import.meta.url),
+);
 export const INBOX_CONFIG = fileURLToPath(new URL('../processes/dist/inbox-config.js', import.meta.url));
 
 export interface CliResult {

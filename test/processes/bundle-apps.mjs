@@ -9,7 +9,7 @@ const PROGRAMS = [
   'demo/dist/main',
   'demo/dist/doomed-dispatcher/main',
   'demo/dist/relay/switches-main',
-  'orders/dist/main',
+  'orders-extended/dist/main',
   'shipping/dist/main',
 ];
 

@@ -13,7 +13,7 @@ import { appModule } from './app.module.js';
 import { Environment } from './environment.js';
 import { outboxOptions } from './outbox-options.js';
 
-await startOrExplain('orders', () => {
+await startOrExplain('orders-extended', () => {
   const environment = readEnvironment(Environment, process.env);
   return environment.ROLE === 'dispatcher' ? startDispatcher(environment) : startApi(environment);
 });

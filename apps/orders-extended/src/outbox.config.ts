@@ -4,7 +4,7 @@ import { dataSourceOptions } from './database/data-source-options.js';
 import { Environment } from './environment.js';
 import { outboxOptions } from './outbox-options.js';
 
-// For the command line: npx outbox status --config apps/orders/dist/outbox.config.js
+// For the command line: npx outbox status --config apps/orders-extended/dist/outbox.config.js
 export default defineOutboxConfig(async () => {
   const environment = readEnvironment(Environment, process.env);
   return {

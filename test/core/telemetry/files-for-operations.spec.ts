@@ -43,7 +43,7 @@ describe('the alert rules, dashboard and metrics page, checked against the runni
       return (await child.waitForLine(/ listens on /, 30_000)).split(' ').at(-1) ?? '';
     };
     const shippingUrl = await start('shipping', { DATABASE_URL: shipping.url });
-    const ordersUrl = await start('orders', {
+    const ordersUrl = await start('orders-extended', {
       DATABASE_URL: orders.url,
       SHIPPING_URL: `${shippingUrl}/events/shipping`,
       INVENTORY_URL: 'http://127.0.0.1:1/events/inventory',

@@ -55,7 +55,7 @@ describe('a sample application', { timeout: 120_000 }, () => {
   });
 
   it('may be started several times at once on an empty database', async () => {
-    const children = [1, 2, 3].map(() => start('orders'));
+    const children = [1, 2, 3].map(() => start('orders-extended'));
     await Promise.all(children.map((child) => child.waitForLine(/ listens on /)));
     await Promise.all(children.map((child) => child.kill('SIGTERM')));
     const migrated = await database.query<{ name: string; times: number }>(
@@ -65,23 +65,26 @@ describe('a sample application', { timeout: 120_000 }, () => {
     expect(migrated.filter(({ times }) => times !== 1)).toEqual([]);
   });
 
-  it.each(['orders', 'shipping'])('%s prints a working migration command when its tables are missing', async (app) => {
-    const said = await refusal(app, { MIGRATIONS: 'skip' });
-    expect(said).toMatch(new RegExp(`^${app}: the (outbox|inbox) tables in schema "public" are missing\\.`));
-    const command = /`npx typeorm ([^`]+)`\.$/.exec(said)?.[1];
-    const typeorm = startChild(installed.resolve('typeorm/cli.js'), {
-      args: command?.split(' ').map((word) => (word.startsWith('apps/') ? `${root}${word}` : word)),
-      env: { ...UNSET, DATABASE_URL: database.url },
-    });
-    expect(await typeorm.exited).toBe(0);
-    const child = start(app, { MIGRATIONS: 'skip' });
-    await child.waitForLine(/ listens on /);
-    await child.kill('SIGTERM');
-  });
+  it.each(['orders-extended', 'shipping'])(
+    '%s prints a working migration command when its tables are missing',
+    async (app) => {
+      const said = await refusal(app, { MIGRATIONS: 'skip' });
+      expect(said).toMatch(new RegExp(`^${app}: the (outbox|inbox) tables in schema "public" are missing\\.`));
+      const command = /`npx typeorm ([^`]+)`\.$/.exec(said)?.[1];
+      const typeorm = startChild(installed.resolve('typeorm/cli.js'), {
+        args: command?.split(' ').map((word) => (word.startsWith('apps/') ? `${root}${word}` : word)),
+        env: { ...UNSET, DATABASE_URL: database.url },
+      });
+      expect(await typeorm.exited).toBe(0);
+      const child = start(app, { MIGRATIONS: 'skip' });
+      await child.waitForLine(/ listens on /);
+      await child.kill('SIGTERM');
+    },
+  );
 
   it('rejects an invalid environment variable with a one-line error', async () => {
-    expect(await refusal('orders', { ROLE: 'worker', PORT: '70000' })).toBe(
-      'orders: ROLE must be api, dispatcher or both. PORT must be a whole number from 0 (any free port) to 65535.',
+    expect(await refusal('orders-extended', { ROLE: 'worker', PORT: '70000' })).toBe(
+      'orders-extended: ROLE must be api, dispatcher or both. PORT must be a whole number from 0 (any free port) to 65535.',
     );
   });
 

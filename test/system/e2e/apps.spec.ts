@@ -29,7 +29,7 @@ describe('orders and shipping as separate processes', () => {
       SHIPPING_URL: `${shippingUrl}/events/shipping`,
       INVENTORY_URL: `${shippingUrl}/events/inventory`,
     };
-    const api = startChild(program('orders'), { env: { ...env, ROLE: 'api' } });
+    const api = startChild(program('orders-extended'), { env: { ...env, ROLE: 'api' } });
     ordersUrl = urlIn(await api.waitForLine(/^orders \(api\) listens on/, 30_000));
   });
   afterAll(() => Promise.all([ordersDatabase.drop(), shippingDatabase.drop()]));
@@ -61,7 +61,7 @@ describe('orders and shipping as separate processes', () => {
     expect(await effects(orderId)).toEqual({ shipments: [], reservations: [] });
     await ordersDatabase.query(`update outbox_delivery set available_at = now() - interval '5 minutes'`);
     expect((await fetch(`${ordersUrl}/health`)).status).toBe(503);
-    const dispatcher = startChild(program('orders'), { env: { ...env, ROLE: 'dispatcher' } });
+    const dispatcher = startChild(program('orders-extended'), { env: { ...env, ROLE: 'dispatcher' } });
     await dispatcher.waitForLine(/^orders \(dispatcher\) runs$/);
     await eventually(async () =>
       expect(await effects(orderId)).toEqual({

@@ -29,7 +29,10 @@ describe.skipIf(mayLackKafka)('the sample applications on three Kafka brokers', 
     await cleanup.add('Kafka', () => cluster.close());
     await cluster.createTopics([TOPIC, 'orders-inventory']);
     [orders, shipping] = [await createDatabase(), await createDatabase()];
-    const [{ url }] = await Promise.all([startApplication('orders', orders), startApplication('shipping', shipping)]);
+    const [{ url }] = await Promise.all([
+      startApplication('orders-extended', orders),
+      startApplication('shipping', shipping),
+    ]);
     client = new OrdersClient(url);
   }, KAFKA_TIMEOUT_MS);
   afterAll(() => cleanup.run());

@@ -8,7 +8,7 @@ import { Child } from './child.js';
 import type { Database } from './database.js';
 import type { DatabaseServer } from './database-server.js';
 
-const ORDERS = new URL('../../../orders/dist/main.js', import.meta.url);
+const ORDERS = new URL('../../../orders-extended/dist/main.js', import.meta.url);
 const SHIPPING = new URL('../../../shipping/dist/main.js', import.meta.url);
 const DOOMED_DISPATCHER = new URL('../doomed-dispatcher/main.js', import.meta.url);
 const RELAY_SWITCHES = new URL('../relay/switches-main.js', import.meta.url);
