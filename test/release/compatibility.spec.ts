@@ -12,7 +12,11 @@ import { Shipment } from '../core/inbox/inbox-app.js';
 import { step } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
 import { readPublicSurface } from './public-surface.js';
-import { CHANGE, DATABASES, RELEASES, releasedFile, sent, upgradeFrom } from './released-files.js';
+import { CHANGE, DATABASES, RELEASES, releasedFile, releasedScript, sent, upgradeFrom } from './released-files.js';
+import { LAST_RELEASE } from './versions.js';
+
+/** What has been removed since the last release. The changelog has the step for each. */
+const REMOVED: readonly RegExp[] = [/^\S+\/store-contract /];
 
 describe('the public surface', () => {
   const entriesOf = (line: string) => {
@@ -24,17 +28,19 @@ describe('the public surface', () => {
     current = new Set((await readPublicSurface()).flatMap(entriesOf));
   }, 90_000);
 
-  it.each(RELEASES)('has every name, member, option, CLI flag and dashboard route of %s', (release) => {
-    const expected = releasedFile(release, 'surface.txt').trim().split('\n').flatMap(entriesOf);
-    expect(expected.filter((entry) => !current.has(entry))).toEqual([]);
+  it("has every CLI flag of the last release, and every name, member and option of that release's manual", () => {
+    const released = releasedFile(LAST_RELEASE, 'surface.txt').trim().split('\n').flatMap(entriesOf);
+    const missing = released.filter((entry) => !current.has(entry));
+    expect(missing.filter((entry) => !REMOVED.some((removed) => removed.test(entry)))).toEqual([]);
+    expect(REMOVED.filter((removed) => !missing.some((entry) => removed.test(entry)))).toEqual([]);
   });
 });
 
 // test/core/schema/released-catalog.spec.ts compares today's migrations with these scripts. That of 1187aa8 begins with that of 0.1.0.
-describe.each(['outbox', 'inbox'])('the recorded %s script', (component) => {
+describe.each(['outbox', 'inbox'] as const)('the recorded %s script', (component) => {
   it.each(RELEASES)('begins with the migrations of %s', (release) => {
     const { length, sha256 } = JSON.parse(releasedFile(release, 'migrations.json'))[component];
-    const script = releasedFile(release === '0.1.0' ? '1187aa8' : release, `${component}.sql`);
+    const script = releasedScript(release === '0.1.0' ? '1187aa8' : release, component);
     expect(createHash('sha256').update(script.slice(0, length)).digest('hex')).toBe(sha256);
   });
 });

@@ -1,16 +1,12 @@
-import { posix } from 'node:path';
-import { RequestMethod } from '@nestjs/common';
-import { MetadataScanner } from '@nestjs/core';
-import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
 import ts from 'typescript';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { PublicApi } from '../docs/reference/public-api.js';
 import { optionNames } from './option-names.js';
 
-/** One line for each export with its members and options, each CLI command with its flags, and each dashboard route. */
+/** One line for each export with its members and options, and each CLI command with its flags. */
 export async function readPublicSurface(): Promise<string[]> {
   const api = new PublicApi();
-  return [...exportedNames(api), ...optionNames(api), ...(await commandFlags([])), ...dashboardRoutes()];
+  return [...exportedNames(api), ...optionNames(api), ...(await commandFlags([]))];
 }
 
 function exportedNames({ subpaths, checker }: PublicApi): string[] {
@@ -34,16 +30,4 @@ async function commandFlags(command: string[]): Promise<string[]> {
     if (name !== 'help') lines.push(...(await commandFlags([...command, name])));
   }
   return lines;
-}
-
-function dashboardRoutes(): string[] {
-  const { controllers = [] } = OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] });
-  return controllers.flatMap((controller) =>
-    new MetadataScanner().getAllMethodNames(controller.prototype).flatMap((name) => {
-      const handler = controller.prototype[name];
-      const method = RequestMethod[Reflect.getMetadata('method', handler)];
-      const paths = [Reflect.getMetadata('path', handler) ?? []].flat();
-      return paths.map((path) => `dashboard ${posix.join(Reflect.getMetadata('path', controller), path)}: ${method}`);
-    }),
-  );
 }

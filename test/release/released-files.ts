@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { InboxModule } from 'nestjs-transactional-outbox';
 import type { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { Faults, ShippingHandlers } from '../brokers/shared/inbox-service.js';
@@ -30,6 +30,13 @@ export function releasesSince(release: string): readonly string[] {
 
 export function releasedFile(release: string, name: string): string {
   return readFileSync(new URL(`${release}/${name}`, import.meta.url), 'utf8');
+}
+
+/** The release's migrations as a script. It is in the folder of the release that last changed it. */
+export function releasedScript(release: string, name: 'outbox' | 'inbox' | 'webhooks'): string {
+  const hasScript = (folder: string): boolean => existsSync(new URL(`${folder}/${name}.sql`, import.meta.url));
+  const upToRelease = RELEASES.slice(0, RELEASES.indexOf(release) + 1);
+  return releasedFile(upToRelease.findLast(hasScript) ?? release, `${name}.sql`);
 }
 
 export async function restoreDatabase({ release, dump }: ReleasedDatabase): Promise<TestDatabase> {

@@ -1,3 +1,8 @@
+import releases from './releases.json' with { type: 'json' };
+
+/** The only release whose programs must keep working. */
+export const LAST_RELEASE = String(releases.at(-1));
+
 /** A folder of fixtures has the name of its version, except for these. */
 const NAMED_BY_COMMIT: Readonly<Record<string, string>> = {
   '1187aa8': '0.1.0',

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { inboxMigrations, inboxSchemaSql, outboxMigrations, outboxSchemaSql } from 'nestjs-transactional-outbox';
 import { webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { releasedScript } from '../../release/released-files.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 
@@ -18,8 +18,7 @@ const CATALOG = `select concat_ws(' ', c.relname, c.relkind, c.reloptions, c.rel
 from pg_class c where relnamespace = 'public'::regnamespace and relname ~ '^(outbox|processed)' order by 1`;
 const FILL = `insert into outbox_delivery (event_id, destination, payload_bytes)
 select gen_random_uuid(), 'memory', 2 from generate_series(1, 6000)`;
-const script = (name: string, release = '1187aa8') =>
-  readFileSync(new URL(`../../release/${release}/${name}.sql`, import.meta.url), 'utf8');
+const script = (name: 'outbox' | 'inbox' | 'webhooks', release = '1187aa8') => releasedScript(release, name);
 const released = (version: number) => [...outboxMigrations().slice(0, version), ...inboxMigrations().slice(0, 2)];
 
 let database: TestDatabase;
@@ -74,7 +73,7 @@ it.each([
 ])(
   'the migrations up to outbox schema 7 and webhook schema %i create the same catalog as commit %s',
   async (version, release) => {
-    for (const name of ['outbox', 'inbox', 'webhooks']) await database.query(script(name, release));
+    for (const name of ['outbox', 'inbox', 'webhooks'] as const) await database.query(script(name, release));
     const expected = await database.query(CATALOG);
     await database.query('drop schema public cascade; create schema public');
     const migrations = [

@@ -1,5 +1,3 @@
-import { Test } from '@nestjs/testing';
-import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   type Completion,
   DeadLetterService,
@@ -9,7 +7,6 @@ import {
   RetentionService,
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { importRelease } from '../../release/import-release.js';
 import { byHand } from '../../support/by-hand.js';
 import type { OutboxApp } from '../../support/outbox-app.js';
 import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../support/partitioned-log.js';
@@ -157,34 +154,5 @@ describe('a backfilled event', () => {
     expect(await app.received()).toHaveLength(3);
     const { kept } = await app.module.get(PartitionService).maintain({ deliveredForMs: 30 * DAY_MS });
     expect(kept).toMatchObject([{ contents: { kept: 0, young: 3 } }]);
-  });
-
-  it('is delivered by an earlier release, whose retention keeps its record as long as the event', async () => {
-    const app = await startLate();
-    await logEvents(app, { daysAgo: 40, delivered: 3 });
-    const released = await importRelease('4a6c54e3');
-    const old = await Test.createTestingModule({
-      imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: app.database.url }),
-        released.OutboxModule.forRoot({
-          destinations: { late: { transport: app.late } },
-          routes: [{ events: ['order.noted'], to: ['late'] }],
-          dispatcher: { schedule: false },
-        }),
-      ],
-    }).compile();
-    await old.init();
-    try {
-      await app.backfill(NOTED);
-      await old.get(released.OutboxDispatcher).drain();
-      expect(app.late.accepted).toHaveLength(3);
-      await app.database.query(`update outbox_delivery_archive set done_at = now() - interval '1 year'`);
-      await old.get(released.RetentionService).prune({ olderThanMs: 50 * DAY_MS });
-      expect(await app.backfill(NOTED)).toMatchObject({ queued: 0 });
-      await old.get(released.RetentionService).prune({ olderThanMs: 30 * DAY_MS });
-      expect(await app.database.query('select from outbox_delivery_archive')).toEqual([]);
-    } finally {
-      await old.close();
-    }
   });
 });

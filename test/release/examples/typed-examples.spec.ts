@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import releases from '../releases.json' with { type: 'json' };
+import { LAST_RELEASE } from '../versions.js';
 import { findBrokenLines, loadExamples } from './recorded-examples.js';
 
 describe('as an ES module with declarations', { timeout: 180_000 }, () => {
-  it.each(releases)('each line of the examples of %s that compiled with that release still compiles', (release) => {
-    const recorded = loadExamples(release);
+  it('each line of the examples that compiled with the last release still compiles', () => {
+    const recorded = loadExamples(LAST_RELEASE);
     expect(Object.keys(recorded.examples).length).toBeGreaterThan(50);
     expect(findBrokenLines(recorded)).toEqual([]);
   });

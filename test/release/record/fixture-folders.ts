@@ -1,11 +1,16 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import semver from 'semver';
-import { UsageError } from '../behavior/checkout.js';
 import { versionOf } from '../versions.js';
+import { UsageError } from './checkout.js';
 
 /** The only file of a release's folder that is written by hand. */
 export const WRITER = 'write-database.mjs';
+
+/** A release has one of these scripts only if it differs from that of the release before. */
+const SCRIPTS = ['outbox.sql', 'inbox.sql', 'webhooks.sql'];
+/** Only the last release has these files, which stand for its programs. */
+const OF_LAST_RELEASE = ['dispatcher.mjs.gz', 'library.mjs.gz', 'examples.json.gz', 'surface.txt'];
 
 /** That of the formatter. */
 const LINE_WIDTH = 120;
@@ -45,20 +50,31 @@ export class FixtureFolders {
       .filter((path) => existsSync(join(this.root, path)));
   }
 
-  /** Copies the files of `source` to the version's folder, and lists the version. A failure removes the copies. */
+  /** Copies the files of `source` to the version's folder, and makes it the last release. A failure removes the copies. */
   add(version: string, source: string): void {
     this.assertCanAdd(version);
     const folder = join(this.root, version);
-    const names = readdirSync(source);
+    const earlier = this.releases();
+    const names = readdirSync(source).filter((name) => !this.repeatsScript(source, name));
     const isNewFolder = mkdirSync(folder, { recursive: true }) !== undefined;
     try {
       for (const name of names) copyFileSync(join(source, name), join(folder, name));
-      writeFileSync(this.list, `${formatted([...this.releases(), version])}\n`);
+      writeFileSync(this.list, `${formatted([...earlier, version])}\n`);
     } catch (error) {
       const created = isNewFolder ? [folder] : names.map((name) => join(folder, name));
       for (const path of created) rmSync(path, { recursive: true, force: true });
       throw error;
     }
+    for (const release of earlier) {
+      for (const name of OF_LAST_RELEASE) rmSync(join(this.root, release, name), { force: true });
+    }
+  }
+
+  private repeatsScript(source: string, name: string): boolean {
+    if (!SCRIPTS.includes(name)) return false;
+    const recorded = this.releases().map((release) => join(this.root, release, name));
+    const last = recorded.findLast((path) => existsSync(path));
+    return last !== undefined && readFileSync(last).equals(readFileSync(join(source, name)));
   }
 
   private releases(): string[] {

@@ -1,6 +1,6 @@
 // `npm run record:release`. See "Fixtures of a release" in docs/contributing/releasing.md.
 import { ROOT } from '../../support/runner/needs.js';
-import { UsageError } from '../behavior/checkout.js';
+import { UsageError } from './checkout.js';
 import { recordRelease } from './record-release.js';
 
 const USAGE = `Usage: npm run record:release -- <commit>

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findProgram } from '../../support/find-program.js';
-import { UsageError } from '../behavior/checkout.js';
+import { UsageError } from './checkout.js';
 import { FixtureFolders } from './fixture-folders.js';
 import { recordRelease } from './record-release.js';
 
@@ -19,7 +19,6 @@ beforeEach(() => {
   write({
     [LIST]: '["690a90cd", "0.9.0"]\n',
     'test/release/0.9.0/database.sql': 'recorded',
-    'test/support/runner/prepare.ts': '',
   });
   git('init');
 });
@@ -109,6 +108,21 @@ describe('adding the written files', () => {
     add();
     expect(git('status', '--porcelain')).toBe(` M ${LIST}\n?? test/release/0.10.0/database.sql\n`);
     expect(readFileSync(join(repository, LIST), 'utf8')).toBe('["690a90cd", "0.9.0", "0.10.0"]\n');
+  });
+
+  it('deletes the programs of the release before, and adds only the scripts that have changed', () => {
+    write({
+      'test/release/690a90cd/inbox.sql': 'same',
+      'test/release/690a90cd/outbox.sql': 'old',
+      'test/release/0.9.0/library.mjs.gz': 'old',
+      'output/inbox.sql': 'same',
+      'output/outbox.sql': 'new',
+      'output/library.mjs.gz': 'new',
+    });
+    add();
+    const filesOf = (release: string) => readdirSync(join(repository, 'test/release', release)).sort();
+    expect(filesOf('0.9.0')).toEqual(['database.sql']);
+    expect(filesOf('0.10.0')).toEqual(['database.sql', 'library.mjs.gz', 'outbox.sql', 'write-database.mjs']);
   });
 
   it('removes its copies if one file cannot be copied', () => {

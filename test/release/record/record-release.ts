@@ -1,12 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkOut, resolveCommit, UsageError } from '../behavior/checkout.js';
-import { LIBRARY } from '../behavior/imports.js';
 import { compileExamples } from '../examples/compile-examples.js';
-import { readExamples } from '../examples/read-examples.js';
+import { readExamples, readManual } from '../examples/read-examples.js';
 import { saveExamples } from '../examples/recorded-examples.js';
+import { checkOut, LIBRARY, resolveCommit, UsageError } from './checkout.js';
 import { FixtureFolders, WRITER } from './fixture-folders.js';
 
 const FIXTURES = 'test/release';
@@ -24,7 +23,7 @@ export function recordRelease(repository: string, name: string, print: Print): v
   const temporary = realpathSync(mkdtempSync(join(tmpdir(), 'outbox-record-')));
   const [checkout, output] = [join(temporary, 'checkout'), join(temporary, 'output')];
   try {
-    const { version } = checkOut(repository, commit, checkout);
+    const version = checkOut(repository, commit, checkout);
     folders.assertCanAdd(version);
     assertHasPgDump();
 
@@ -40,6 +39,7 @@ export function recordRelease(repository: string, name: string, print: Print): v
     mkdirSync(output);
     const scripts = writers.map((writer) => join(FIXTURES, writer));
     run(checkout, 'node_modules/.bin/jiti', join(FIXTURES, 'record/write-fixtures.ts'), output, ...scripts);
+    limitSurface(checkout, join(output, 'surface.txt'));
     recordExamples(checkout, output, print);
 
     folders.add(version, output);
@@ -53,6 +53,21 @@ export function recordRelease(repository: string, name: string, print: Print): v
 function assertHasPgDump(): void {
   if (spawnSync('pg_dump', ['--version']).status === 0) return;
   throw new UsageError('pg_dump is not on the path. Install the client programs of PostgreSQL.');
+}
+
+/** Keeps the flags of the CLI, and the names of the library that the release's manual has. */
+function limitSurface(checkout: string, file: string): void {
+  const words = new Set(readManual(checkout).flatMap(([, text]) => text.split(/\W+/)));
+  const lines = readFileSync(file, 'utf8').trim().split('\n');
+  const limited = lines.flatMap((line) => {
+    const [owner = '', names = ''] = line.split(': ');
+    const [entry = '', exported = ''] = owner.split(' ');
+    if (!entry.startsWith('nestjs-')) return entry === 'outbox' ? line : [];
+    // `(type)` and `(value)` stand for the export itself.
+    const shown = names.split(' ').filter((name) => words.has(name.startsWith('(') ? exported : name));
+    return shown.length === 0 ? [] : `${owner}: ${shown.join(' ')}`;
+  });
+  writeFileSync(file, `${limited.join('\n')}\n`);
 }
 
 /** The compiler and the other packages are the current ones, as in the test that later compares the errors. */

@@ -18,8 +18,8 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { WebhookEndpoints, WebhooksModule, webhook, webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 
-// An application that uses only the API of 0.3.0. It keeps paying invoices of TENANTS, books each in a ledger and sends
-// it to the tenant's endpoints. VERSION is only a label for its ledger entries and its requests.
+// An application that runs on the last release and on the current library. It keeps paying invoices of TENANTS,
+// books each in a ledger and sends it to the tenant's endpoints. VERSION is only a label for its entries and requests.
 
 const { DATABASE, MIGRATE, TENANTS = '', VERSION = '' } = process.env;
 const PAYMENT_INTERVAL_MS = 40;

@@ -24,10 +24,8 @@ export const RELEASE_TESTS: readonly string[] = [
   'system/faults/kafka-under-load',
   'system/faults/order-of-effects',
 
-  // The scenarios of older releases.
-  'release/further-rolling-deploys',
+  // The data of further releases that wrote the same formats.
   'release/further-stored-formats',
-  'release/rolling-upgrade/further-rolling-upgrades',
 
   // Further benchmarks and demos, and the manual as a website.
   'docs/site',
