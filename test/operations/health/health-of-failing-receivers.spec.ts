@@ -123,7 +123,7 @@ describe('a call that takes longer than stalledAfterMs', () => {
 describe('a destination that is certainly down', () => {
   it.each([
     ['its circuit breaker is open', [FAILING, OPEN, 'is_down = true']],
-    ['a dispatcher of an earlier release opened its circuit breaker', [OPEN, `last_error = 'HTTP 500'`]],
+    ['its circuit breaker was opened without a record of the failure', [OPEN, `last_error = 'HTTP 500'`]],
     ['its circuit breaker stays closed after maxOutageMs', [FAILING, 'is_down = true']],
   ])('is unreachable and down when %s', async (_case, columns) => {
     await destinationHas(...columns);

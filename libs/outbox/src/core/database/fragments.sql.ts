@@ -35,10 +35,7 @@ export function hasPendingDelivery(names: OutboxNames): string {
   return `(coalesce(${first('true')}, ${first('false')}) is not null)`;
 }
 
-/**
- * Stored in a receiver's `only_failed_id` if its last failure was the sender's own fault. No delivery has this id.
- * Compatibility: earlier releases overwrite it with their next failure.
- */
+/** Stored in a receiver's `only_failed_id` if its last failure was the sender's own fault. No delivery has this id. */
 export const OWN_FAULT = -1;
 
 // Values of the sequence from which emitters read the relay. They are stored data, and statements rely on their order.

@@ -25,7 +25,7 @@ import { type IndexBuild, indexBuildsOf, namesUsedBy, statementsWithout, tablesC
 /**
  * Checks at startup that the tables are those that this version of the library needs, after migrating them if `mode` says so.
  *
- * Compatibility: newer tables are accepted if they are marked as compatible. In a rolling deployment, or after a downgrade,
+ * Newer tables are accepted if they are marked as compatible. In a rolling deployment, or after a downgrade,
  * old code meets new tables.
  *
  * @returns the version of the tables, if it is too low and `mode` does not allow a migration.

@@ -137,14 +137,14 @@ export function assessDestination(
 
 /**
  * Whether there is an outage. After `maxOutageMs`, the circuit breaker stays closed even during an outage.
- * Compatibility: a dispatcher of an older release opens the breaker without recording `isDown` or `failingMs`.
+ * An open breaker without `failingMs` counts as one: its failure could not be recorded, or precedes schema version 6.
  */
 function isUnreachable({ failures, failingMs, isDown, oldestMs }: VitalSigns): boolean {
   if (failures > 0) return isDown || failingMs === undefined;
   return isDown && failingMs !== undefined && oldestMs !== undefined;
 }
 
-/** Compatibility: a recent delivery shows that the destination is served, even by a dispatcher of an earlier release. */
+/** A recent delivery shows that the destination is served, even if a process without it has started since. */
 function isUnconfigured(signs: VitalSigns, stalledAfterMs: number): boolean {
   return signs.isUnconfigured === true && (signs.progressMs ?? Number.POSITIVE_INFINITY) > stalledAfterMs;
 }

@@ -16,7 +16,7 @@ export interface VitalSigns {
   readonly error: string | undefined;
   /**
    * Milliseconds since the first failure after the last accepted event. Undefined if nothing has failed since then, or
-   * if a dispatcher of an older release opened the circuit breaker.
+   * if the circuit breaker was opened without a record of the failure.
    */
   readonly failingMs: number | undefined;
   /** Milliseconds since the last failure. */
