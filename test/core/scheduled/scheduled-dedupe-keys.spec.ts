@@ -102,7 +102,7 @@ describe('the dedupe key of scheduled events', () => {
     expect(await remind(app.outbox)).not.toEqual(first);
   });
 
-  it('stays in use even if an earlier library version stored it with an expiry before the events are due', async () => {
+  it('stays in use even if it is stored with an expiry before the events are due', async () => {
     const first = await remind(app.outbox);
     await endWindow();
     expect(await remind(app.outbox)).toEqual(first);
@@ -110,9 +110,9 @@ describe('the dedupe key of scheduled events', () => {
     expect(await remind(app.outbox)).toEqual(first);
   });
 
-  it('is restored by the SQL in the changelog after an earlier library version deleted it', async () => {
-    const changelog = await readFile(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
-    const [statement = ''] = /insert into outbox_event_dedupe[^;]+/.exec(changelog) ?? [];
+  it('is restored by the SQL of the upgrade page after it was deleted', async () => {
+    const page = await readFile(new URL('../../../docs/guides/upgrading.md', import.meta.url), 'utf8');
+    const [statement = ''] = /insert into outbox_event_dedupe[^;]+/.exec(page) ?? [];
     const first = await remind(app.outbox);
     await app.database.query('delete from outbox_event_dedupe');
     await app.database.query(statement);

@@ -8,7 +8,7 @@ export function operations(names: OutboxNames): SchemaStep {
   return {
     version: 2,
     name: 'operations',
-    // The new columns have defaults, so earlier releases keep working. They ignore a pause.
+    // The new columns have defaults, so a library of schema version 1 keeps working. It ignores a pause.
     compatibleFrom: 1,
     up: [
       `alter table ${names.destination}
