@@ -26,9 +26,8 @@ function project(files: Record<string, string | Buffer>): { cwd: string } {
   return { cwd };
 }
 
-it.each<[string, (url: URL) => string | Buffer]>([
+it.each<[string, (url: URL) => string]>([
   ['quotes and comments', (url) => `\ufeffexport DATABASE_URL = "${url}" # local\r\n`],
-  ['UTF-16', (url) => Buffer.from(`\ufeffDATABASE_URL=${url}\r\n`, 'utf16le')],
   ['references', (url) => `BASE=${url}\nDATABASE_URL=\${BASE}`],
   [
     'separate variables',
@@ -37,6 +36,22 @@ it.each<[string, (url: URL) => string | Buffer]>([
   ],
 ])('reads a .env with %s', async (_, content) => {
   expect(await outboxHere(['status'], project({ '.env': content(new URL(database.url)) }))).toMatchObject(OK);
+});
+
+it.each<[string, (line: string) => Buffer]>([
+  ['is UTF-16', (line) => Buffer.from(`\ufeff${line}`, 'utf16le')],
+  ['is UTF-16 without a byte order mark', (line) => Buffer.from(line, 'utf16le').swap16()],
+  ['has an appended line in UTF-16', (line) => Buffer.concat([Buffer.from('A=1\n'), Buffer.from(line, 'utf16le')])],
+])('rejects a .env that %s, instead of using the database of the environment', async (_, encode) => {
+  const { cwd } = project({ '.env': encode(`DATABASE_URL=${database.url}\r\n`) });
+  const { hostname, port } = new URL(database.url);
+  const env = { DB_HOST: hostname, DB_PORT: port, DB_NAME: 'another' };
+  for (const flags of [[], ['--dotenv', '.env']]) {
+    expect(await outboxHere(['status', ...flags], { cwd, env })).toMatchObject({
+      code: 2,
+      err: expect.stringMatching(/\.env .*UTF-16.*Save it as UTF-8/),
+    });
+  }
 });
 
 it('a .env overrides neither the environment nor a complete configuration', async () => {

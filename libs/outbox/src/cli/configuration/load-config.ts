@@ -145,18 +145,19 @@ function importFileAgain(path: string): Promise<Exports> {
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
-/** The variables of `file`, or of `.env` if it exists. @throws UsageError when the file cannot be read. */
+/** The variables of `file`, or of `.env` if it exists. @throws UsageError when the file cannot be read as text. */
 export function readEnvFile(file: string | undefined, workingDirectory: string): Variables {
   const path = resolve(workingDirectory, file ?? '.env');
   if (file === undefined && !statSync(path, { throwIfNoEntry: false })?.isFile()) return {};
+  let bytes: Buffer;
   try {
-    const bytes = readFileSync(path);
-    // Windows PowerShell writes UTF-16.
-    const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-    return dotenv.parse(new TextDecoder(encoding).decode(bytes));
+    bytes = readFileSync(path);
   } catch (error) {
     throw new UsageError(`cannot read ${path}: ${describeError(error)}.`, error);
   }
+  // dotenv would skip such lines without an error, and the command could then use another database.
+  if (bytes.includes(0)) throw new UsageError(`${path} contains NUL bytes, as UTF-16 does. Save it as UTF-8.`);
+  return dotenv.parse(bytes);
 }
 
 /**
