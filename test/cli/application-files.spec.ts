@@ -196,7 +196,7 @@ it.each([
     'source.ts',
     `import { DataSource } from 'typeorm'; import { User } from '@/user'; export const source = new DataSource({ ${OPTIONS}, entities: [User] });`,
   ],
-])('reads the TypeORM data source in %s, with variables from .env', async (name, content) => {
+])('reads the TypeORM data source in %s, with variables from --dotenv', async (name, content) => {
   const place = project({
     [name]: content,
     '.env': `DATABASE_URL=${database.url}`,
@@ -206,7 +206,38 @@ it.each([
     'user.ts':
       "import { Column, Entity, OneToOne } from 'typeorm'; import { Team } from './team'; @Entity() export class User { @OneToOne(() => Team) team: Team; @Column() age!: number; }",
   });
-  expect(await outbox(['status', '--config', name], place)).toMatchObject(OK);
+  expect(await outbox(['status', '--config', name, '--dotenv', '.env'], place)).toMatchObject(OK);
+});
+
+describe('a configuration file without --dotenv', () => {
+  const config = `export default { dataSource: { ${OPTIONS} } };`;
+  const withEnvFile = (source: string): { cwd: string } =>
+    project({ 'outbox.config.mjs': source, '.env': `DATABASE_URL=${database.url}` });
+  const refusal = { code: 2, out: '', err: expect.stringContaining('--dotenv .env') };
+
+  it('is evaluated once, and rejected if it selects no database beside an unread .env', async () => {
+    const result = await outbox(['status'], withEnvFile(`console.error('evaluated'); ${config}`));
+    expect(result).toMatchObject(refusal);
+    expect(result.err).toMatch(/^evaluated\noutbox: .*selects no database/);
+  });
+
+  it('is also rejected with --url, because .env may have its schema or TLS settings', async () => {
+    expect(await outbox(['status', '--url', database.url], withEnvFile(config))).toMatchObject(refusal);
+  });
+
+  it('is reported with that flag if it throws', async () => {
+    expect(await outbox(['status'], withEnvFile("throw new Error('not set');"))).toMatchObject(refusal);
+  });
+
+  it('can load .env itself', async () => {
+    expect(await outbox(['status'], withEnvFile(`process.loadEnvFile(); ${config}`))).toMatchObject(OK);
+  });
+
+  it('needs no database if there is no .env', async () => {
+    const place = project({ 'outbox.config.mjs': config });
+    expect(await outbox(['sql'], place)).toMatchObject(OK);
+    expect(await outbox(['status', '--url', database.url], place)).toMatchObject(OK);
+  });
 });
 
 it('doctor --url reports pool sizes as unknown', async () => {

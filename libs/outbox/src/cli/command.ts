@@ -62,7 +62,7 @@ export function addCommand<Options>(
       '--config <file>',
       'configuration or TypeORM data source (default: outbox.config.js, .mjs or .cjs in this directory)',
     )
-    .option('--dotenv <file>', 'environment variables (default: .env, if nothing else selects a database)')
+    .option('--dotenv <file>', 'environment variables (default: .env, without a configuration file or a URL)')
     .option('--url <url>', 'database URL; overrides the configuration (default: DATABASE_URL)')
     .option('--schema <name>', 'schema of the tables; overrides the configuration');
 }

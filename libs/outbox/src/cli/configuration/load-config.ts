@@ -1,6 +1,4 @@
-import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import dotenv from 'dotenv';
@@ -14,11 +12,15 @@ import type { LoadedConfig } from './outbox-config.js';
 
 const FILE_NAMES = ['outbox.config.js', 'outbox.config.mjs', 'outbox.config.cjs'];
 const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
+const ENV_FILE_ADVICE = ' To give it the variables of .env, pass --dotenv .env.';
 
 /**
  * The configuration of the file, or of `outbox.config.{js,mjs,cjs}` in the working directory; undefined when there is none.
  *
- * @throws UsageError for a file that is missing, fails to load or has invalid exports.
+ * `.env` is not read unless `dotenv` names it. The file may load other variables itself, and reading `.env` first would
+ * then redirect the command to another database.
+ *
+ * @throws UsageError for a file that is missing, fails to load, has invalid exports or seems to depend on `.env`.
  */
 export async function loadConfig(
   { config: file, dotenv }: { readonly config?: string; readonly dotenv?: string },
@@ -28,9 +30,23 @@ export async function loadConfig(
   if (found === undefined) return undefined;
   const path = resolve(workingDirectory, found);
   if (!existsSync(path)) throw new UsageError(`the configuration file ${path} does not exist. Check --config.`);
-  if (dotenv === undefined) return loadWithFallback(path, workingDirectory);
-  Object.assign(process.env, readEnvFile(dotenv, workingDirectory));
-  return load(path, importFile);
+  if (dotenv !== undefined) Object.assign(process.env, readEnvFile(dotenv, workingDirectory));
+  const advice = (): string => (dotenv === undefined && hasUnreadEnvFile(workingDirectory) ? ENV_FILE_ADVICE : '');
+  const given = await importFile(path)
+    .then(exportedConfig)
+    .catch((error: unknown) => {
+      throw new UsageError(
+        `the configuration file ${path} could not be loaded: ${describeError(error)}.${advice()}`,
+        error,
+      );
+    });
+  const config = checked(given, path);
+  // This also applies with --url, because the schema or the TLS settings could be in `.env` too.
+  if (!selectsDatabase(config) && advice() !== '') {
+    throw new UsageError(`the configuration file ${path} selects no database.${ENV_FILE_ADVICE}`);
+  }
+  const included = listenerInboxOptions(config.outbox);
+  return included === undefined ? config : { ...config, inbox: config.inbox ?? included };
 }
 
 export function connectionOptionsOf({ dataSource }: LoadedConfig): DataSourceOptions {
@@ -38,17 +54,8 @@ export function connectionOptionsOf({ dataSource }: LoadedConfig): DataSourceOpt
   return ('options' in dataSource ? dataSource.options : dataSource) as DataSourceOptions;
 }
 
-/**
- * Reads `.env` only if the configuration file fails or selects no database without it. The file may load other
- * variables itself, and reading `.env` first would then redirect the command to another database.
- */
-async function loadWithFallback(path: string, workingDirectory: string): Promise<LoadedConfig> {
-  const first = load(path, importFile);
-  if (await first.then(selectsDatabase, () => false)) return first;
-  const missing = Object.entries(readEnvFile(undefined, workingDirectory)).filter(([name]) => !(name in process.env));
-  if (missing.length === 0) return first;
-  Object.assign(process.env, Object.fromEntries(missing));
-  return load(path, importFileAgain);
+function hasUnreadEnvFile(workingDirectory: string): boolean {
+  return Object.keys(readEnvFile(undefined, workingDirectory)).some((name) => !(name in process.env));
 }
 
 function selectsDatabase(config: LoadedConfig): boolean {
@@ -56,17 +63,6 @@ function selectsDatabase(config: LoadedConfig): boolean {
   if (options.type !== 'postgres') return options.type !== undefined;
   const { url, database } = options.replication?.master ?? options;
   return Boolean(url || database || options.extra?.connectionString || process.env.PGDATABASE || process.env.PGHOST);
-}
-
-async function load(path: string, importer: typeof importFile): Promise<LoadedConfig> {
-  const given = await importer(path)
-    .then(exportedConfig)
-    .catch((error: unknown) => {
-      throw new UsageError(`the configuration file ${path} could not be loaded: ${describeError(error)}.`, error);
-    });
-  const config = checked(given, path);
-  const included = listenerInboxOptions(config.outbox);
-  return included === undefined ? config : { ...config, inbox: config.inbox ?? included };
 }
 
 /** Like TypeORM's CLI, accepts a DataSource or a promise of one under any export name. */
@@ -111,8 +107,8 @@ function checked(given: unknown, path: string): LoadedConfig {
 type Exports = Readonly<Record<string, unknown>>;
 
 /** Imports JavaScript, or TypeScript with decorators and the path aliases of its `tsconfig.json`. */
-async function importFile(path: string, query = ''): Promise<Exports> {
-  if (!/\.[cm]?ts$/.test(path)) return import(pathToFileURL(path).href + query);
+async function importFile(path: string): Promise<Exports> {
+  if (!/\.[cm]?ts$/.test(path)) return import(pathToFileURL(path).href);
   const { createJiti } = await import('jiti');
   const options = { fsCache: false, interopDefault: false, tsconfigPaths: true };
   const plain = createJiti(path, options);
@@ -134,13 +130,6 @@ function compileDecorators(source: string, directory: string): string {
     experimentalDecorators: true,
     emitDecoratorMetadata: true,
   });
-}
-
-/** Evaluates the file again, with the CommonJS and TypeScript modules of the project. Node cannot reload other ES modules. */
-function importFileAgain(path: string): Promise<Exports> {
-  const { cache } = createRequire(path);
-  for (const name of Object.keys(cache)) if (!name.includes('node_modules')) delete cache[name];
-  return importFile(path, `?${randomUUID()}`);
 }
 
 type Variables = Readonly<Record<string, string | undefined>>;
