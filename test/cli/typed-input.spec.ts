@@ -18,32 +18,24 @@ describe.each([
 ])('%s', (_, time, count) => {
   it.each([
     '2026-01-31T14:05',
+    '2026-01-31 14:05',
     '2026-01-31 14:05:00Z',
-    ' "2026-01-31t14:05:00,000z"\r\n',
+    ' 2026-01-31t14:05:00.000z\r\n',
+    '2026-01-31 14:05 UTC',
+    '2026-01-31 15:05+01',
     '2026-01-31 15:05:00.000000+01',
-    '2026-01-31 19:35 +0530',
-    '2026-01-31T09:05:00\u221205:00',
-    '2026/1/31 14:05 UTC',
-    '20260131T140500Z',
-    '31.01.2026, 14:05',
-    '1/31/2026, 2:05:00\u202fPM',
-    'January 31st, 2026 at 2:05 p.m.',
-    '31-Jan-2026 14:05',
-    'Sat, 31 Jan 2026 14:05:00 GMT',
-    'Sat Jan 31 2026 15:05:00 GMT+0100 (Central European Standard Time)',
-    'Sat Jan 31 14:05:00 UTC 2026',
-    '1769868300',
-    '1769868300000',
+    '2026-01-31 19:35:00+05:30',
+    '2026-01-31 09:05 -0500',
   ])('reads the time %j', (text) => expect(time(text)).toEqual(new Date('2026-01-31T14:05:00Z')));
 
-  it.each(['2026-02-02', '02/02/2026', '2 Feb 2026 12am', '2026-02-01T24:00:00Z'])('reads %j as midnight', (text) =>
+  it.each(['2026-02-02', '2026-02-01T24:00:00Z'])('reads %j as midnight', (text) =>
     expect(time(text)).toEqual(new Date('2026-02-02T00:00:00Z')),
   );
 
   it.each([
-    ['now', 0],
+    ['2h ago', 7_200_000],
     ['2 hours ago', 7_200_000],
-    ['now-1h30m', 5_400_000],
+    ['3 min 20 s ago', 200_000],
   ])('reads %j relative to now', (text, ms) => {
     const before = Date.now();
     const now = Number(time(text)) + ms;
@@ -51,20 +43,26 @@ describe.each([
     expect(now).toBeLessThanOrEqual(Date.now());
   });
 
+  it.each(['2026-02-30T10:00:00Z', '2026-04-31', '2026-01-31 24:30', '2026-01-31 14:60', '2026-01-31T14:05+25:00'])(
+    'rejects %j, which does not exist',
+    (text) => expect(() => time(text)).toThrow('does not exist'),
+  );
+
   it.each([
-    ['2026-02-30T10:00:00Z', 'date that does not exist'],
-    ['2026-04-31', 'date that does not exist'],
-    ['2026-01-31 24:30', 'time of day that does not exist'],
-    ['2026-01-31 14:05 am', 'time of day that does not exist'],
-    ['01/02/2026', 'day and month'],
-    ['31/01/26', 'four-digit year'],
-    ['2026-01-31 14:05 CST', 'time zone'],
-    ['2026-01-31T14:05:00 02:00', 'time zone'],
-    ['2026-01-31T14:05+25:00', 'time zone'],
-    ['Mon, 31 Jan 2026', 'weekday'],
-    ['2026013114', 'must be a time'],
-    ['14:05', 'must be a time'],
-  ])('rejects the time %j', (text, cause) => expect(() => time(text)).toThrow(cause));
+    '01/02/2026',
+    '31.01.2026, 14:05',
+    '2026-01-31 02:05 pm',
+    '2026-01-31 14:05 CST',
+    '2026-01-31-05',
+    '2026-01-31T14:05:00 02:00',
+    '2026-01-31T09:05:00\u221205:00',
+    'Sat, 31 Jan 2026 14:05:00 GMT',
+    '1769868300',
+    '14:05',
+    'now-1h',
+  ])('rejects the time %j, and shows the accepted forms', (text) =>
+    expect(() => time(text)).toThrow('must be a time such as 2026-01-31'),
+  );
 
   it.each([' 10000 ', '10,000', '10_000', '10\u00a0000'])('reads the count %j', (text) =>
     expect(count(text)).toBe(10_000),
@@ -75,20 +73,26 @@ describe.each([
 });
 
 describe('a duration', () => {
-  it.each(['90m', ' 90 MIN ', '1.5h', '1,5 hours', '1h30m', '1 hour, 30 minutes', 'PT1H30M', '01:30:00', '5400000ms'])(
-    'is read from %j',
-    (text) => expect(durationMs(text)).toBe(5_400_000),
+  it.each(['90m', ' 90 minutes ', '1.5h', '1h30m', '1 h 30 min', '01:30:00', '5400000ms'])('is read from %j', (text) =>
+    expect(durationMs(text)).toBe(5_400_000),
   );
-  it.each(['14D', '2 weeks', 'P14D'])('is read from %j', (text) => expect(durationMs(text)).toBe(14 * 86_400_000));
+  it.each(['14d', '2w', '14 days', '13 days 24:00:00'])('is read from %j', (text) =>
+    expect(durationMs(text)).toBe(14 * 86_400_000),
+  );
+  it('is read from an interval of psql with microseconds', () => {
+    expect(durationMs('1 day 00:00:01.250321')).toBe(86_401_250);
+  });
   it.each([
     ['30', 'unit'],
     ['1h30', 'unit'],
     ['1:30', 'unit'],
     ['', 'unit'],
-    ['1M', 'months'],
-    ['P1M', 'months'],
-    ['1 year', 'vary in length'],
-    ['1,500s', 'thousands'],
+    ['1e3s', 'unit'],
+    ['PT1H', 'unit'],
+    ['1M', 'unknown unit "M"'],
+    ['1 mon', 'unknown unit "mon"'],
+    ['1,500s', 'two decimals'],
+    ['1.000d', 'two decimals'],
     ['-5m', 'negative'],
     ['0.1ms', 'milliseconds'],
     ['99999999999999d', 'too long'],
