@@ -64,13 +64,13 @@ describe.each([
     expect(() => time(text)).toThrow('must be a time such as 2026-01-31'),
   );
 
-  it.each([' 10000 ', '10,000', '10_000', '10\u00a0000'])('reads the count %j', (text) =>
-    expect(count(text)).toBe(10_000),
-  );
-  it.each(['1.000', '1,5', '0,500', '0x10', '-1'])('rejects the count %j', (text) =>
+  it.each([' 10000 ', '10,000'])('reads the count %j', (text) => expect(count(text)).toBe(10_000));
+  it.each(['1.000', '1,5', '0,500', '0x10', '1e3', '10_000', '-1'])('rejects the count %j', (text) =>
     expect(() => count(text)).toThrow('whole number'),
   );
 });
+
+it('an empty flag is not the count 0', () => expect(() => wholeNumber(0, 10)('')).toThrow('whole number'));
 
 describe('a duration', () => {
   it.each(['90m', ' 90 minutes ', '1.5h', '1h30m', '1 h 30 min', '01:30:00', '5400000ms'])('is read from %j', (text) =>
@@ -107,20 +107,26 @@ describe('ids', { timeout: 120_000 }, () => {
   afterAll(() => orders.app.close());
   const run = (...args: string[]): Promise<CliResult> => outboxHere([...args, '--json'], { env: orders.env });
 
-  it.each([` ${UUID.toUpperCase()}\r`, `{${UUID}}`, `"${UUID}",`, `urn:uuid:${UUID}`, UUID.replaceAll('-', '')])(
-    'the dashboard reads %j',
-    (text) => expect(field([text]).ids('value')).toEqual([UUID]),
+  it.each([` ${UUID.toUpperCase()}\r`, `{${UUID}}`, `"${UUID}",`])('the dashboard reads %j', (text) =>
+    expect(field([text]).ids('value')).toEqual([UUID]),
   );
+
+  it('an event id need not have a UUID version', () => {
+    const id = '00000000-0000-0000-0000-000000000001';
+    expect(field([id]).ids('value')).toEqual([id]);
+  });
 
   it('commands accept pasted ids and lists', async () => {
     const [one, two] = await orders.app.module.get(DeadLetterService).list();
-    expect((await run('dead-letters', 'show', ` #${one?.id}\r`)).out).toContain(one?.eventId);
+    expect((await run('dead-letters', 'show', ` ${one?.id}\r`)).out).toContain(one?.eventId);
     expect((await run('dead-letters', 'discard', `${one?.id},${two?.id}`, '--dry-run')).out).toMatch(/"selected": ?2/);
     expect((await run('replay', `["${one?.eventId}", "${two?.eventId}"]`, '--dry-run')).out).toMatch(/"count": ?2/);
   });
 
   it.each([
     ['1,234', 'one id or several'],
+    ['1\u00a0234', 'not a valid id'],
+    ['0x10', 'not a valid id'],
     ['9999999999999999999', 'too large'],
     [',', 'empty'],
     ['', 'empty'],
