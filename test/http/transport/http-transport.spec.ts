@@ -198,10 +198,10 @@ describe('HttpTransport', () => {
 
     it.each([
       ['Fri, 06 Nov 2020 08:50:00 GMT', 60_000],
-      ['Friday, 06-Nov-20 08:50:00 GMT', 60_000],
-      ['Fri Nov  6 08:50:00 2020', 60_000],
-      ['Saturday, 06-Nov-60 08:50:00 GMT', 3_600_000],
-      ['Sunday, 06-Nov-94 08:50:00 GMT', undefined],
+      ['Friday, 06-Nov-20 08:50:00 GMT', undefined],
+      ['Fri Nov  6 08:50:00 2020', undefined],
+      ['Tue, 31 Nov 2020 08:50:00 GMT', undefined],
+      ['3600 GMT', undefined],
     ])('the date "%s" asks for a delay of %s ms', async (value, retryAfterMs) => {
       // A time in the past, because the event ids of a process never go back to an earlier time.
       const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.UTC(2020, 10, 6, 8, 49));
@@ -238,6 +238,7 @@ describe('HttpTransport', () => {
       '',
       '2, 3',
       'tomorrow',
+      'Invalid Date',
       '2099-01-01',
       'Mon, 99 Foo 2099 99:99:99 GMT',
       'Thu, 01 Jan 1970 00:00:00 GMT',

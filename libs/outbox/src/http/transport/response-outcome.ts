@@ -58,16 +58,6 @@ export function retryWithoutReceipt({ status, headers }: HttpResponseHead, origi
   };
 }
 
-/** The three forms of a date that RFC 9110 requires a recipient to accept. All are in UTC. */
-const HTTP_DATES = [
-  // Sun, 06 Nov 1994 08:49:37 GMT
-  /^[A-Z][a-z]{2}, (?<day>\d\d) (?<month>[A-Z][a-z]{2}) (?<year>\d{4}) (?<time>\d\d:\d\d:\d\d) GMT$/,
-  // Sunday, 06-Nov-94 08:49:37 GMT
-  /^[A-Z][a-z]{2,5}day, (?<day>\d\d)-(?<month>[A-Z][a-z]{2})-(?<shortYear>\d\d) (?<time>\d\d:\d\d:\d\d) GMT$/,
-  // Sun Nov  6 08:49:37 1994
-  /^[A-Z][a-z]{2} (?<month>[A-Z][a-z]{2}) (?<day>[ \d]\d) (?<time>\d\d:\d\d:\d\d) (?<year>\d{4})$/,
-];
-
 /**
  * Milliseconds that a `Retry-After` asks for: from 1 to `maxMs`. Undefined when it is absent, malformed, given several
  * times, zero or past; the normal back-off applies then.
@@ -81,14 +71,7 @@ function retryAfterMs(value: string | readonly string[] | undefined, maxMs: numb
 
 function parseDelayMs(text: string): number {
   if (/^\d+$/.test(text)) return Number(text) * 1000;
-  const date = HTTP_DATES.map((form) => form.exec(text)?.groups).find((groups) => groups !== undefined);
-  if (date === undefined) return Number.NaN;
-  const { day, month, time, year = withCentury(Number(date.shortYear)) } = date;
-  return Date.parse(`${day} ${month} ${year} ${time} GMT`) - wallClockMs();
-}
-
-/** Chooses the latest year with these last two digits that is at most 50 years ahead. */
-function withCentury(shortYear: number): number {
-  const latest = new Date(wallClockMs()).getUTCFullYear() + 50;
-  return latest - ((latest - shortYear) % 100);
+  // `Date` also reads "3600 GMT" and November 31, so the text must be the standard form of the date that it yields.
+  const date = new Date(text);
+  return date.toUTCString() === text ? date.getTime() - wallClockMs() : Number.NaN;
 }
