@@ -70,6 +70,15 @@ describe.each(PLATFORMS)('a source on %s', (platform) => {
     expect([payloads(), receiver.bodies]).toEqual([[JSON.parse(TEXT)], [JSON.parse(TEXT)]]);
   });
 
+  it.each([
+    ['gzip', gzipSync(TEXT).subarray(0, -10)],
+    ['br', gzipSync(TEXT)],
+  ])('gets no body that cannot be decompressed as %s', async (encoding, body) => {
+    const response = await receiver.app.post('/bytes', body, { 'content-encoding': encoding });
+    expect([response.status, response.text]).toEqual([400, expect.stringContaining(`decompressed as ${encoding}`)]);
+    expect(payloads()).toEqual([]);
+  });
+
   it('gets no body that exceeds maxBodyBytes, before or after decompression', async () => {
     const large = 'x'.repeat(20_001);
     expect(await receiver.post('/text', large)).toBe(413);

@@ -1,6 +1,7 @@
+import { isUtf8 } from 'node:buffer';
 import { promisify } from 'node:util';
 import zlib from 'node:zlib';
-import { Logger, PayloadTooLargeException } from '@nestjs/common';
+import { BadRequestException, Logger, PayloadTooLargeException } from '@nestjs/common';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import { InboxOutageError } from '../../core/inbox/failure.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
@@ -116,10 +117,9 @@ const DECOMPRESSORS: ReadonlyMap<string, Decompressor | undefined> = new Map([
 ]);
 
 /**
- * Undoes the content encoding of a body. Returns the body unchanged if it is not compressed as declared: some senders
- * put a charset into that header, and a plugin may have decompressed the body already.
+ * Undoes the content encoding of a body. An unknown encoding is ignored, because some senders put a charset into that header.
  *
- * @throws PayloadTooLargeException if the result exceeds `maxBytes`.
+ * @throws PayloadTooLargeException if the result exceeds `maxBytes`; BadRequestException if the data is corrupt.
  */
 export async function decompress(bytes: Buffer, encoding: string | undefined, maxBytes: number): Promise<Buffer> {
   const decompressor = DECOMPRESSORS.get(encoding?.toLowerCase() ?? '');
@@ -127,8 +127,12 @@ export async function decompress(bytes: Buffer, encoding: string | undefined, ma
   try {
     return await promisify(decompressor)(bytes, { maxOutputLength: maxBytes });
   } catch (error) {
-    if (Object(error).code !== 'ERR_BUFFER_TOO_LARGE') return bytes;
-    throw new PayloadTooLargeException(`The decompressed body exceeds the limit of ${maxBytes} bytes.`);
+    if (Object(error).code === 'ERR_BUFFER_TOO_LARGE' || bytes.length > maxBytes) {
+      throw new PayloadTooLargeException(`The decompressed body exceeds the limit of ${maxBytes} bytes.`);
+    }
+    // A plugin or a gateway can decompress a body and leave the header.
+    if (isUtf8(bytes)) return bytes;
+    throw new BadRequestException(`The body cannot be decompressed as ${encoding}: ${Object(error).message}.`);
   }
 }
 
