@@ -1,4 +1,4 @@
-import { createHmac } from 'node:crypto';
+import { createHmac, hash } from 'node:crypto';
 import { connect } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
@@ -101,6 +101,26 @@ describe.each(PLATFORMS)('a source on %s', (platform) => {
     expect(await receiver.post('/text', BINARY, signed(BINARY))).toBe(400);
     expect(await receiver.post('/bytes', BINARY, signed(BINARY))).toBe(201);
     expect(payloads()).toEqual([BINARY.toString('hex')]);
+  });
+
+  it('gets JSON that does not decode as bytes, and so does @Body()', async () => {
+    expect(await receiver.post('/bytes', WINDOWS_1252, { 'content-type': 'application/json' })).toBe(201);
+    expect([payloads(), receiver.bodies]).toEqual([[WINDOWS_1252.toString('hex')], [WINDOWS_1252]]);
+  });
+
+  it.each([
+    ['text/plain; charset=iso-8859-1', Buffer.from(TEXT), TEXT],
+    ['text/plain; charset=iso-8859-1', WINDOWS_1252, TEXT],
+    ['application/json; charset=windows-1252', WINDOWS_1252, TEXT],
+    ['text/plain', Buffer.from(`\uFEFF${TEXT}`, 'utf16le'), TEXT],
+    ['text/plain', Buffer.from(`\uFEFF${TEXT}`), `\uFEFF${TEXT}`],
+  ])('recognizes a redelivery of %s by the stored digest of its text (%#)', async (type, body, decoded) => {
+    const digest = hash('sha256', JSON.stringify({ payload: decoded, type: 'paid' }));
+    await receiver.app.dataSource.query(
+      `insert into processed_events (consumer_name, event_id, event_type, content_digest) values ('text', 'e1', 'paid', decode($1, 'hex'))`,
+      [digest],
+    );
+    expect(await receiver.post('/text', body, { 'content-type': type })).toBe('duplicate');
   });
 
   it('does not change what @Body() receives for a form: an object on Express, a Buffer on Fastify', async () => {

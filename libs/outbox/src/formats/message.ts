@@ -54,6 +54,9 @@ const CHARSET = /;\s*charset\s*=\s*"?([^\s";]+)/i;
 /**
  * Decodes a body as UTF-8 if it is valid UTF-8, because senders often declare another charset by mistake. Otherwise a
  * byte order mark or the content type decides. Returns undefined instead of replacing characters.
+ *
+ * Parked messages are decoded again, and `processed_events` has digests of the result, so the same bytes must always
+ * yield the same text. That includes the byte order mark of UTF-8, which stays.
  */
 export function decodeText(bytes: Buffer, contentType: string): string | undefined {
   const charset = charsetOfByteOrderMark(bytes) ?? CHARSET.exec(contentType)?.[1] ?? 'utf-8';

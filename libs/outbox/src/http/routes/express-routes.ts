@@ -196,7 +196,8 @@ export function bodyParser(adapter: AbstractHttpAdapter, limit: number): Middlew
 
 /** Returns the bytes if they are not JSON. */
 function parseJson(bytes: Buffer, contentType: string): unknown {
-  const text = decodeText(bytes, contentType) ?? bytes.toString();
+  const text = decodeText(bytes, contentType);
+  if (text === undefined) return bytes;
   const json = text === '' ? {} : peekJson(quoteRoundedNumbers(text));
   return json === undefined ? bytes : json;
 }

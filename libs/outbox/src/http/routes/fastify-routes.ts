@@ -64,7 +64,8 @@ function bodyParser(parseJson: JsonParser, limit: number): Parser {
     if (rawBody.length === 0 || !isJson(mediaTypeOfRequest(request))) return rawBody;
     const contentType = headerOf(request, 'content-type') ?? '';
     parseOnFirstRead(request, () => {
-      const text = decodeText(rawBody, contentType) ?? rawBody.toString();
+      const text = decodeText(rawBody, contentType);
+      if (text === undefined) return rawBody;
       let body: unknown = rawBody;
       // Fastify's parser calls back synchronously.
       parseJson(request, quoteRoundedNumbers(text), (error, json) => {
