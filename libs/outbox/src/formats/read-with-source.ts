@@ -121,8 +121,8 @@ const PACKET_ORIGIN = /^(?:NATS subject|Redis channel|TCP pattern) "/;
 
 /**
  * On Nest's NATS, Redis and TCP servers, a source gets only a packet's data.
- * Compatibility: earlier versions parked the whole packet if it was not exact JSON, so this returns
- * the data of such a packet, and any other text unchanged.
+ * A parked message that is not exact JSON may hold the whole packet, so this returns the data of such a packet, and any
+ * other text unchanged.
  */
 function unwrapParkedPacket(text: string, origin: string): string {
   if (!PACKET_ORIGIN.test(origin) || !text.includes('"pattern"') || !isNestPacket(peekJson(text))) return text;

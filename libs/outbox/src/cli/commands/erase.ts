@@ -137,7 +137,7 @@ function formatErasure({ outbox, inbox, waiting, left }: Erased, verb: string): 
     if (causedLeft) lines.push(formatLeft(pluralize(causedLeft, 'caused event'), left));
     if (untraced) {
       lines.push(
-        `Copies may remain in ${pluralize(untraced, 'caused event')} of unknown origin: from a batch, another service or an earlier release.`,
+        `Copies may remain in ${pluralize(untraced, 'caused event')} of unknown origin: from a batch or another service, or stored without an origin.`,
       );
     }
     if (inFlight > 0) lines.push(`${pluralize(inFlight, 'event')} in flight may still arrive.`);

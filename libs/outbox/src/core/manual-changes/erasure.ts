@@ -55,7 +55,7 @@ export interface ErasedEvents {
   readonly causedLeft?: number;
   /**
    * With `includeCaused`: caused events that stay because their origin is unknown, and so may hold copies. These come from
-   * a batch, another service, or an earlier release if their cause is gone. Absent if there are none.
+   * a batch or another service, or were stored without an origin and their cause is gone. Absent if there are none.
    */
   readonly untraced?: number;
   /** @internal Received events that name no aggregate. */

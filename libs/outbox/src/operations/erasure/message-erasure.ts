@@ -39,7 +39,7 @@ export class MessageErasure {
     private readonly database: 'postgres' | 'sqlite',
   ) {}
 
-  /** @param read Compatibility: finds the aggregate of a message that was parked without a digest, as earlier releases did. */
+  /** @param read finds the aggregate of a parked message that has no digest. */
   async erase(manager: EntityManager, request: CheckedErasure, read: ReadMessage): Promise<ErasedMessages> {
     if (this.database === 'postgres') await this.requireAccess(manager, request);
     const query = this.queryIn(manager);

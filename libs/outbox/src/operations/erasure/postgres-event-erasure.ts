@@ -38,7 +38,7 @@ interface ErasedLog {
 }
 
 /**
- * Erases by deleting rows, which needs no support from dispatchers or connectors of any release. The counter of an
+ * Erases by deleting rows, which needs no support from dispatchers or connectors. The counter of an
  * ordered aggregate stays, so later events continue its sequence.
  *
  * The statements run in the order in which an event moves: schedule, log, queue. Each takes a new snapshot, so an event

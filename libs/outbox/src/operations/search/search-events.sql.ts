@@ -157,8 +157,7 @@ function candidates(names: OutboxNames, start: SearchStart, join: Join): string 
 
 /**
  * The cancellations in the audit log, with the columns of an event. The expressions match the `…_op_` indexes. An
- * erased entry has no details.
- * Compatibility: an entry from an earlier release has only the id, the type and the aggregate.
+ * erased entry has no details, and some stored entries have only the id, the type and the aggregate.
  */
 function canceledEvents(names: OutboxNames): string {
   return `select id as entry_id, ${CANCELED_EVENT_ID} as id, details ->> 'type' as type,
