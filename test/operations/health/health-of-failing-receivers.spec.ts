@@ -10,7 +10,7 @@ const TWO_MINUTES_AGO = `now() - interval '2 minutes'`;
 const FAILING = `failing_since = now() - interval '12 minutes', failed_count = 3, last_error = 'HTTP 500'`;
 const OPEN = `failures = 2, resume_at = now() + interval '1 minute'`;
 const UNDECIDED =
-  'nothing accepted for 12 min, which can be an outage or bad events; they wait without spending attempts, up to maxOutageMs: HTTP 500';
+  'nothing accepted for 12 minutes, which can be an outage or bad events; they wait without spending attempts, up to maxOutageMs: HTTP 500';
 
 let app: DashboardApp;
 beforeEach(async () => {
@@ -58,7 +58,7 @@ describe('a destination whose failures can be an outage or bad events', () => {
     expect(await health()).toMatchObject({
       status: 'down',
       conditions: ['undecided', 'stopped'],
-      reasons: [UNDECIDED, 'nothing delivered for 2 min although other events are due'],
+      reasons: [UNDECIDED, 'nothing delivered for 2 minutes although other events are due'],
     });
   });
 

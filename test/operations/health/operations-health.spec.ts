@@ -96,7 +96,7 @@ describe('the health of an outbox', () => {
         status: 'down',
         reasons: [
           expect.stringMatching(
-            /^nothing delivered for 2 min although events are due: check that a dispatcher is running\. With a cron schedule or drain\(\), see "Health between runs"/,
+            /^nothing delivered for 2 minutes although events are due: check that a dispatcher is running\. With a cron schedule or drain\(\), see "Health between runs"/,
           ),
         ],
       });
@@ -125,7 +125,7 @@ describe('the health of an outbox', () => {
     await app.database.query(
       `insert into outbox_destination (destination, progressed_at) values ('memory', clock_timestamp()) on conflict do nothing`,
     );
-    expect(await health()).toEqual({ status: 'degraded', reasons: ['the oldest event has waited for 10 min'] });
+    expect(await health()).toEqual({ status: 'degraded', reasons: ['the oldest event has waited for 10 minutes'] });
   });
 
   it('is degraded by dead letters, and the events that they block do not make it down', async () => {

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline/promises';
+import { bigintAsText } from '../core/event/json.js';
 
 /** The CLI's input and output. `out` writes results to standard output, and `log` writes to standard error. */
 export interface Terminal {
@@ -152,8 +153,6 @@ export function toJson(data: unknown): string {
   return `${JSON.stringify(data, jsonReplacer, 2)}\n`;
 }
 
-function jsonReplacer(_key: string, value: unknown): unknown {
-  if (typeof value === 'bigint') return String(value);
-  if (value instanceof Map) return Object.fromEntries(value);
-  return value;
+function jsonReplacer(key: string, value: unknown): unknown {
+  return value instanceof Map ? Object.fromEntries(value) : bigintAsText(key, value);
 }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isComposite, isObject, isPlainObject, type JsonObject } from '../event/json.js';
+import { isComposite, isObject, isPlainObject, type JsonObject, jsonOf } from '../event/json.js';
 
 /** Paths, written as in a Violation, at which a handler's instance differs from the emitted event. */
 export interface Differences {
@@ -77,15 +77,6 @@ function losesGetter(sent: JsonObject, received: JsonObject, { key, isSafeToCall
   if (!isSafeToCall) return Object.keys(sent).length === 0;
   const [before, after] = [sent, received].map((instance) => jsonOf(() => instance[key]));
   return !isDeepStrictEqual(before, after);
-}
-
-/** Undefined if the value cannot be read, or has no JSON form. */
-function jsonOf(read: () => unknown): unknown {
-  try {
-    return JSON.parse(JSON.stringify(read()));
-  } catch {
-    return undefined;
-  }
 }
 
 /** The getters of an instance's class and its base classes. */

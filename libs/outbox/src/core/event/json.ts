@@ -222,3 +222,17 @@ export function copyJson(value: unknown): unknown {
   for (const key of Object.keys(copy)) copy[key] = copyJson(copy[key]);
   return copy;
 }
+
+/** The value as JSON carries it. Undefined if it cannot be read, or has no JSON form. */
+export function jsonOf(read: () => unknown): unknown {
+  try {
+    return JSON.parse(JSON.stringify(read()));
+  } catch {
+    return undefined;
+  }
+}
+
+/** A replacer for `JSON.stringify`, which throws for a bigint. */
+export function bigintAsText(_key: string, value: unknown): unknown {
+  return typeof value === 'bigint' ? String(value) : value;
+}

@@ -1,5 +1,6 @@
 import { BadRequestException, ForbiddenException, Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
+import { bigintAsText } from '../../core/event/json.js';
 import { CONDITIONS, ConditionKey } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { DeadLetterFilter } from '../../operations/dead-letters/dead-letter.service.js';
@@ -173,7 +174,7 @@ export class Replies {
   constructor(@Inject(HttpAdapterHost) private readonly host: HttpAdapterHost) {}
 
   json(response: unknown, data: unknown): void {
-    this.send(response, 'application/json; charset=utf-8', JSON.stringify(data, textOfBigInt), 'no-store');
+    this.send(response, 'application/json; charset=utf-8', JSON.stringify(data, bigintAsText), 'no-store');
   }
 
   file(response: unknown, contentType: string, text: string): void {
@@ -202,10 +203,6 @@ export class Replies {
     httpAdapter.setHeader(response, 'content-type', contentType);
     httpAdapter.reply(response, body, 200);
   }
-}
-
-function textOfBigInt(_key: string, value: unknown): unknown {
-  return typeof value === 'bigint' ? value.toString() : value;
 }
 
 export abstract class ApiController {

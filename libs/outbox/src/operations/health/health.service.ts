@@ -6,6 +6,7 @@ import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { type RelayHealth, readRelay, relayHealthOf } from '../../wal/relay-state.js';
 import { retireCommand } from '../destinations/retirement.js';
+import { durationInWords } from '../doctor/in-words.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
 import type { DestinationBacklog } from './backlog.service.js';
 import { FAILING_AFTER, MOST_ENDPOINTS_COUNTED } from './health.sql.js';
@@ -118,7 +119,7 @@ export function assessDestination(
   const hasLeftovers = signs.hasScheduledOrphans || isStalled || isLagging || dead > 0;
   if (hasLeftovers && isUnconfigured(signs, stalledAfterMs)) found.set('unconfigured', unconfiguredReason(signs));
   if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
-  if (isLagging) found.set('lagging', `the oldest event has waited for ${inWords(oldestMs ?? 0)}`);
+  if (isLagging) found.set('lagging', `the oldest event has waited for ${durationInWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
   if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
@@ -188,7 +189,7 @@ export function describeRefusedEvent({
   failingMs,
   error,
 }: NonNullable<DestinationHealth['refusedEvent']>): string {
-  return `event ${eventId} has been failing for ${inWords(failingMs)}, and spends no attempts: ${error}`;
+  return `event ${eventId} has been failing for ${durationInWords(failingMs)}, and spends no attempts: ${error}`;
 }
 
 export function worstOf(parts: readonly { readonly status: HealthStatus }[]): HealthStatus {
@@ -198,13 +199,13 @@ export function worstOf(parts: readonly { readonly status: HealthStatus }[]): He
 }
 
 function undecidedReason({ failingMs = 0 }: VitalSigns, error: string): string {
-  const cause = `nothing accepted for ${inWords(failingMs)}, which can be an outage or bad events`;
+  const cause = `nothing accepted for ${durationInWords(failingMs)}, which can be an outage or bad events`;
   return `${cause}; they wait without spending attempts, up to maxOutageMs: ${error}`;
 }
 
 /** Suggests a missing dispatcher only if no open circuit breaker explains the delay. */
 function stoppedReason({ failures }: VitalSigns, idleMs: number): string {
-  const idle = `nothing delivered for ${inWords(idleMs)}`;
+  const idle = `nothing delivered for ${durationInWords(idleMs)}`;
   if (failures > 0) return `${idle} although other events are due`;
   return `${idle} although events are due: check that a dispatcher is running. With a cron schedule or drain(), see "Health between runs" in docs/guides/dispatching.md`;
 }
@@ -214,11 +215,6 @@ function endpointsReason({ count, names }: VitalSigns['failingEndpoints']): stri
   const subject = count === 1 ? '1 endpoint or host is' : `${atLeast}${count} endpoints or hosts are`;
   const others = count > names.length ? ` and ${count - names.length} more` : '';
   return `${subject} failing: ${names.join(', ')}${others}`;
-}
-
-function inWords(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  return seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
 }
 
 /** The health of the outbox and each of its destinations. */

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { aggregateIdProperty, type EventClass, type EventDefinition } from '../definition.js';
-import type { JsonObject } from '../json.js';
+import { type JsonObject, jsonOf } from '../json.js';
 import type { AppliedSchema } from './apply-schema.js';
 import { declaresField, isRemovedField, mayPredateSchemas } from './declared-fields.js';
 import { blankFactoryOf, instantiate } from './instantiate.js';
@@ -58,13 +58,7 @@ function fieldsOfClass(
 
 /** Whether the schema has passed a value on, and the class's decorators only give it a type such as Date. */
 function restoresType(converted: unknown, stored: unknown, parsed: unknown): boolean {
-  return isDeepStrictEqual(parsed, stored) && isDeepStrictEqual(jsonOf(converted), stored);
-}
-
-function jsonOf(value: unknown): unknown {
-  try {
-    return JSON.parse(JSON.stringify(value));
-  } catch {
-    return undefined; // It has no JSON form, like a BigInt.
-  }
+  if (!isDeepStrictEqual(parsed, stored)) return false;
+  const json = jsonOf(() => converted);
+  return isDeepStrictEqual(json, stored);
 }

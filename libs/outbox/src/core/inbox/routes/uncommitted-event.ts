@@ -1,4 +1,5 @@
 import type { ReceivedEvent } from '../../event/envelope.js';
+import { bigintAsText } from '../../event/json.js';
 import { NonRetryableError } from '../../support/errors.js';
 import { applyLocalSettings, type SettingValues } from '../../transaction/outer-transaction.js';
 import { type ApplyEvent, applyInTransaction, failUnlessDuplicate } from '../apply-event.js';
@@ -30,7 +31,7 @@ export function sourceOfRoute(where: string): string {
 }
 
 export function toUncommittedMessage(where: string, { event, settings }: UncommittedEvent): UncommittedMessage {
-  const json = JSON.stringify({ event, settings }, (_, value) => (typeof value === 'bigint' ? String(value) : value));
+  const json = JSON.stringify({ event, settings }, bigintAsText);
   return { source: sourceOfRoute(where), body: Buffer.from(json) };
 }
 

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { bigintAsText } from '../../event/json.js';
 
 export interface PositionKey {
   readonly consumer: string;
@@ -35,7 +36,7 @@ export interface PositionRow {
  * position as JSON, under a digest that they never use. Unlike new columns, this needs no migration.
  */
 export function positionValues(key: PositionKey, position: AppliedPosition): (string | Buffer)[] {
-  const json = JSON.stringify(position, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
+  const json = JSON.stringify(position, bigintAsText);
   const { consumer, aggregate } = key;
   return [consumer, digestOf(aggregate), String(position.sequence), consumer, digestOf(`${aggregate} times`), json];
 }
