@@ -3,9 +3,8 @@ import { Test, type TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource, type EntityManager } from 'typeorm';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { importRelease } from '../../release/import-release.js';
-import { noted, Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { Order, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 
 type Library = typeof import('nestjs-transactional-outbox');
 type Transactions = InstanceType<Library['OutboxService']>;
@@ -24,7 +23,7 @@ class OrderCopied {
 const copied = (orderId: string): OrderCopied => Object.assign(new OrderCopied(), { orderId });
 const order = (): Order => Object.assign(new Order(), { id: randomUUID(), amountCents: 100 });
 
-describe('two copies of the library in one process', () => {
+describe('two copies of one version in one process', () => {
   let first: OutboxApp;
   let second: TestingModule;
   let elsewhere: TestingModule;
@@ -94,38 +93,6 @@ describe('two copies of the library in one process', () => {
     expect(await rows()).toEqual({ orders: 1, events: 1 });
   });
 
-  it('cancel() and erase() take part in a transaction of version 0.8.0', async () => {
-    const released = await importRelease('0.8.0');
-    const earlier = await Test.createTestingModule({
-      imports: [
-        {
-          module: class Shared {},
-          global: true,
-          providers: [{ provide: DataSource, useValue: first.dataSource }],
-          exports: [DataSource],
-        },
-        released.OutboxModule.forRoot({
-          destinations: { memory: { transport: new MemoryTransport() } },
-          routes: [{ events: ['order.copied'], to: ['memory'] }],
-          dispatcher: { enabled: false },
-        }),
-      ],
-    }).compile();
-    await earlier.init();
-    onTestFinished(() => earlier.close());
-    const { outbox } = first;
-    const erased = randomUUID();
-    await outbox.transaction(async () => {
-      await outbox.emit(noted(randomUUID()), { delayMs: 60_000, cancelKey: 'reminder' });
-      await outbox.emit(noted(erased));
-    });
-    await earlier.get(released.OutboxService).transaction(async () => {
-      expect(await outbox.cancel({ key: 'reminder' })).toBe(true);
-      await outbox.erase({ aggregateType: 'order', aggregateId: erased, by: 'operator', reason: 'request' });
-    });
-    expect(await first.database.query('select from outbox_event where aggregateid = $1', [erased])).toEqual([]);
-  });
-
   it('a copy that uses a separate DataSource does not join the transactions of the other copy', async () => {
     const other = elsewhere.get(DataSource).getRepository(Order);
     await rollBack('first', async () => {
@@ -141,20 +108,6 @@ describe('two copies of the library in one process', () => {
       }),
     ).rejects.toThrow('rolled back');
     expect(await rows()).toEqual({ orders: 1, events: 0 });
-  });
-
-  it.each<[string, (enlisted: object) => object]>([
-    ['ambient/1', (enlisted) => ({ enlisted })],
-    ['enlisted/2', (enlisted) => enlisted],
-  ])('a DataSource that an earlier release also uses is rejected: %s', async (name, stateOf) => {
-    // Stands in for the process-wide state of that release.
-    const key = Symbol.for(`nestjs-transactional-outbox/${name}`);
-    Reflect.set(globalThis, key, stateOf(new WeakSet([first.dataSource])));
-    try {
-      await expect(first.outbox.transaction(async () => undefined)).rejects.toThrow('two versions');
-    } finally {
-      Reflect.deleteProperty(globalThis, key);
-    }
   });
 
   async function startSecondCopy(dataSource: DataSource): Promise<TestingModule> {

@@ -22,6 +22,7 @@ function answeredWith(answer: () => Promise<'processed' | 'duplicate'>): {
       // The one thing that it looks for.
       {
         typesOf: () => new Set(['order.placed']),
+        takesBatches: () => false,
         handle: () => {
           started.asked += 1;
           return answer();

@@ -48,16 +48,13 @@ export interface HandlerSlots {
 
 /** The in-process transport's access to the listeners of this application. */
 export interface EventHandlers {
-  /**
-   * Undefined if the consumer takes no connection. Like the other optional methods, it is absent in an older copy of
-   * this package.
-   */
-  slots?(consumer: string): HandlerSlots | undefined;
+  /** Undefined if the consumer takes no connection. */
+  slots(consumer: string): HandlerSlots | undefined;
 
-  takesBatches?(consumer: string): boolean;
+  takesBatches(consumer: string): boolean;
 
   /** One outcome for each delivery, at the latest when the signal aborts. Never rejects. */
-  handleBatch?(consumer: string, deliveries: readonly BatchDelivery[], signal: AbortSignal): Promise<BatchOutcome[]>;
+  handleBatch(consumer: string, deliveries: readonly BatchDelivery[], signal: AbortSignal): Promise<BatchOutcome[]>;
 
   /** Types that the handlers of a consumer take; undefined when it has none. */
   typesOf(consumer: string): ReadonlySet<string> | undefined;

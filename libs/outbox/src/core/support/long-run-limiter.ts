@@ -3,10 +3,7 @@ import { monotonicMs } from './timing.js';
 /** A waiting listener asks again every few seconds, unless its events have gone, as to another process. */
 const KEPT_FOR_MS = 30_000;
 
-/**
- * Frees a listener's slot. It carries the limiter, which therefore also passes through a transport that wraps another. The
- * dispatcher of another copy of this package may read `turns`, so that name is fixed.
- */
+/** Frees a listener's slot. It carries the limiter, which therefore also passes through a transport that wraps another. */
 export type SlotRelease = (() => void) & { readonly turns?: LongRunLimiter };
 
 /**

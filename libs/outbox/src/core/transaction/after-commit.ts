@@ -32,7 +32,7 @@ export function afterCommit(callback: () => unknown): Promise<void> {
   if (memoryTransaction.getStore()?.(run)) return Promise.resolve();
   const scope = currentScopes().find((one) => one.activeOrOutcome() !== 'committed');
   const plain = innermostPlainTransaction();
-  if (scope !== undefined && !plain?.isInside?.(scope)) afterCommitOf(scope, CALLBACK, run);
+  if (scope !== undefined && !plain?.isInside(scope)) afterCommitOf(scope, CALLBACK, run);
   else if (plain === undefined) return run();
   else if (plain.state === 'open' && plain.openRunner?.isTransactionActive) {
     afterCommitOf(joinRunner(plain.dataSource, plain.openRunner), CALLBACK, run);
@@ -55,7 +55,6 @@ export function afterCommitOf(scope: Scope, what: string, callback: () => unknow
   }
   const opener = transaction.isOwned ? transaction : outermostPlainTransactionOn(transaction.runner);
   // There is no list once the opener has taken it.
-  // Compatibility: there is none either if a copy of version 0.3.0 or 0.4.0 is the opener.
   if (opener?.afterRelease === undefined) void runIfCommitted();
   else opener.afterRelease.push(runIfCommitted);
 }

@@ -29,8 +29,8 @@ export interface AmbientContext {
   readonly operation?: {
     readonly isRunning: boolean;
     readonly statementOn?: QueryRunner | undefined;
-    /** Where it was started. Compatibility: a copy of version 0.7.0 or earlier does not set it. */
-    readonly savepoint?: Savepoint;
+    /** Where it was started. */
+    readonly savepoint: Savepoint;
   };
   /** The values of each TransactionLocal. */
   readonly locals?: ReadonlyMap<object, unknown>;

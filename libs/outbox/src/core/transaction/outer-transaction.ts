@@ -28,12 +28,12 @@ export async function checkDeferredConstraints(manager: EntityManager): Promise<
 export type SettingValues = Readonly<Record<string, string | null>>;
 
 /**
- * Undefined unless this version of the library opened the transaction and saw it change a local setting. Otherwise a
+ * Undefined unless the library opened the transaction and saw it change a local setting. Otherwise a
  * tenant may have been set for the session, or in a function.
  */
 export async function localSettingsOf({ queryRunner }: EntityManager): Promise<SettingValues | undefined> {
   const transaction = queryRunner && scopeOn(queryRunner)?.transaction;
-  const values = transaction?.isOwned ? await transaction.savepoints.settings.values?.() : undefined;
+  const values = transaction?.isOwned ? await transaction.savepoints.settings.values() : undefined;
   return Object.keys(values ?? {}).length > 0 ? values : undefined;
 }
 

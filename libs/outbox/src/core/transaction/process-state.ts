@@ -1,16 +1,44 @@
-const STATE_1 = Symbol.for('nestjs-transactional-outbox/ambient/1');
-const EARLIER_ENLISTED = [2, 3].map((version) => Symbol.for(`nestjs-transactional-outbox/enlisted/${version}`));
+import { ConfigurationError } from '../support/errors.js';
+
+/** The version in package.json, which a bundled application does not have. A test compares the two. */
+export const VERSION = '0.10.0';
+
+const PREFIX = 'nestjs-transactional-outbox/';
+
+/** A copy without a version in its keys does not look for others, but reads one of these as soon as it is loaded. */
+const UNVERSIONED_KEYS: readonly string[] = ['ambient/1', 'enlisted/2', 'enlisted/3', 'enlisted/4'];
 
 /**
  * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
- * hooks does too: if the library is installed twice or loaded again by a test runner, all copies share one set of hooks
- * and one ambient transaction. Another version in the key makes a released copy on the same DataSource an error, so keep
- * shared objects usable by it: add only optional members and parameters.
+ * hooks does too: if this version is installed twice or loaded again by a test runner, all copies share one set of hooks
+ * and one ambient transaction.
+ *
+ * @throws ConfigurationError if another version is loaded.
  */
 export function processWide<T>(name: string, create: () => T): T {
-  const key = Symbol.for(`nestjs-transactional-outbox/${name}/4`);
+  if (!Reflect.has(globalThis, Symbol.for(PREFIX + VERSION))) excludeOtherVersions();
+  const key = Symbol.for(`${PREFIX}${VERSION}/${name}`);
   if (!Reflect.has(globalThis, key)) Reflect.set(globalThis, key, create());
   return Reflect.get(globalThis, key);
+}
+
+/**
+ * Makes the import of the second version fail, whichever that is. A check in the modules would not be enough, because
+ * `afterCommit()` and `outsideTransaction()` need none, and would not see the other version's transaction.
+ */
+function excludeOtherVersions(): void {
+  const keys = Object.getOwnPropertySymbols(globalThis);
+  if (keys.some(({ description }) => description?.startsWith(PREFIX))) refuseSecondVersion();
+  Reflect.set(globalThis, Symbol.for(PREFIX + VERSION), true);
+  for (const name of UNVERSIONED_KEYS) {
+    Object.defineProperty(globalThis, Symbol.for(PREFIX + name), { get: refuseSecondVersion, configurable: true });
+  }
+}
+
+function refuseSecondVersion(): never {
+  throw new ConfigurationError(
+    'this process loads two versions of nestjs-transactional-outbox, which cannot share transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
+  );
 }
 
 /** The DataSources that a module was given. All others behave as TypeORM made them. */
@@ -27,13 +55,4 @@ export function markHookedOnce(target: object): boolean {
   if (hooked.has(target)) return false;
   hooked.add(target);
   return true;
-}
-
-/** Compatibility: true if a copy of an earlier release, whose transactions this one cannot join, also uses the DataSource. */
-export function isEnlistedByEarlierRelease(dataSource: object): boolean {
-  const earlier: (WeakSet<object> | undefined)[] = [
-    Reflect.get(globalThis, STATE_1)?.enlisted,
-    ...EARLIER_ENLISTED.map((key) => Reflect.get(globalThis, key)),
-  ];
-  return earlier.some((dataSources) => dataSources?.has(dataSource));
 }

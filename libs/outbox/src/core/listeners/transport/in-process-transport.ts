@@ -86,7 +86,7 @@ export class InProcessTransport implements Transport {
   /** Waits until fewer listeners are running than `listenerConcurrency` of InboxModule allows. */
   acquireSlot(destination: string, signal: AbortSignal): Promise<(() => void) | undefined> {
     return (
-      this.#handlers.get(destination)?.slots?.(destination)?.acquire(destination, signal) ?? Promise.resolve(undefined)
+      this.#handlers.get(destination)?.slots(destination)?.acquire(destination, signal) ?? Promise.resolve(undefined)
     );
   }
 
@@ -94,7 +94,7 @@ export class InProcessTransport implements Transport {
     if (signal.aborted) return batch.map(() => held);
     const destination = batch[0]?.destination ?? '';
     const handlers = this.#handlers.get(destination);
-    if (handlers?.handleBatch === undefined || !handlers.takesBatches?.(destination)) {
+    if (!handlers?.takesBatches(destination)) {
       return Promise.all(batch.map((event) => this.#handle(event, signal)));
     }
     const deliveries = batch.map((outgoing) => ({ event: this.#received(outgoing), attempt: outgoing.attempt }));

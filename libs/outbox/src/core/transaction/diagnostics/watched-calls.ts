@@ -66,8 +66,7 @@ export function noteEvent(runner: QueryRunner, event: string): void {
 }
 
 export function noteRemoval(runner: QueryRunner | undefined, method: Removal): void {
-  // Compatibility: the detector may belong to an earlier version of the library, which lacks this method.
-  for (const detector of enclosingDetectors()) detector.noteRemoval?.(method, runner);
+  for (const detector of enclosingDetectors()) detector.noteRemoval(method, runner);
 }
 
 export function noteSaved(scope: Scope, args: readonly unknown[]): void {

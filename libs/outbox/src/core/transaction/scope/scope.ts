@@ -50,7 +50,7 @@ export class Scope {
   private readonly failures: { readonly error: unknown; readonly savepoint: Savepoint }[] = [];
   /** True for a nested `dataSource.transaction()`, which without the library would have its own settings. */
   hasOwnSettings = false;
-  /** Observes the application's function that runs in this scope. Other copies of this package use this name. */
+  /** Observes the application's function that runs in this scope. */
   watch: TransactionMisuseDetector | undefined;
   /** The newest call inside this scope, until it ends. The next call waits for it. */
   private lastCall: { readonly mayStart: Promise<unknown>; readonly ended: Promise<void> } | undefined;
@@ -201,7 +201,7 @@ export class Scope {
   /** Waits for the unfinished work that was started in this savepoint. */
   async waitForWorkIn(savepoint: Savepoint): Promise<void> {
     const { operation } = currentContext();
-    if (operation?.isRunning && operation.savepoint && savepoint.contains(operation.savepoint)) {
+    if (operation?.isRunning && savepoint.contains(operation.savepoint)) {
       await this.refuseAwaitedCommit();
     }
     for (const [work, startedIn] of this.pending) {

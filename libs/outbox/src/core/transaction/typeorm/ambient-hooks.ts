@@ -8,7 +8,7 @@ import { dataSourceOf } from '../connection/pg-client.js';
 import { secondConnectionHooks } from '../connection/second-connections.js';
 import { noteSaved, noteWrite } from '../diagnostics/watched-calls.js';
 import { connectTypeormTransactional, hasTypeormTransactional } from '../libraries/typeorm-transactional.js';
-import { enlisted, hasHooks, isEnlistedByEarlierRelease, markHookedOnce } from '../process-state.js';
+import { enlisted, hasHooks, markHookedOnce } from '../process-state.js';
 import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
@@ -54,10 +54,8 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   ];
   let hadTransactional = hasTypeormTransactional(dataSource);
   function prepare(): void {
-    rejectEarlierRelease(dataSource);
-    // Compatibility: an earlier release that uses another DataSource in this process has an accessor of its own.
     const accessor = Object.getOwnPropertyDescriptor(prototype, 'queryRunner')?.get;
-    if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype, accessor);
+    if (accessor === undefined || !hasHooks(accessor)) defineRunnerAccessor(prototype);
     const wereReplaced = !hadTransactional && hasTypeormTransactional(dataSource);
     hadTransactional ||= wereReplaced;
     for (const { install, restore } of hooks) (wereReplaced ? install : restore)();
@@ -66,22 +64,13 @@ export function enlistDataSource(dataSource: DataSource): () => void {
   prepare();
   requireWorkingAccessor(dataSource, prototype, OWN_RUNNER);
   for (const { install } of hooks) install();
-  // Compatibility: keeps a copy of version 0.3.0 or 0.4.0 from adding its own hooks.
-  for (const target of [prototype, dataSource, ...builders]) markHookedOnce(target);
   enlisted.add(dataSource);
   return prepare;
 }
 
-function rejectEarlierRelease(dataSource: DataSource): void {
-  if (!isEnlistedByEarlierRelease(dataSource)) return;
-  throw new ConfigurationError(
-    'two versions of nestjs-transactional-outbox use the same DataSource, and cannot share its transactions. Install one version; "npm ls nestjs-transactional-outbox" lists the copies.',
-  );
-}
-
-function defineRunnerAccessor(prototype: EntityManager, previous: (() => QueryRunner | undefined) | undefined): void {
+function defineRunnerAccessor(prototype: EntityManager): void {
   function get(this: Manager): QueryRunner | undefined {
-    return this[OWN_RUNNER] ?? previous?.call(this) ?? runnerFor(dataSourceOf(this), undefined);
+    return this[OWN_RUNNER] ?? runnerFor(dataSourceOf(this), undefined);
   }
   function set(this: Manager, runner: QueryRunner | undefined): void {
     Object.defineProperty(this, OWN_RUNNER, { value: runner, configurable: true, writable: true });

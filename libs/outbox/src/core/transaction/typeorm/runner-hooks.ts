@@ -193,8 +193,7 @@ async function changeLevel(scope: Scope, kind: 'savepoint' | 'release' | 'rollba
   const [followed, depth] = [savepoints.followed, depthOf(runner)];
   const result = await send();
   const level = Math.min(depth, depthOf(runner));
-  // Compatibility: a transaction that a copy of version 0.6.0 or earlier has opened has no count.
-  const isMissed = followed !== undefined && followed === savepoints.followed && depth !== depthOf(runner);
+  const isMissed = followed === savepoints.followed && depth !== depthOf(runner);
   if (isMissed && level > 0) savepoints.apply({ kind, name: `typeorm_${level}` }, scope.savepoint);
   return result;
 }
@@ -209,9 +208,7 @@ async function commit(runner: QueryRunner, commitTransaction: Send): Promise<unk
     return changeLevel(scope, 'release', commitTransaction);
   }
   const wasActive = runner.isTransactionActive;
-  // Compatibility: a transaction that a copy of version 0.6.0 or earlier has opened checks only the statement.
-  const proved: Send = () =>
-    transaction.proveCommit?.(commitTransaction, () => !runner.isTransactionActive) ?? commitTransaction();
+  const proved: Send = () => transaction.proveCommit(commitTransaction, () => !runner.isTransactionActive);
   try {
     return await scope.root.close('closing', () => transaction.order.asCommand(wasActive ? proved : commitTransaction));
   } catch (error) {
@@ -324,7 +321,5 @@ function guardSettings(
     scope.fail(error, savepoint);
     throw error;
   };
-  // Compatibility: a transaction that a copy of version 0.3.0 has opened cannot compare values.
-  if (settings.sendCompared === undefined) refuse(replaced);
   return () => settings.sendCompared(savepoint, statement, send, refuse);
 }
