@@ -13,7 +13,7 @@ import { automatic } from '../listeners/recording-listener.js';
 
 export const TYPE = 'user.created';
 
-/** Stores any payload, as version 0.2.0 did for a class with a static schema. */
+/** Stores any payload, without the checks of the listener's class. */
 @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'key' })
 class Unchecked {
   get key() {

@@ -52,10 +52,10 @@ describe.each<[string, BaseOf]>([
 });
 
 describe('the warning about a repeated transform', () => {
-  it('is also logged for a queued event, and if the schema rejects its own output', async () => {
+  it('is also logged if the schema rejects its own output', async () => {
     const lines = z.array(z.object({ amount: z.number().max(5000).transform(toCents) }));
-    const { queue, warnings } = await listen(eventWith(createZodDto(z.object({ id: z.string(), lines }))));
-    await queue({ id: '7', lines: [{ amount: 1250 }] });
+    const { emit, warnings } = await listen(eventWith(createZodDto(z.object({ id: z.string(), lines }))));
+    await emit({ id: '7', lines: [{ amount: 1250 }] });
     expect(warnings()).toEqual([expect.stringContaining('property="lines.*.amount"')]);
   });
 

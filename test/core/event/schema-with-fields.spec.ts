@@ -80,7 +80,7 @@ describe('a field of a class with a schema', () => {
     expect((await app.get(EventLogService).payload(id))?.payload).toContain('[sensitive]');
   });
 
-  it('is found if the constructor that assigns it needs its arguments', async () => {
+  it('arrives from a stored event if the constructor that assigns it needs its arguments', async () => {
     @OutboxEvent(TYPE, { aggregate: 'user' })
     class UserCreated extends createZodDto(user) {
       @AggregateId() override name = '';
@@ -92,19 +92,25 @@ describe('a field of a class with a schema', () => {
         this.team = created.team.id;
       }
     }
-    const { deliver } = await listen(UserCreated);
-    expect(await deliver(new UserCreated({ name: 'Ann', team: { id: 'a' } }))).toEqual({ name: 'Ann', team: 'a' });
+    const { deliver, queue } = await listen(UserCreated);
+    expect(await queue({ name: 'Ann', team: 'a' })).toEqual({ name: 'Ann', team: 'a' });
+    const event = new UserCreated({ name: 'Ann', team: { id: 'a' } });
+    await expect(deliver(event)).rejects.toThrow(/does not declare team.*@Expose\(\)/);
   });
 
-  it('needs no decorator in a class for version 0.2.0, which gets a warning if a Date arrives as text', async () => {
+  it.each([
+    ['strips', user],
+    ['rejects', user.strict()],
+  ])('needs a decorator to be emitted, but not to arrive, if the schema %s unknown keys', async (_, schema) => {
     @OutboxEvent(TYPE, { aggregate: 'user' })
-    class UserCreated extends createZodDto(user) {
+    class UserCreated extends createZodDto(schema) {
       @AggregateId() userId = '7';
-      at: Date;
+      plan: string;
     }
-    const { emit, warnings } = await listen(UserCreated);
-    expect(await emit({ name: 'Ann', at: new Date(0) })).toMatchObject({ at: new Date(0).toISOString() });
-    expect(warnings()).toEqual([expect.stringMatching(/receives a different value.*property="at"/)]);
+    const { emit, queue } = await listen(UserCreated);
+    const fields = { name: 'Ann', userId: '7', plan: 'pro' };
+    await expect(emit(fields)).rejects.toThrow(/not valid: .*plan/);
+    expect(await queue(fields)).toEqual(fields);
   });
 
   it('arrives beside a getter of an instance that an upcast returns', async () => {

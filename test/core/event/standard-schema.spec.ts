@@ -222,9 +222,7 @@ describe('a schema at the emit', () => {
       return Both;
     };
     expect(() => declare(eventSchema(named))).toThrow('both a schema and class-validator rules');
-    const warnings = captureLog('warn');
-    declare(createZodDto(named));
-    expect(warnings).toContainEqual(expect.stringContaining('Only the rules are checked'));
+    expect(() => declare(createZodDto(named))).toThrow('both a schema and class-validator rules');
     expect(() => eventSchema({} as StandardSchema<unknown, object>)).toThrow('needs a Standard Schema');
   });
 });

@@ -49,7 +49,7 @@ export function readAsReceived(event: object, json: string, definition: EventDef
   if (received === undefined) return { validate: async () => warnAboutUnreadable(definition, json) };
   const { changed, indirect, hasNewInstances } = compareReceived(event, received);
   const validate = async (): Promise<void> => {
-    // Compatibility: earlier versions accepted the nested objects of a class that requires arguments, so only its handlers check them.
+    // An instance whose constructor got no arguments may break its rules although the event is valid, so only handlers check it.
     const violations = hasNewInstances && !requiresArguments ? await findViolations(received) : [];
     rejectViolations(
       definition.type,

@@ -25,7 +25,10 @@ export async function validateWithSchema(
   definition: EventDefinition,
 ): Promise<readonly string[]> {
   const payload: unknown = JSON.parse(json);
-  const applied = await applySchema(schema, payload, definition.eventClass, Infinity);
+  const applied = await applySchema(schema, payload, definition.eventClass, {
+    isField: declaresField,
+    trackedDepth: Infinity,
+  });
   const { output, problems, added, input, unread } = applied;
   if (problems !== undefined) {
     const advice =

@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors.js';
 import { validationRulesOf } from './validation-rules.js';
 
@@ -69,19 +68,19 @@ export function eventSchema(schema: StandardSchema): { new (): object; readonly 
   };
 }
 
-/** The static `schema` of an event class. It is not used if class-validator rules would check the same values. */
+/**
+ * The static `schema` of an event class.
+ *
+ * @throws ConfigurationError if class-validator rules would check the same values.
+ */
 export function findSchema(
   eventClass: new (...args: never[]) => object,
   { parsed }: { readonly parsed?: boolean },
 ): StandardSchema | undefined {
   const schema: unknown = Reflect.get(eventClass, 'schema');
   if (!isStandardSchema(schema)) return undefined;
-  if (parsed) return schema;
-  if (validationRulesOf(eventClass).length === 0) return schema;
-  const problem = `${eventClass.name} has both a schema and class-validator rules. Remove one of them.`;
-  if (extendsEventSchema(eventClass)) throw new ConfigurationError(problem);
-  new Logger('Outbox').warn(`${problem} Only the rules are checked.`);
-  return undefined;
+  if (parsed || validationRulesOf(eventClass).length === 0) return schema;
+  throw new ConfigurationError(`${eventClass.name} has both a schema and class-validator rules. Remove one of them.`);
 }
 
 /** False for a class that has its static `schema` from elsewhere, such as `createZodDto()`. */

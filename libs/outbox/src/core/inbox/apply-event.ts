@@ -1,10 +1,9 @@
 import type { EntityManager } from 'typeorm';
 import { chooseVersion, type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
-import { warnAboutRepeatedTransform } from '../event/diagnostics/repeated-transform.js';
 import type { ReceivedEvent } from '../event/envelope.js';
-import { extendsEventSchema } from '../event/event-schema.js';
 import { isObject, type JsonObject } from '../event/json.js';
 import { applySchema } from '../event/validation/apply-schema.js';
+import { receivesField } from '../event/validation/declared-fields.js';
 import { instantiate } from '../event/validation/instantiate.js';
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { instanceFromOutput } from '../event/validation/schema-instance.js';
@@ -93,10 +92,8 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
 
   const payload = upcast === undefined ? event.payload : await currentPayload(definition, upcast, event);
   if (schema !== undefined && !parsed) {
-    const applied = await applySchema(schema, payload, eventClass);
+    const applied = await applySchema(schema, payload, eventClass, { isField: receivesField });
     if (applied.problems !== undefined) throw invalid(applied.problems);
-    // Compatibility: version 0.2.0 ignored a static schema, so the emit of such an event may have given no warning.
-    if (!extendsEventSchema(eventClass)) warnAboutRepeatedTransform(definition, payload, applied.output);
     return converting(definition, () => trackInstance(event.payload, instanceFromOutput(definition, payload, applied)));
   }
   const fields: object = Object(withDeclaredDates(schema, payload, 'output'));

@@ -2,7 +2,7 @@ import type { EventClass } from '../definition.js';
 import { pathOf, type SchemaIssue, type StandardSchema } from '../event-schema.js';
 import { copyJson, isPlainObject, type JsonObject } from '../json.js';
 import { marksOf, maskText, sensitiveValues } from '../sensitive.js';
-import { declaresField, mayPredateSchemas } from './declared-fields.js';
+import { storesPlainFields } from './declared-fields.js';
 import { type SchemaRun, validateWithDates, withDeclaredDates } from './schema-dates.js';
 
 /** The copy of a payload that a schema was given. */
@@ -20,19 +20,25 @@ export interface AppliedSchema extends TrackedInput {
   readonly added: readonly string[];
 }
 
+interface SchemaOptions {
+  readonly isField: (eventClass: EventClass, key: string) => boolean;
+  readonly trackedDepth?: number;
+}
+
 /**
  * Validates the JSON of an event, which it does not change. If a strict schema rejects a field that the class adds, it runs
  * again without that field.
  *
- * @param trackedDepth how many levels of keys `unread` covers.
+ * @param options.isField whether the class has this key as a field.
+ * @param options.trackedDepth how many levels of keys `unread` covers.
  */
 export async function applySchema(
   schema: StandardSchema,
   payload: unknown,
   eventClass: EventClass,
-  trackedDepth = 1,
+  { isField, trackedDepth = 1 }: SchemaOptions,
 ): Promise<AppliedSchema> {
-  const declared = Object.keys(Object(payload)).filter((key) => declaresField(eventClass, key));
+  const declared = Object.keys(Object(payload)).filter((key) => isField(eventClass, key));
   const withheld: string[] = [];
 
   async function validate(json: unknown): Promise<SchemaRun & TrackedInput> {
@@ -52,8 +58,8 @@ export async function applySchema(
     validate,
   );
   const output: object = issues ? {} : Object(value);
-  // A key that the schema has read and dropped is the schema's, except in a class whose handlers have always received it.
-  const isAdded = (key: string): boolean => unread.has(key) || mayPredateSchemas(eventClass);
+  // A key that the schema has read and dropped is the schema's, unless stored events can have it as a field of the class.
+  const isAdded = (key: string): boolean => unread.has(key) || storesPlainFields(eventClass);
   const added = declared.filter((key) => !(key in output) && isAdded(key));
   return {
     output,

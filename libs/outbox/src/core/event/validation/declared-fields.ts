@@ -6,49 +6,47 @@ import { extendsEventSchema } from '../event-schema.js';
 import { blankFactoryOf } from './instantiate.js';
 
 const INSTANCE_FIELDS = new WeakMap<EventClass, ReadonlySet<string>>();
-const ASSIGNED_FIELD = /(?<=\bthis\.)[\w$]+(?=\s*=[^=])/g;
 
-/**
- * Whether a class with a schema declares this key as part of its event: as its aggregate id, or as a field with a decorator.
- * Compatibility: a field without one counts only in a class for version 0.2.0. In others it is local state, which no sender may set.
- */
+/** Whether a class with a schema declares this key as part of its event: as its aggregate id, or as a field with a decorator. */
 export function declaresField(eventClass: EventClass, key: string): boolean {
-  if (key in eventClass.prototype) return false;
-  if (key === aggregateIdProperty(eventClass)) return true;
-  const isField =
-    isDecorated(eventClass, key) || (mayPredateSchemas(eventClass) && instanceFieldsOf(eventClass).has(key));
-  return isField && defaultMetadataStorage.findExcludeMetadata(eventClass, key) === undefined;
+  return key === aggregateIdProperty(eventClass)
+    ? !(key in eventClass.prototype)
+    : isDecorated(eventClass, key) && acceptsValue(eventClass, key);
 }
 
-/** Compatibility: whether the class could have been written for version 0.2.0, which ignored a static schema and needed `@AggregateId()`. */
-export function mayPredateSchemas(eventClass: EventClass): boolean {
+/** Whether a handler gets this key beside the output of the schema. Any other field is local state, which no sender may set. */
+export function receivesField(eventClass: EventClass, key: string): boolean {
+  if (declaresField(eventClass, key)) return true;
+  return storesPlainFields(eventClass) && instanceFieldsOf(eventClass).has(key) && acceptsValue(eventClass, key);
+}
+
+/**
+ * Whether stored events of the class can have fields without a decorator, which `emit()` rejects. Such events belong to a
+ * class with `@AggregateId()` and a schema that does not come from `eventSchema()`.
+ */
+export function storesPlainFields(eventClass: EventClass): boolean {
   return !extendsEventSchema(eventClass) && isDecorated(eventClass, aggregateIdProperty(eventClass) ?? '');
 }
 
 /**
- * Whether a declared field shows that `declaresField` can miss others. Without `useDefineForClassFields`, as in a Nest 10
- * project, TypeScript removes a field that has no value, and only a decorator leaves a trace of it.
+ * Whether a blank instance lacks fields of the class: its constructor cannot run, or one of the known fields is missing.
+ * Without `useDefineForClassFields`, as in a Nest 10 project, TypeScript removes a field that has no value.
  */
-export function isRemovedField(eventClass: EventClass, key: string): boolean {
-  return !instanceFieldsOf(eventClass).has(key);
+export function hasHiddenFields(eventClass: EventClass, known: readonly string[]): boolean {
+  const fields = instanceFieldsOf(eventClass);
+  return (fields.size === 0 && blankFactoryOf(eventClass).requiresArguments) || known.some((key) => !fields.has(key));
 }
 
 export function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
   return Reflect.getMetadataKeys(eventClass.prototype, key).length > 0;
 }
 
-function instanceFieldsOf(eventClass: EventClass): ReadonlySet<string> {
-  const known = INSTANCE_FIELDS.get(eventClass);
-  if (known !== undefined) return known;
-  const blank = blankFactoryOf(eventClass).create();
-  const fields = new Set([...Object.keys(blank), ...assignedFields(eventClass)]);
-  INSTANCE_FIELDS.set(eventClass, fields);
-  return fields;
+function acceptsValue(eventClass: EventClass, key: string): boolean {
+  return !(key in eventClass.prototype) && defaultMetadataStorage.findExcludeMetadata(eventClass, key) === undefined;
 }
 
-/** A blank instance can lack the fields that a constructor sets from its arguments, so those are read from the source. */
-function assignedFields(type: unknown): string[] {
-  if (typeof type !== 'function') return [];
-  const source = type.length > 0 ? Function.prototype.toString.call(type) : '';
-  return [...(source.match(ASSIGNED_FIELD) ?? []), ...assignedFields(Object.getPrototypeOf(type))];
+function instanceFieldsOf(eventClass: EventClass): ReadonlySet<string> {
+  const fields = INSTANCE_FIELDS.get(eventClass) ?? new Set(Object.keys(blankFactoryOf(eventClass).create()));
+  INSTANCE_FIELDS.set(eventClass, fields);
+  return fields;
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { aggregateIdProperty, type EventClass, type EventDefinition } from '../definition.js';
 import { type JsonObject, jsonOf } from '../json.js';
 import type { AppliedSchema } from './apply-schema.js';
-import { declaresField, isRemovedField, mayPredateSchemas } from './declared-fields.js';
+import { hasHiddenFields, receivesField, storesPlainFields } from './declared-fields.js';
 import { blankFactoryOf, instantiate } from './instantiate.js';
 import { droppedKeys, PropertyWarning } from './schema-warnings.js';
 
@@ -10,7 +10,7 @@ const STRIPPED_KEY = new PropertyWarning(
   'the schema strips a key before handlers receive it. If they need it, add it to the schema, or to the class with a decorator such as @Expose()',
 );
 const UNKNOWN_KEY = new PropertyWarning(
-  'handlers receive a key that the schema does not declare, because it may be a field that the compiler has removed. To strip unknown keys, move the fields of the class into its schema',
+  'handlers receive a key that the schema does not declare, because it may be a field of the class. To strip unknown keys, move the fields of the class into its schema',
 );
 
 /** Builds a handler's instance from the output of the schema and the fields that the class adds to it. */
@@ -23,13 +23,13 @@ export function instanceFromOutput(definition: EventDefinition, payload: JsonObj
     definition,
     unknown.filter((key) => key in fields),
   );
-  if (mayPredateSchemas(eventClass)) STRIPPED_KEY.logOnce(definition, droppedKeys(payload, fields));
+  if (storesPlainFields(eventClass)) STRIPPED_KEY.logOnce(definition, droppedKeys(payload, fields));
   return Object.defineProperties(blankFactoryOf(eventClass).create(), Object.getOwnPropertyDescriptors(fields));
 }
 
-/** If an old class is known to add to its schema but its fields cannot be listed, any other key may be one. */
+/** If stored events can have fields without a decorator and those cannot be listed, any other key may be one. */
 function possibleFields(eventClass: EventClass, payload: JsonObject, { output, added }: AppliedSchema): string[] {
-  if (!mayPredateSchemas(eventClass) || !added.some((key) => isRemovedField(eventClass, key))) return [];
+  if (!storesPlainFields(eventClass) || !hasHiddenFields(eventClass, added)) return [];
   return Object.keys(payload).filter((key) => !(key in output) && !added.includes(key));
 }
 
@@ -41,11 +41,11 @@ function fieldsOfClass(
   added: ReadonlySet<string>,
 ): JsonObject {
   const mayHaveType = (key: string): boolean =>
-    key !== aggregateIdProperty(eventClass) && declaresField(eventClass, key);
+    key !== aggregateIdProperty(eventClass) && receivesField(eventClass, key);
   if (added.size === 0 && !Object.keys(payload).some(mayHaveType)) return {};
   const isKept = ([key, value]: [string, unknown]): boolean =>
     added.has(key) ||
-    (key in output && declaresField(eventClass, key) && restoresType(value, payload[key], Reflect.get(output, key)));
+    (key in output && receivesField(eventClass, key) && restoresType(value, payload[key], Reflect.get(output, key)));
   const convert = (source: object): JsonObject =>
     Object.fromEntries(Object.entries(instantiate(eventClass, source).complete()).filter(isKept));
   try {
