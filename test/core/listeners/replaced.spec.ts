@@ -216,16 +216,12 @@ describe('a listener that is provided with useClass under another token', () => 
     await expect(started).rejects.toThrow('no route names');
   });
 
-  describe.each([
-    ['lacks', {}],
-    ['has', { onSold: () => undefined }],
-  ])('and whose replacement %s the method', (_, mock) => {
-    it('leaves its name to a destination with another transport', async () => {
-      const destinations = { mail: { transport: new MemoryTransport() } };
-      const options = { destinations, routes: [{ events: [ItemSold], to: ['mail'] }] };
-      expect(await start(withValue(mock), options, [provider])).toMatchObject({ left: [], destinations: ['mail'] });
-    });
+  it('cannot share its name with a destination that has another transport, as without the override', async () => {
+    const options = { destinations: { mail: { transport: new MemoryTransport() } } };
+    await expect(start(withValue({ onSold: vi.fn() }), options, [provider])).rejects.toThrow('Rename one of them');
+  });
 
+  it('cannot share its name and its event with another replaced listener, as without the override', async () => {
     @Injectable()
     class Sms {
       @OnOutboxEvent('mail', ItemSold)
@@ -233,32 +229,18 @@ describe('a listener that is provided with useClass under another token', () => 
         expect.unreachable();
       }
     }
+    const mock = { onSold: vi.fn() };
+    const override: Override = (builder) => withValue(mock)(builder).overrideProvider('sms').useValue(mock);
+    const started = start(override, {}, [provider, { provide: 'sms', useClass: Sms }]);
+    await expect(started).rejects.toThrow(/Mail\.onSold.*Sms\.onSold|Sms\.onSold.*Mail\.onSold/);
+  });
 
-    @Injectable()
-    class Notes {
-      @OnOutboxEvent('mail', OrderNoted, { transaction: false })
-      onSold(): void {
-        expect.unreachable();
-      }
-    }
-
-    it.each([
-      ['the same event', Sms],
-      ['other options', Notes],
-    ])('starts if another replaced listener has its name and %s', async (_conflict, useClass) => {
-      const override: Override = (builder) => withValue(mock)(builder).overrideProvider('other').useValue(mock);
-      expect(await start(override, {}, [provider, { provide: 'other', useClass }])).toMatchObject({ left: [] });
-    });
-
-    it('gets no events from a request-scoped factory', async () => {
-      const override: Override = (builder) =>
-        builder.overrideProvider(Mailer).useFactory({ factory: () => mock, inject: [REQUEST] });
-      expect(await start(override, {}, [provider])).toMatchObject({
-        left: [],
-        destinations: [],
-        warnings: [expect.stringMatching(/Mail\.onSold.*no events/)],
-      });
-    });
+  it('keeps its events, with a warning, if a request-scoped factory replaces it', async () => {
+    const override: Override = (builder) =>
+      builder.overrideProvider(Mailer).useFactory({ factory: () => ({ onSold: vi.fn() }), inject: [REQUEST] });
+    const { left, warnings } = await start(override, {}, [provider]);
+    expect(left).toMatchObject([{ destination: 'mail' }]);
+    expect(warnings[0]).toMatch(/Mail\.onSold will fail for every event/);
   });
 
   it('is called by TestListeners', async () => {

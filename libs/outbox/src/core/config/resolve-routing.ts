@@ -28,8 +28,6 @@ export interface DeclaredListener {
   readonly isBackgroundRoute: boolean;
   /** For a replaced provider: whether the replacement has the method. It is known only when all providers exist. */
   readonly isImplemented?: () => boolean;
-  /** For a replaced provider: whether it leaves its name to a destination with another transport. */
-  readonly isOptional?: boolean;
 }
 
 /** What the modules of an application add to the options of `forRoot`. */
@@ -80,7 +78,7 @@ export function resolveRouting(
   discovered: DiscoveredRouting | undefined,
   listenerTransport?: Transport,
 ): Routing {
-  const { features = [], unrouted = [], lost = [], forms } = discovered ?? {};
+  const { features = [], listeners = [], unrouted = [], lost = [], forms } = discovered ?? {};
   const destinations = new Map(
     Object.entries(discovered?.destinations ?? options.destinations ?? {}).map(([name, given]) => [
       name,
@@ -88,9 +86,6 @@ export function resolveRouting(
     ]),
   );
   const configured = new Set(destinations.keys());
-  const isExternal = (name: string): boolean => configured.has(name) && !destinations.get(name)?.transport.attach;
-  const listeners =
-    discovered?.listeners.filter(({ consumer, isOptional }) => !(isOptional && isExternal(consumer))) ?? [];
   // Each list is checked separately, so that an error gives the position that the user wrote.
   resolveRoutes(options.routes ?? [], configured);
   for (const routes of features) resolveRoutes(routes, configured, 'forFeature().routes');

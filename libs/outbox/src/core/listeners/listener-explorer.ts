@@ -11,7 +11,6 @@ import {
   classesBehind,
   findReplacedListeners,
   isImplemented,
-  isSingleton,
   type ReplacedListener,
 } from '../inbox/discovery/replaced-listeners.js';
 import { findConsumer } from '../inbox/nest/inbox.decorator.js';
@@ -71,9 +70,7 @@ export class ListenerExplorer implements OnModuleInit {
       const { where, controller } = replaced.method;
       if (isImplemented(replaced) || this.listed.includes(controller)) continue;
       new Logger('OutboxListeners').warn(
-        isSingleton(replaced.provider)
-          ? `${where} is a listener, but the provider that replaces its class lacks that method, so it gets no events. Add the method to the replacement if it should get them.`
-          : `${where} is a listener, but the provider that replaces its class is request-scoped or transient, so it gets no events. Make the replacement a singleton if it should get them.`,
+        `${where} is a listener, but the provider that replaces its class lacks that method, so it gets no events. Add the method to the replacement if it should get them.`,
       );
     }
     if (!this.options?.listeners) return;
@@ -173,7 +170,6 @@ export class ListenerExplorer implements OnModuleInit {
       .map((listener) => ({
         ...listener,
         isProvided: true,
-        isOptional: replaced.isOptional,
         isImplemented: () => isImplemented(replaced) && !replaced.isSuperseded(),
       }));
   }

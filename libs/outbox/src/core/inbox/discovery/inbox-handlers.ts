@@ -17,7 +17,7 @@ import {
 import { HandlerCheck } from './handler-check.js';
 import { discoverMethods, type HandlerMethod, isCalled } from './handler-method.js';
 import type { ProviderWrapper } from './overridden-class.js';
-import { findReplacedListeners, isImplemented, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
+import { findReplacedListeners, isReplacementOf, type ReplacedListener } from './replaced-listeners.js';
 
 export interface RegisteredHandler {
   readonly method: HandlerMethod;
@@ -80,7 +80,6 @@ export class InboxHandlers {
     this.check.refuseOpenRoutes();
     // A process that replaces a listener need not have its inbox.
     const callable = replaced
-      .filter((one) => !one.isOptional || isImplemented(one))
       .map(({ method }) => method)
       .filter((method) => tokens.includes(wantedInbox(consumerOf(method)?.dataSource, tokens)));
     for (const { method } of callable) addInboxInterceptor(method);

@@ -2,7 +2,7 @@ import { GUARDS_METADATA, INTERCEPTORS_METADATA, PIPES_METADATA } from '@nestjs/
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import { findEventDefinition } from '../../event/definition.js';
 import { InboxGuard } from '../nest/inbox.guard.js';
-import { conflictOf, consumerOf } from './describe-handler.js';
+import { consumerOf } from './describe-handler.js';
 import { type HandlerMethod, methodsOf, withMetadataOf } from './handler-method.js';
 import { overriddenClassOf, type ProviderWrapper } from './overridden-class.js';
 
@@ -11,11 +11,6 @@ export interface ReplacedListener {
   /** The method of the replaced class. Its decorators declare the listener. */
   readonly method: HandlerMethod;
   readonly provider: ProviderWrapper;
-  /**
-   * True if its class is not the token, but an overridden `useClass`. A test may mock that token only for its other
-   * methods, so the listener gets no events wherever it would cause an error.
-   */
-  readonly isOptional: boolean;
   /** Whether an alias or a factory has led to a provided class that makes this method a listener itself. */
   isSuperseded(): boolean;
 }
@@ -33,29 +28,23 @@ export function findReplacedListeners(discovery: DiscoveryService): ReplacedList
   const all = [...byClass]
     .filter(([type]) => !provided.has(type))
     .flatMap(([type, provider]) =>
-      listenersOf(type).map((method) => ({ method, provider, isOptional: type !== provider.token })),
+      listenersOf(type).map((method) => ({ method, provider, isOfToken: type === provider.token })),
     );
   // The class of `useClass` has taken the place of its token's listeners, as it would without the override.
   const replaced = all.filter(
-    ({ method, provider, isOptional }) =>
-      isOptional ||
+    ({ method, provider, isOfToken }) =>
+      !isOfToken ||
       !all.some(
         (own) =>
-          own.isOptional &&
+          !own.isOfToken &&
           own.provider === provider &&
           (own.method.name === method.name || sharesEvents(method, own.method)),
       ),
   );
   const declared = replaced.length === 0 ? [] : [...provided].flatMap(listenersOf);
-  const remaining = replaced
+  return replaced
     .map((one) => ({ ...one, isSuperseded: () => declared.some((other) => isReplacementOf(one, other)) }))
     .filter((one) => !one.isSuperseded() && !declared.some((other) => sharesEvents(one.method, other)));
-  const taken = [...declared, ...remaining.flatMap(({ method, isOptional }) => (isOptional ? [] : method))];
-  return remaining.filter(({ method, isOptional }) => {
-    if (isOptional && taken.some((other) => cannotShareName(method, other))) return false;
-    taken.push(method);
-    return true;
-  });
 }
 
 /** The classes whose listeners a provider may stand for. */
@@ -72,12 +61,9 @@ export function isReplacementOf(
   return other.name === method.name && [provider.metatype, provider.instance?.constructor].includes(other.controller);
 }
 
-/**
- * Whether the replacement has the method, or may have it and cannot be inspected. For an optional listener, it must be a
- * singleton. Call it when all providers exist.
- */
-export function isImplemented({ method, provider, isOptional }: ReplacedListener): boolean {
-  return isSingleton(provider) ? typeof provider.instance?.[method.name] === 'function' : !isOptional;
+/** Whether the replacement has the method, or may have it and cannot be inspected. Call it when all providers exist. */
+export function isImplemented({ method, provider }: ReplacedListener): boolean {
+  return !isSingleton(provider) || typeof provider.instance?.[method.name] === 'function';
 }
 
 export function isSingleton(provider: ProviderWrapper): boolean {
@@ -115,12 +101,6 @@ export function standInFor(replaced: ReplacedListener, whenMissing: () => never)
   return Object.create(method.controller.prototype, {
     [method.name]: { value: withMetadataOf(method.method, forward) },
   });
-}
-
-function cannotShareName(one: HandlerMethod, other: HandlerMethod): boolean {
-  const [own, others] = [consumerOf(one), consumerOf(other)];
-  if (own?.form === undefined || others?.form === undefined || own.consumer !== others.consumer) return false;
-  return sharesEvents(one, other) || conflictOf(own.form, others.form) !== undefined;
 }
 
 function sharesEvents(one: HandlerMethod, other: HandlerMethod): boolean {
