@@ -1,7 +1,6 @@
 import { type DynamicModule } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import {
-  afterCommit,
   ConfigurationError,
   EventNotStoredError,
   InboxModule,
@@ -64,29 +63,17 @@ describe.each([
     await expect(work).rejects.toThrow(ConfigurationError);
     await expect(work).rejects.toThrow(new RegExp(`uses ${name},.*PostgreSQL server.*OutboxTestingModule`));
   }
-  const idle = (): DynamicModule => outbox({ migrate: 'off', dispatcher: { enabled: false } });
 
-  it('the startup of an inbox names the driver', async () => {
-    await expectRefusal(start(dataSource, InboxModule.forRoot({})));
+  it.each(['verify', 'off'] as const)('the startup of an inbox names the driver (migrate: %s)', async (migrate) => {
+    await expectRefusal(start(dataSource, InboxModule.forRoot({ migrate })));
   });
 
   it.each(['verify', 'auto', 'off'] as const)('startup names the driver (migrate: %s)', async (migrate) => {
     await expectRefusal(start(dataSource, outbox({ migrate })));
   });
 
-  it('an application that neither checks the tables nor dispatches starts, and its own statements work', async () => {
-    await start(dataSource, idle());
-    const read = (): Promise<unknown> => dataSource.query('select 1 as one');
-    expect([await read(), await dataSource.transaction(read)]).toEqual([[{ one: 1 }], [{ one: 1 }]]);
-  });
-
-  it('a call, an emit and the inbox name the driver in such an application', async () => {
-    const app = await start(dataSource, idle());
-    await expectRefusal(sell(app));
-    const event = Object.assign(new ItemSold(), { sku: 'lamp' });
-    await expectRefusal(dataSource.transaction((manager) => app.get(OutboxService).emit(manager, event)));
-    const inbox = (await start(dataSource, InboxModule.forRoot({ migrate: 'off' }))).get(InboxService);
-    await expectRefusal(inbox.process({ consumer: 'c', event: { id: 'a', type: 't', payload: {} } }, async () => 1));
+  it('an application that neither checks the tables nor dispatches does not start either', async () => {
+    await expectRefusal(start(dataSource, outbox({ migrate: 'off', dispatcher: { enabled: false } })));
   });
 
   it('OutboxTestingModule records events', async () => {
@@ -94,29 +81,6 @@ describe.each([
     await sell(app);
     expect(await emittedEvents(app.get(RecordingOutbox))).toHaveLength(1);
   });
-
-  it("afterCommit() works in the application's own transaction", async () => {
-    await start(dataSource, idle());
-    const callback = vi.fn();
-    await dataSource.transaction(async () => afterCommit(callback));
-    expect(callback).toHaveBeenCalledOnce();
-  });
-
-  if (name === 'pg-mem') {
-    it('the migrations name the driver', async () => {
-      vi.spyOn(dataSource.logger, 'logMigration').mockImplementation(() => undefined);
-      await expectRefusal(dataSource.runMigrations());
-    });
-  } else {
-    it('a call that emits nothing works', async () => {
-      const service = (await start(dataSource, idle())).get(OutboxService);
-      expect(await service.transaction((manager) => manager.query('select 1 as one'))).toEqual([{ one: 1 }]);
-    });
-
-    it('the migrations run', async () => {
-      expect(await dataSource.runMigrations()).toHaveLength(outboxAndInboxMigrations().length);
-    });
-  }
 });
 
 class OwnClient extends pg.Client {}

@@ -15,13 +15,13 @@ import {
   NoActiveTransactionError,
   NonRetryableError,
   OutboxError,
-  SchemaVersionError,
 } from '../support/errors.js';
 import { monotonicMs, waitFor } from '../support/timing.js';
+import { schemaErrorFor } from '../support/unready-tables.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import { isLostToOutage } from '../transaction/connection/connection-state.js';
 import { interruptStatement } from '../transaction/connection/connection-watchdog.js';
-import { explainFailure, withExplanation } from '../transaction/connection/explain-failure.js';
+import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
 import type { WatchedCall } from '../transaction/diagnostics/warnings.js';
@@ -260,9 +260,8 @@ export class InboxService {
   /** Treats a canceled or denied inbox insert as unavailability. Unlike in a handler, the event cannot be the cause. */
   private recording<T>(manager: EntityManager, message: InboxMessage, record: Promise<T>): Promise<T> {
     return record.catch((error: unknown) => {
-      const explained = explainFailure(dataSourceOf(manager), error, this.store.table);
-      if (explained instanceof SchemaVersionError) throw this.unavailable(message, explained);
-      if (explained !== undefined) throw explained;
+      const explained = schemaErrorFor(dataSourceOf(manager), error, this.store.table);
+      if (explained !== undefined) throw this.unavailable(message, explained);
       throw isCanceled(error) || isInaccessible(error) ? this.unavailable(message, error) : error;
     });
   }

@@ -5,7 +5,7 @@ import type { MigrateMode } from '../config/module-options.js';
 import { ConfigurationError } from '../support/errors.js';
 import { setDistance } from '../support/shutdown.js';
 import { reportUnreadyTables } from '../support/unready-tables.js';
-import { driverErrorFor } from '../transaction/connection/other-drivers.js';
+import { refuseInMemoryDriver } from '../transaction/connection/other-drivers.js';
 import type { SchemaComponent } from './component.js';
 import { findOutdatedVersion, migrate } from './migrate.js';
 import { type OutdatedTables, outdatedTablesError, unmigratedTablesError } from './outdated-tables.js';
@@ -65,10 +65,7 @@ export class SchemaStartup {
       const version = await this.check(tables);
       if (version !== undefined) outdated.push({ ...tables, version });
     }
-    if (outdated[0] !== undefined) {
-      const error = outdatedTablesError(outdated[0], outdated);
-      throw driverErrorFor(outdated[0].dataSource, error) ?? error;
-    }
+    if (outdated[0] !== undefined) throw outdatedTablesError(outdated[0], outdated);
     for (const tables of postponed) await tables.proceed();
   }
 
@@ -84,9 +81,8 @@ export class SchemaStartup {
   }
 
   private async check(tables: ExpectedTables): Promise<number | undefined> {
-    const version = await findOutdatedVersion(tables.dataSource, tables.component, tables.mode).catch(
-      (error: unknown) => Promise.reject(driverErrorFor(tables.dataSource, error) ?? error),
-    );
+    refuseInMemoryDriver(tables.dataSource);
+    const version = await findOutdatedVersion(tables.dataSource, tables.component, tables.mode);
     if (version === undefined) this.unready.delete(tables.component);
     else this.unready.set(tables.component, { tables, version });
     this.report(tables.dataSource);

@@ -1,7 +1,5 @@
 import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { driverErrorFor } from '../transaction/connection/other-drivers.js';
-import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import { hasDefaultNames, type SchemaComponent, type SchemaStep } from './component.js';
 import { applyStep, revertStep } from './migrate.js';
 import { type OutboxSchemaOptions, outboxComponent, resolveOutboxNames } from './outbox-schema.js';
@@ -29,9 +27,7 @@ function migrationClass(component: SchemaComponent, step: SchemaStep): Migration
   return class implements MigrationInterface {
     readonly name = name;
     up(runner: QueryRunner): Promise<void> {
-      return applyStep(runner, component, step).catch((error: unknown) => {
-        throw driverErrorFor(dataSourceOf(runner.manager ?? {}), error) ?? error;
-      });
+      return applyStep(runner, component, step);
     }
     down(runner: QueryRunner): Promise<void> {
       return revertStep(runner, component, step);

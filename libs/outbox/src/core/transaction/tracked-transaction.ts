@@ -7,7 +7,6 @@ import { type CommitProof, commitProofFor, rollbackErrorOf } from './connection/
 import { observerOf } from './connection/connection-state.js';
 import { NO_LIMIT, withWatchdog } from './connection/connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './connection/database-timeout.js';
-import { runsOnPostgres } from './connection/other-drivers.js';
 import { clientOf } from './connection/pg-client.js';
 import type { ObservedTransaction } from './connection/transaction-observer.js';
 import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';
@@ -70,7 +69,7 @@ export class TrackedTransaction implements Opener {
     readonly isOwned: boolean,
   ) {
     this.savepoints = new SavepointCommands(runner, this.stack, this.order);
-    this.observed = runsOnPostgres(dataSource) ? observerOf(runner)?.current : undefined;
+    this.observed = dataSource.options.type === 'postgres' ? observerOf(runner)?.current : undefined;
   }
 
   /** Also true after a ROLLBACK that did not pass the runner's hooks, when each further write would commit on its own. */
@@ -185,7 +184,7 @@ export class TrackedTransaction implements Opener {
   async proveCommit<T>(commit: () => Promise<T>, hasEnded = (): boolean => true): Promise<T> {
     this.hasTriedCommit = true;
     this.requireCommittable();
-    if (runsOnPostgres(this.dataSource)) this.proof ??= commitProofFor(this.runner, this, this.observed);
+    if (this.dataSource.options.type === 'postgres') this.proof ??= commitProofFor(this.runner, this, this.observed);
     const { proof } = this;
     if (proof?.prepare) await proof.prepare();
     let result: T;

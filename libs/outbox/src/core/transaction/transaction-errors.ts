@@ -8,8 +8,8 @@ import {
   TransactionEndedError,
   TransactionNotCommittedError,
 } from '../support/errors.js';
+import { schemaErrorFor } from '../support/unready-tables.js';
 import { hasLostConnection } from './connection/connection-state.js';
-import { explainFailure } from './connection/explain-failure.js';
 import { dataSourceOf, hasState, IN_FAILED_TRANSACTION } from './connection/pg-client.js';
 import { asRefusal } from './scope/unhandled-rejections.js';
 
@@ -146,7 +146,7 @@ export function asNotStored(
   what = 'the events',
 ): OutboxError {
   if (error instanceof OutboxError) return error;
-  const explained = explainFailure(dataSourceOf(runner.manager ?? {}), error, sql);
+  const explained = schemaErrorFor(dataSourceOf(runner.manager ?? {}), error, sql);
   if (explained !== undefined) return explained;
   if (hasState(error, IN_FAILED_TRANSACTION)) return swallowedError(error);
   // Check the error too, because the server's FATAL message arrives before the connection closes.

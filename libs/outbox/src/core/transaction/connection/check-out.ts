@@ -6,7 +6,6 @@ import { borrowerOf, type ReserveUse } from './borrowers.js';
 import { ConnectionState, hasLostConnection } from './connection-state.js';
 import { startWatchdog } from './connection-watchdog.js';
 import { databaseTimeoutMs } from './database-timeout.js';
-import { driverErrorFor } from './other-drivers.js';
 import { clientOf, destroyConnection, libraryErrorBehind, type PgPool, poolOf } from './pg-client.js';
 import { waitForPool } from './pool-progress.js';
 import { Reserve } from './reserve-pool.js';
@@ -41,7 +40,7 @@ export async function checkOut(dataSource: DataSource, options: CheckOutOptions 
       await runner.release();
       const cause = libraryErrorBehind(error);
       if (!hasLostConnection(runner) || cause instanceof DatabaseUnreachableError || retries === 0) {
-        throw driverErrorFor(dataSource, cause) ?? cause;
+        throw cause;
       }
     } finally {
       watchdog?.stop();
