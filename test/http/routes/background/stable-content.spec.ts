@@ -59,10 +59,11 @@ describe('the stable content of a background event', () => {
     expect(events).toMatchObject([{ stableContent }]);
   });
 
-  it('is stored in the format of the releases if it is small', async () => {
-    const data = { text: 'x'.repeat(16_000) };
-    await send('/standard', data);
-    expect(JSON.parse(await storedText()).stableContent).toEqual(data);
+  it('is stored once and reaches the method if it is small', async () => {
+    await send('/standard', { text: 'small' });
+    expect((await storedText()).match(/small/g)).toHaveLength(1);
+    await app.drain();
+    expect(events).toMatchObject([{ stableContent: { text: 'small' } }]);
   });
 
   it('is not changed by a change to the payload', async () => {
@@ -72,7 +73,7 @@ describe('the stable content of a background event', () => {
     expect(events[0]?.stableContent).toEqual(DATA);
   });
 
-  it('is read from a row in the format of the releases, and matches a redelivery', async () => {
+  it('is read from a row that has it beside the payload, and matches a redelivery', async () => {
     await send('/standard', DATA);
     const event = {
       id,
@@ -90,7 +91,7 @@ describe('the stable content of a background event', () => {
     expect(again.outcome).toBe('duplicate');
   });
 
-  it('matches the record of a released worker, which takes the row as it is', async () => {
+  it('matches a record that has the digest of its placeholder', async () => {
     await send('/standard', DATA);
     const event: ReceivedEvent = JSON.parse(await storedText());
     await app.app.get(InboxService).process({ consumer: 'standard', event }, async () => undefined);

@@ -56,7 +56,7 @@ export function placeholderOf(digest: Buffer): object {
   return { contentDigest: digest.toString('hex') };
 }
 
-/** Compatibility: during a rolling upgrade, a worker that cannot resolve the placeholder records it as the content. */
+/** A stored record can have the digest of the placeholder instead of the content that it stands for. */
 export function isSameContent(recorded: Buffer, { eventType: type, contentDigest: digest }: ProcessedEntry): boolean {
   return recorded.equals(digest) || recorded.equals(contentDigest({ type, payload: placeholderOf(digest) }));
 }

@@ -13,8 +13,6 @@ import { positionOf } from '../stale-events.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;
-/** Compatibility: stable content up to this length is stored beside the payload, which is the only form that version 0.2.0 resolves. */
-const MAX_REPEATED_CHARACTERS = 16_384;
 /** Above this size, `jsonb` takes too much time and memory for the many values of a document. */
 const MAX_DOCUMENT_BYTES = 1_048_576;
 /** `jsonb` writes out all digits of such a number, up to sixty times its length. */
@@ -26,7 +24,7 @@ const NUL_OR_SURROGATE = /(?<!\\)(?:\\\\)*\\u(?:0000|d[89a-f])/;
 type StoredPayload = Omit<ReceivedEvent, 'sequence' | 'createdAt'> & {
   sequence?: string;
   createdAt?: string | null;
-  /** Where the payload contains the stable content. `stableContent` is then only a placeholder. */
+  /** Where the payload contains the stable content. `stableContent` is then only a placeholder, and otherwise the content. */
   stablePath?: string[];
 };
 
@@ -87,7 +85,7 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
     .update(JSON.stringify([consumer, event.id]))
     .update(contentDigest)
     .digest();
-  const stablePath = isLarge(event.stableContent) ? pathTo(event.stableContent, event.payload) : undefined;
+  const stablePath = event.stableContent == null ? undefined : pathTo(event.stableContent, event.payload);
   const reference = stablePath && { stablePath, stableContent: placeholderOf(contentDigest) };
   return {
     destination: consumer,
@@ -98,10 +96,6 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
     payload: toPayloadText({ ...event, ...reference, sequence: event.sequence?.toString() }),
     dedupe: { digest, windowMs },
   };
-}
-
-function isLarge(stableContent: unknown): boolean {
-  return (JSON.stringify(stableContent) ?? '').length > MAX_REPEATED_CHARACTERS;
 }
 
 /** The member names that lead from `value` to `part`, also after a round trip through JSON. */
