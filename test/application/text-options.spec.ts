@@ -4,7 +4,6 @@ import {
   enableInboxRoutes,
   Inbox,
   InboxModule,
-  OnOutboxEvent,
   OutboxDispatcher,
   OutboxEvent,
   OutboxModule,
@@ -57,7 +56,6 @@ describe('text in a boolean option', () => {
     ['allowHttp', 'true', false, (allowHttp) => webhooks({ allowHttp })],
     ['batch', 'true', false, (batch) => webhooks({ batch })],
     ['keepResult', 'false', true, (keepResult) => Inbox('mail', { keepResult })],
-    ['keepResult', '', false, (keepResult) => OnOutboxEvent('mail', OrderNoted, untyped({ keepResult }))],
     ['ordered', 'false', true, (ordered) => OutboxEvent('sold', { aggregate: 'item', ordered })(class Sold {})],
     ['listeners', 'true', false, (listeners) => OutboxTestingModule.forRoot({ listeners })],
   ])('%s: %j gets one warning that it counts as %s, and a boolean gets none', async (path, text, effect, create) => {

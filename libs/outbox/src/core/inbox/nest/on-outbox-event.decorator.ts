@@ -4,7 +4,7 @@ import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { EventClass } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
-import { type ConsumerDeclaration, DeclareConsumer, type InboxConsumerOptions } from './inbox.decorator.js';
+import { type ConsumerDeclaration, DeclareConsumer } from './inbox.decorator.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
 import {
@@ -16,16 +16,12 @@ import {
   parameterEntriesOf,
 } from './parameter.decorators.js';
 
-/**
- * Compatibility: earlier versions passed every option on to `@Inbox`, so `keepResult` works without being declared.
- * An unknown name in `batch` is an error.
- */
-const OPTION_NAMES: OptionNames<OnOutboxEventOptions & Pick<InboxConsumerOptions, 'keepResult'>> = {
+/** An unknown name in `batch` is an error. */
+const OPTION_NAMES: OptionNames<OnOutboxEventOptions> = {
   ...BACKGROUND_OPTION_NAMES,
   onStale: true,
   batch: 'opaque',
   dataSource: true,
-  keepResult: Boolean,
 };
 
 const IN_PROCESS = Symbol('nestjs-transactional-outbox:in-process');
@@ -64,7 +60,7 @@ export function Listener(
   const decorator = events === undefined ? '@DurableHandler' : '@OnOutboxEvent';
   warnAboutUnknownOptions(`${decorator}('${consumer}')`, options, OPTION_NAMES);
   const form = toListenerForm(`${decorator}('${consumer}')`, options);
-  const declaration: ConsumerDeclaration = { ...options, consumer, events, form, background: false };
+  const declaration: ConsumerDeclaration = { ...options, consumer, events, form, background: false, keepResult: false };
   return applyDecorators(
     UseGuards(InboxGuard),
     DeclareConsumer(decorator, consumer, declaration),
