@@ -13,9 +13,10 @@ import {
   InboxUnavailableError,
   inboxMigrations,
   type ReceivedEvent,
+  TransactionNotCommittedError,
 } from 'nestjs-transactional-outbox';
 import { Column, DataSource, Entity, PrimaryColumn, Repository } from 'typeorm';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { inboxDatabaseOf } from '../../../libs/outbox/src/operations/choose-inbox-database.js';
 import { gate } from '../../support/gate.js';
 
@@ -96,6 +97,15 @@ describe('the inbox of a consumer with a SQLite file of its own', () => {
     const [row] = await module.get(DataSource).query('select count(*) as records from processed_events');
     return { quantity: (await stock.findOneByOrFail({ product: 'A' })).quantity, records: row.records };
   };
+
+  it('an event is not reported as processed if a stub replaces the commit with a rollback', async () => {
+    const runner = module.get(DataSource).createQueryRunner();
+    const stub = vi.spyOn(Object.getPrototypeOf(runner), 'commitTransaction');
+    stub.mockImplementationOnce(() => runner.rollbackTransaction());
+    onTestFinished(() => stub.mockRestore());
+    await expect(inbox.process(message('stubbed', -1), () => move(-1))).rejects.toThrow(TransactionNotCommittedError);
+    expect(await inbox.process(message('stubbed', -1), () => move(-1))).toEqual({ outcome: 'processed', result: 99 });
+  });
 
   it('rolls back only the failed process() call if the caller catches the error and commits its own transaction', async () => {
     await module.get(DataSource).transaction(async (manager) => {

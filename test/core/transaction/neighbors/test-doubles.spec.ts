@@ -21,12 +21,12 @@ describe.each<[string, Neighbor]>([
   ['can be observed', {}],
   ['cannot be observed', WITHOUT_CONNECTION],
 ])('a stub of commitTransaction(), with a client that %s,', (_, client) => {
-  it.each(Object.entries(OPENERS))('may roll back %s, which resolves and runs no callback', async (_, open) => {
+  it.each(Object.entries(OPENERS))('that rolls back makes %s reject, and run no callback', async (_, open) => {
     const shop = await startShop(client);
     const stub = replaceCommit((runner) => runner.rollbackTransaction());
     const committed: string[] = [];
     const sell = (name: string) => open(shop, name, () => afterCommit(() => committed.push(name)));
-    await sell('lamp');
+    await expect(sell('lamp')).rejects.toThrow(TransactionNotCommittedError);
     stub.mockRestore();
     await sell('desk');
     expect([await shop.stored(), committed]).toEqual([{ rows: ['desk'], events: ['desk'] }, ['desk']]);
@@ -42,12 +42,13 @@ describe.each<[string, Neighbor]>([
     expect(await shop.stored()).toEqual(NOTHING);
   });
 
-  it.each(Object.entries(OPENERS))('may be put on the runner during %s', async (_, open) => {
+  it('is noticed if it is put on the runner during a managed transaction', async () => {
     const shop = await startShop(client);
-    await open(shop, 'lamp', async (manager) => {
-      const runner = manager.queryRunner as QueryRunner;
+    const sold = shop.service.make('lamp', async () => {
+      const runner = shop.dataSource.manager.queryRunner as QueryRunner;
       runner.commitTransaction = () => runner.rollbackTransaction();
     });
+    await expect(sold).rejects.toThrow(TransactionNotCommittedError);
     expect(await shop.stored()).toEqual(NOTHING);
   });
 

@@ -202,7 +202,7 @@ export class OutboxService {
       this.context.withEmitClient(manager, 'storing a received event', (client) =>
         this.write(client, [event], options),
       );
-    return outsideTransaction(() => this.context.run(store, { refusesDryRun: true }));
+    return outsideTransaction(() => this.context.run(store));
   }
 
   private withEmitClient<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {

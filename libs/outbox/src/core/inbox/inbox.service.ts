@@ -211,7 +211,7 @@ export class InboxService {
           return untilAbandoned(manager, () => work(manager), signal);
         },
         // After a dry run, the sender would drop an event that was never applied.
-        { isolationIfOpened: this.limits.isolation, firstStatement, signal, onEnded, refusesDryRun: true },
+        { isolationIfOpened: this.limits.isolation, firstStatement, signal, onEnded },
       );
     } catch (error) {
       // If the connection or BEGIN failed, the event was never tried and is not at fault.

@@ -29,14 +29,12 @@ interface OwnTransactionOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called before those callbacks. */
   readonly onEnded?: (() => void) | undefined;
-  /** A dry run rejects too. See TrackedTransaction. */
-  readonly refusesDryRun?: boolean;
   /** See checkOut. */
   readonly reserveUse?: ReserveUse;
 }
 
 /**
- * Opens a transaction, runs `work` in it and commits. Except in a dry run, it resolves only when PostgreSQL has
+ * Opens a transaction, runs `work` in it and commits. It resolves only when PostgreSQL has
  * confirmed the COMMIT: an error that was swallowed inside `work` makes it reject. The connection returns to its pool idle
  * or not at all.
  */
@@ -52,9 +50,7 @@ export async function runOwnTransaction<T>(
     return await runExclusively(dataSource, async () => {
       const root = await open(dataSource, isolation, options);
       opened = root.transaction;
-      const result = await runAndEnd(root, work);
-      if (options.refusesDryRun && opened.isDryRun) throw notCommittedError(undefined);
-      return result;
+      return runAndEnd(root, work);
     });
   } finally {
     options.onEnded?.();
@@ -113,8 +109,7 @@ async function commit(transaction: TrackedTransaction): Promise<void> {
   } catch (error) {
     throw libraryErrorBehind(error);
   }
-  if (transaction.isDryRun) return;
-  // A wrapper of the method has swallowed its error.
+  // A wrapper of the method has swallowed its error, or has rolled back instead.
   if (transaction.outcome !== 'committed') throw notCommittedError(transaction.stack.root.undone?.cause);
 }
 

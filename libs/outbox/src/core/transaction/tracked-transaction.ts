@@ -11,7 +11,13 @@ import { clientOf } from './connection/pg-client.js';
 import type { ObservedTransaction } from './connection/transaction-observer.js';
 import { type Savepoint, SavepointStack } from './scope/savepoint-stack.js';
 import { StatementOrder } from './scope/statement-order.js';
-import { lostWorkError, rolledBackError, stalledEmitError, unfinishedWorkError } from './transaction-errors.js';
+import {
+  lostWorkError,
+  notCommittedError,
+  rolledBackError,
+  stalledEmitError,
+  unfinishedWorkError,
+} from './transaction-errors.js';
 import { SavepointCommands } from './typeorm/savepoint-commands.js';
 
 /** Callbacks for the final outcome of a piece of work. They run on a later iteration of the event loop. */
@@ -23,7 +29,7 @@ interface OutcomeListener {
 
 /**
  * One database transaction that the library has opened or joined. It commits only if no rollback to a savepoint has
- * removed other work, and it reports success only if the database really committed, or after a dry run.
+ * removed other work, and it reports success only if the database really committed.
  */
 export class TrackedTransaction implements Opener {
   readonly stack = new SavepointStack();
@@ -51,8 +57,6 @@ export class TrackedTransaction implements Opener {
   afterRelease: Opener['afterRelease'] = [];
   private readonly observed: ObservedTransaction | undefined;
   private proof: CommitProof | undefined;
-  private hasSentCommit = false;
-  private isCommitReplaced = false;
   private writes = 0;
   private hasWarned = false;
   private resolveEnded: () => void = () => undefined;
@@ -75,14 +79,6 @@ export class TrackedTransaction implements Opener {
   /** Also true after a ROLLBACK that did not pass the runner's hooks, when each further write would commit on its own. */
   get isRolledBackOnServer(): boolean {
     return this.observed?.outcome === 'rolled-back';
-  }
-
-  /**
-   * True if `commitTransaction()` has called `rollbackTransaction()` instead of committing, as a test's stub does. Only a
-   * synchronous call counts, because a later one may hide a commit that has failed.
-   */
-  get isDryRun(): boolean {
-    return this.isCommitReplaced && !this.hasSentCommit;
   }
 
   get isOver(): boolean {
@@ -164,7 +160,6 @@ export class TrackedTransaction implements Opener {
   /** Sends a statement that was recognized as COMMIT. */
   commit<T>(send: () => Promise<T>): Promise<T> {
     this.hasTriedCommit = true;
-    this.hasSentCommit = true;
     return this.sendEnd(() => {
       this.isSendingCommit = true;
       return whenSettled(this.proveCommit(send), () => {
@@ -188,21 +183,21 @@ export class TrackedTransaction implements Opener {
     const { proof } = this;
     if (proof?.prepare) await proof.prepare();
     let result: T;
+    let isReplaced: boolean;
     try {
       const { rollbackCalls } = this;
       const committing = commit();
-      this.isCommitReplaced ||= this.rollbackCalls > rollbackCalls;
+      // Only a synchronous call counts, because a later one may come from other code while the COMMIT succeeds.
+      isReplaced = this.rollbackCalls > rollbackCalls;
       result = await committing;
     } catch (error) {
       if (!this.isOver && (await proof?.hasCommitted())) this.end('committed');
       throw error;
     }
     if (this.outcome === 'committed' || !hasEnded()) return result;
-    if (this.isDryRun) {
-      this.abandon(undefined);
-      return result;
-    }
     await proof?.confirm();
+    // No proof shows this on SQLite, or for a transaction without writes.
+    if (isReplaced) throw notCommittedError(undefined);
     this.end('committed');
     return result;
   }

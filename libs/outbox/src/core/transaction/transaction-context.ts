@@ -41,8 +41,6 @@ export interface RunOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called when a new transaction has ended, before those callbacks. */
   readonly onEnded?: (() => void) | undefined;
-  /** A new transaction rejects even if the application has deliberately replaced its commit with a rollback. */
-  readonly refusesDryRun?: boolean;
   /** The first of these that has an active transaction is joined, in preference to the ambient transaction. */
   readonly managers?: readonly EntityManager[];
   /** Also joins an enclosing `dataSource.transaction()`. */
