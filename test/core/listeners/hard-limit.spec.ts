@@ -96,7 +96,7 @@ describe('a listener without a chosen timeout', () => {
 });
 
 describe('the retries of several events that have timed out', () => {
-  /** Two listeners, each with events whose history has timeouts as version 0.3.0 wrote them. Their retries hang. */
+  /** Two listeners, each with events whose history has timeouts that only their text identifies. Their retries hang. */
   async function startRetries({ events, timeouts, age = '0' }: { events: number; timeouts: number; age?: string }) {
     const provider = gate();
     const listeners = [recordingListener('stock'), recordingListener('import')];

@@ -183,11 +183,7 @@ function indexOfBeginning(text: string, form: string): number {
  */
 export const MARKS_HEADER = 'outbox-sensitive';
 
-/**
- * Starts the entry of that header that holds the event's origin.
- * Compatibility: dispatchers of version 0.3.0 would send a new header to receivers, but they remove this one, and
- * take the entry for a path that matches nothing.
- */
+/** Starts the entry of that header that holds the event's origin. It is stored among the paths, but is not one. */
 export const ORIGIN_MARK = 'outbox:origin';
 
 /** Adds the paths and the origin to the JSON text of an event's headers. */

@@ -19,7 +19,7 @@ function isOrExtends(type: unknown, name: string): boolean {
 
 /**
  * Whether a bundler may have renamed the object's class.
- * Compatibility: earlier releases did not check such an object, so it must not fail startup.
+ * The application's own class can have such a name too, so a problem with the object must not fail startup.
  */
 export function isOfRenamedClass({ constructor: { name } }: object): boolean {
   return declaredName(name) !== name;

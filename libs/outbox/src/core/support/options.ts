@@ -37,10 +37,7 @@ const MAX_WARNINGS = 100;
 /** By option name: the advice to log if that option was put in the wrong object. */
 type Misplaced = Readonly<Record<string, string>>;
 
-/**
- * Warns once about each key that is not an option, and each boolean option with a value of another type.
- * Compatibility: it never throws, because earlier versions accepted both.
- */
+/** Warns once about each key that is not an option, and each boolean option with a value of another type. Never throws. */
 export class UnknownOptions<Options> {
   private readonly reported = new Set<string>();
   private readonly root: NameTree;

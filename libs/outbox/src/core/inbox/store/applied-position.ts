@@ -9,7 +9,7 @@ export interface PositionKey {
 /** How far a consumer has applied the events of an aggregate. */
 export interface AppliedPosition {
   readonly sequence: bigint;
-  /** When the newest applied event was created. Absent if no event had a time, or an older release applied it. */
+  /** When the newest applied event was created. Absent if no event had a time, or only the sequence is stored. */
   readonly createdAtMs?: number | undefined;
   /** Absent unless the producer's numbering went back. */
   readonly restore?: Restore | undefined;
@@ -31,9 +31,8 @@ export interface PositionRow {
 }
 
 /**
- * The values of the two rows that hold a position.
- * Compatibility: the first has only the sequence, because earlier versions read and raise it. The second has the whole
- * position as JSON, under a digest that they never use. Unlike new columns, this needs no migration.
+ * The values of the two rows that hold a position. The first has only the sequence, under the digest of the aggregate.
+ * The second has the whole position as JSON, under another digest.
  */
 export function positionValues(key: PositionKey, position: AppliedPosition): (string | Buffer)[] {
   const json = JSON.stringify(position, bigintAsText);
@@ -41,7 +40,7 @@ export function positionValues(key: PositionKey, position: AppliedPosition): (st
   return [consumer, digestOf(aggregate), String(position.sequence), consumer, digestOf(`${aggregate} times`), json];
 }
 
-/** Reads both rows, in any order. Compatibility: the times are outdated if an earlier version has raised the sequence since. */
+/** Reads both rows, in any order. The second can be missing or have a lower sequence, and its time is then outdated. */
 export function positionFromRows({ aggregate }: PositionKey, rows: readonly PositionRow[]): AppliedPosition {
   const digest = digestOf(aggregate);
   const isFirst = (row: PositionRow): boolean => digest.equals(Buffer.from(row.aggregate_digest));

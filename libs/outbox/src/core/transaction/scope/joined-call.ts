@@ -65,7 +65,7 @@ async function requireIsolation({ runner, dataSource }: TrackedTransaction, requ
   if (ISOLATION_LEVELS.indexOf(actual) >= strength) return;
   const problem = `isolation ${requested} was requested inside a transaction that runs at ${actual}. Set it on the outermost transaction, or start a separate one in outsideTransaction().`;
   if (level === requested) throw new ConfigurationError(problem);
-  // Programs that spell the level in another way have always run, so they must not start to fail.
+  // The manual documents a warning for another spelling, which TypeORM's types do not allow.
   const warned = warnedLevels.get(dataSource) ?? new Set();
   if (!warned.has(level)) new Logger('Outbox').warn(`${problem} Until then, the requested level has no effect.`);
   warnedLevels.set(dataSource, warned.add(level));
