@@ -9,7 +9,7 @@ import {
   Inbox,
   InboxModule,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
@@ -50,7 +50,7 @@ class Webhooks {
 }
 
 const inbox = () => InboxModule.forRoot({ migrate: 'auto', allowUnsigned: true });
-const outbox = (options: Partial<OutboxModuleOptions> = {}) =>
+const outbox = (options: OutboxRootOptions = {}) =>
   OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { schedule: false }, ...options });
 
 async function create({ imports = [], ...metadata }: ModuleMetadata, rawBody = false): Promise<NestExpressApplication> {
@@ -146,7 +146,7 @@ describe('an inbox route on Express', () => {
 describe('missing shutdown hooks', () => {
   /** The warnings of a dispatcher's check, after the application has done `afterStart`. */
   async function check(
-    options: Partial<OutboxModuleOptions>,
+    options: OutboxRootOptions,
     afterStart: (app: INestApplication) => unknown = ignore,
     environment = 'production',
   ): Promise<string> {
@@ -186,7 +186,7 @@ describe('missing shutdown hooks', () => {
     expect(await check({}, ignore, 'test')).toBe('');
   });
 
-  it.each<Partial<OutboxModuleOptions>>([
+  it.each<OutboxRootOptions>([
     { dispatcher: { enabled: false } },
     { dispatcher: { schedule: false } },
     { startUpChecks: 'off' },

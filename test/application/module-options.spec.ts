@@ -1,4 +1,4 @@
-import { AggregateId, OutboxEvent, type OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import { AggregateId, OutboxEvent, type OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it } from 'vitest';
 import { resolveOptions } from '../../libs/outbox/src/core/config/resolved-options.js';
@@ -6,7 +6,7 @@ import { ConfigurationError } from '../../libs/outbox/src/core/support/errors.js
 import { OrderNoted } from '../support/outbox-app.js';
 
 const transport = new MemoryTransport();
-const good: OutboxModuleOptions = {
+const good: OutboxRootOptions = {
   destinations: { memory: { transport } },
   routes: [{ events: [OrderNoted], to: ['memory'] }],
 };
@@ -21,11 +21,11 @@ class SecondNoted {
 class Undecorated {}
 
 // Options also come from JavaScript, and from JSON: values that the types rule out must be refused as well.
-const given = (options: object): OutboxModuleOptions => ({ ...good, ...options });
-const destination = (options: object): OutboxModuleOptions =>
+const given = (options: object): OutboxRootOptions => ({ ...good, ...options });
+const destination = (options: object): OutboxRootOptions =>
   given({ destinations: { memory: { transport, ...options } } });
-const dispatcher = (options: object): OutboxModuleOptions => given({ dispatcher: options });
-const route = (options: object): OutboxModuleOptions =>
+const dispatcher = (options: object): OutboxRootOptions => given({ dispatcher: options });
+const route = (options: object): OutboxRootOptions =>
   given({ routes: [{ events: [OrderNoted], to: ['memory'], ...options }] });
 
 const NUMBERS = {
@@ -45,26 +45,26 @@ const NUMBERS = {
 const DISPATCHER_NUMBERS = { pollIntervalMs: [9, 3_600_001], poolSize: [0, 101], shutdownGraceMs: [-1, 3_600_001] };
 const UNUSABLE = [Number.NaN, Number.POSITIVE_INFINITY, 1.5, '5', null];
 
-const outOfBounds: [string, OutboxModuleOptions][] = [
+const outOfBounds: [string, OutboxRootOptions][] = [
   ...Object.entries(NUMBERS).flatMap(([name, values]) =>
-    [...values, ...UNUSABLE.filter((value) => value !== null)].map((value): [string, OutboxModuleOptions] => [
+    [...values, ...UNUSABLE.filter((value) => value !== null)].map((value): [string, OutboxRootOptions] => [
       `destinations.memory.${name} is ${shown(value)}`,
       destination({ [name]: value }),
     ]),
   ),
   ...Object.entries(DISPATCHER_NUMBERS).flatMap(([name, values]) =>
-    [...values, Number.NaN].map((value): [string, OutboxModuleOptions] => [
+    [...values, Number.NaN].map((value): [string, OutboxRootOptions] => [
       `dispatcher.${name} is ${shown(value)}`,
       dispatcher({ [name]: value }),
     ]),
   ),
-  ...[0, 2 ** 28 + 1, Number.NaN].map((value): [string, OutboxModuleOptions] => [
+  ...[0, 2 ** 28 + 1, Number.NaN].map((value): [string, OutboxRootOptions] => [
     `maxPayloadBytes is ${shown(value)}`,
     given({ maxPayloadBytes: value }),
   ]),
 ];
 
-const wrong: [string, OutboxModuleOptions, string[]][] = [
+const wrong: [string, OutboxRootOptions, string[]][] = [
   ['no transport', given({ destinations: { memory: {} } }), ['destinations.memory.transport']],
   ['no destination', given({ destinations: { memory: undefined } }), ['destinations.memory.transport']],
   [
@@ -113,7 +113,7 @@ const wrong: [string, OutboxModuleOptions, string[]][] = [
   ['a schedule that is true', dispatcher({ schedule: true }), ['dispatcher.schedule']],
 ];
 
-const contradicting: [string, OutboxModuleOptions, string[]][] = [
+const contradicting: [string, OutboxRootOptions, string[]][] = [
   [
     'a publish timeout longer than the lease',
     destination({ leaseMs: 5000 }),
@@ -141,7 +141,7 @@ function shown(value: unknown) {
   return typeof value === 'string' ? `the string "${value}"` : value;
 }
 
-function messageOf(options: OutboxModuleOptions): string {
+function messageOf(options: OutboxRootOptions): string {
   try {
     resolveOptions(options);
   } catch (error) {

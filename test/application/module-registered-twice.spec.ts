@@ -1,5 +1,5 @@
 import { type DynamicModule, Module } from '@nestjs/common';
-import { OutboxModule, type OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import { OutboxModule, type OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { TestDatabase } from '../support/database.js';
 import { ModuleHarness, outboxOptions } from '../support/module-harness.js';
@@ -13,7 +13,7 @@ class Shipping {}
 
 const feature = (module: typeof Billing, outbox: DynamicModule): DynamicModule => ({ module, imports: [outbox] });
 
-const asynchronous = (options: OutboxModuleOptions): DynamicModule =>
+const asynchronous = (options: OutboxRootOptions): DynamicModule =>
   OutboxModule.forRootAsync({ useFactory: () => options });
 
 const same = outboxOptions();

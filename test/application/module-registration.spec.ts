@@ -16,8 +16,8 @@ import {
   OutboxDispatcher,
   OutboxHealthService,
   OutboxModule,
-  type OutboxModuleOptions,
   type OutboxOptionsFactory,
+  type OutboxRootOptions,
   OutboxService,
   PartitionService,
   RelayService,
@@ -34,7 +34,7 @@ import { noted } from '../support/outbox-app.js';
 @Injectable()
 class Settings {
   static transport = new MemoryTransport();
-  readonly options: OutboxModuleOptions = outboxOptions(Settings.transport);
+  readonly options: OutboxRootOptions = outboxOptions(Settings.transport);
 }
 
 @Module({ providers: [Settings], exports: [Settings] })
@@ -42,7 +42,7 @@ class SettingsModule {}
 
 @Injectable()
 class OptionsFactory implements OutboxOptionsFactory {
-  async createOutboxOptions(): Promise<OutboxModuleOptions> {
+  async createOutboxOptions(): Promise<OutboxRootOptions> {
     return outboxOptions(Settings.transport);
   }
 }
@@ -51,7 +51,7 @@ class OptionsFactory implements OutboxOptionsFactory {
 class FactoryWithDependency implements OutboxOptionsFactory {
   constructor(private readonly settings: Settings) {}
 
-  createOutboxOptions(): OutboxModuleOptions {
+  createOutboxOptions(): OutboxRootOptions {
     return this.settings.options;
   }
 }
@@ -156,7 +156,7 @@ describe('OutboxModule', () => {
   );
 
   it('fails with an explanation if the options factory returns nothing', async () => {
-    const nothing = (): OutboxModuleOptions => undefined as unknown as OutboxModuleOptions;
+    const nothing = (): OutboxRootOptions => undefined as unknown as OutboxRootOptions;
     const started = harness.start({
       imports: [await harness.typeOrm(database), OutboxModule.forRootAsync({ useFactory: nothing })],
     });

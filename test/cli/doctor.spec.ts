@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { inboxMigrations, type OutboxModuleOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
+import { inboxMigrations, type OutboxRootOptions, outboxSchemaSql } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
@@ -19,7 +19,7 @@ import { INBOX_CONFIG, ORDERS_CONFIG, outbox } from './outbox-cli.js';
 const DAY_MS = 86_400_000;
 
 interface Configuration {
-  readonly outbox?: Partial<OutboxModuleOptions>;
+  readonly outbox?: OutboxRootOptions;
   readonly inbox?: Pick<ExaminedInbox, 'dedupeWindowMs' | 'longestRedeliveryMs'>;
   readonly retainForMs?: number;
   readonly applicationPoolSize?: number;
@@ -38,7 +38,7 @@ describe('outbox doctor', () => {
     await database.drop();
   });
 
-  const options = (given: Partial<OutboxModuleOptions> = {}): OutboxModuleOptions => ({
+  const options = (given: OutboxRootOptions = {}): OutboxRootOptions => ({
     destinations: { memory: { transport: new MemoryTransport() } },
     routes: [{ events: [OrderNoted], to: ['memory'] }],
     ...given,
@@ -78,7 +78,7 @@ describe('outbox doctor', () => {
       `insert into outbox_event (id, aggregatetype, aggregateid, type, destinations, created_at) values ($1, 'order', '1', 'x', '{}', now() - $2::interval)`,
       [randomUUID(), age],
     );
-  const memory = (given: object): Partial<OutboxModuleOptions> => ({
+  const memory = (given: object): OutboxRootOptions => ({
     destinations: { memory: { transport: new MemoryTransport(), ...given } },
   });
 

@@ -4,7 +4,7 @@ import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import { OutboxDispatcher, OutboxModule, type OutboxModuleOptions, OutboxService } from 'nestjs-transactional-outbox';
+import { OutboxDispatcher, OutboxModule, type OutboxRootOptions, OutboxService } from 'nestjs-transactional-outbox';
 import { OutboxDashboardModule, type OutboxDashboardOptions } from 'nestjs-transactional-outbox/dashboard';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
@@ -31,8 +31,8 @@ export interface DashboardApp {
 export interface DashboardAppOptions {
   readonly platform?: Platform;
   readonly dashboard?: Partial<OutboxDashboardOptions>;
-  readonly destinations?: OutboxModuleOptions['destinations'];
-  readonly listeners?: OutboxModuleOptions['listeners'];
+  readonly destinations?: OutboxRootOptions['destinations'];
+  readonly listeners?: OutboxRootOptions['listeners'];
   readonly imports?: ModuleMetadata['imports'];
   readonly providers?: ModuleMetadata['providers'];
   /** Called after the application is created and before it listens. */

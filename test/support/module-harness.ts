@@ -1,7 +1,7 @@
 import type { DynamicModule, ModuleMetadata } from '@nestjs/common';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import type { DestinationOptions, OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import type { DestinationOptions, OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
 import { createMigratedDatabase, createTestDatabase, type TestDatabase } from './database.js';
@@ -87,8 +87,8 @@ export class ModuleHarness {
 /** One destination `memory` for all events of the tests, tables made at the start, no loop. */
 export function outboxOptions(
   transport: DestinationOptions['transport'] = new MemoryTransport(),
-  options: Partial<OutboxModuleOptions> = {},
-): OutboxModuleOptions {
+  options: OutboxRootOptions = {},
+): OutboxRootOptions {
   return {
     destinations: { memory: { transport } },
     routes: [{ events: [OrderNoted, OrderStep, SkippableStep], to: ['memory'] }],

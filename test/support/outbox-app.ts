@@ -9,7 +9,7 @@ import {
   OutboxDispatcher,
   OutboxEvent,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
@@ -100,7 +100,7 @@ export interface OutboxAppOptions {
   readonly database?: TestDatabase;
   readonly memory?: MemoryTransport;
   /** Merged over the defaults: one destination `memory` for all three events, no loop, `migrate: 'auto'`. */
-  readonly outbox?: Partial<OutboxModuleOptions>;
+  readonly outbox?: OutboxRootOptions;
   /** Event classes that `memory` receives beside the three. */
   readonly events?: readonly EventClass[];
   readonly poolSize?: number;

@@ -1,11 +1,11 @@
-import type { OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import type { OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { expect } from 'vitest';
 import { eventually } from './eventually.js';
 import { type OutboxApp, type OutboxAppOptions, startOutboxApp } from './outbox-app.js';
 
 /** An application that reads the WAL; resolves when it does. Dispatches only when asked to. */
 export async function startWalApp(options: OutboxAppOptions = {}): Promise<OutboxApp> {
-  const outbox: Partial<OutboxModuleOptions> = { relay: 'wal', ...options.outbox };
+  const outbox: OutboxRootOptions = { relay: 'wal', ...options.outbox };
   const app = await startOutboxApp({ ...options, outbox });
   await isReading(app);
   return app;

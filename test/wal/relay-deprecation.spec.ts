@@ -1,4 +1,4 @@
-import { type OutboxModuleOptions, type Relay, RelayService } from 'nestjs-transactional-outbox';
+import { type OutboxRootOptions, type Relay, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type CliResult, outboxHere } from '../cli/outbox-cli.js';
 import { captureLog } from '../support/capture-log.js';
@@ -17,7 +17,7 @@ describe('the deprecation of wal-only', () => {
   const switchTo = (relay: Relay): Promise<unknown> =>
     app.module.get(RelayService).switchTo(relay, { by: 'test', reason: 'to prepare the case' });
 
-  async function warningsAtStartup(outbox: Partial<OutboxModuleOptions>): Promise<string[]> {
+  async function warningsAtStartup(outbox: OutboxRootOptions): Promise<string[]> {
     const warnings = captureLog('warn');
     const started = await startOutboxApp({ database: app.database, outbox });
     await started.close();
@@ -29,7 +29,7 @@ describe('the deprecation of wal-only', () => {
       env: { DATABASE_URL: app.database.url },
     });
 
-  it.each<[string, Relay, Partial<OutboxModuleOptions>, string]>([
+  it.each<[string, Relay, OutboxRootOptions, string]>([
     ['the option selects it', 'wal', { relay: 'wal-only' }, 'option'],
     ['the option selects it and checks are off', 'wal', { relay: 'wal-only', startUpChecks: 'off' }, 'option'],
     ['the option and the database select it', 'wal-only', { relay: 'wal-only' }, 'option'],
@@ -42,7 +42,7 @@ describe('the deprecation of wal-only', () => {
     expect(warnings[0]).toMatch(new RegExp(`selectedBy="?${source}`));
   });
 
-  it.each<[string, Relay, Partial<OutboxModuleOptions>]>([
+  it.each<[string, Relay, OutboxRootOptions]>([
     ['the mode is wal', 'wal', { relay: 'wal' }],
     ['only the database selects it and checks are off', 'wal-only', { startUpChecks: 'off' }],
   ])('an application starts without the warning if %s', async (_, mode, options) => {

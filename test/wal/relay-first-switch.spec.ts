@@ -1,4 +1,4 @@
-import { type OutboxModuleOptions, RelayService } from 'nestjs-transactional-outbox';
+import { type OutboxRootOptions, RelayService } from 'nestjs-transactional-outbox';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { codeBlocks } from '../docs/pages.js';
@@ -35,7 +35,7 @@ afterEach(async () => {
   await database.drop();
 });
 
-async function start(outbox: Partial<OutboxModuleOptions>, url = database.url): Promise<OutboxApp> {
+async function start(outbox: OutboxRootOptions, url = database.url): Promise<OutboxApp> {
   const app = await startOutboxApp({ database: { ...database, url }, outbox: { startUpChecks: 'refuse', ...outbox } });
   apps.push(app);
   return app;

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
-import { type OutboxModuleOptions, RelayService } from 'nestjs-transactional-outbox';
+import { type OutboxRootOptions, RelayService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
@@ -78,7 +78,7 @@ describe('the database role of an application with the WAL relay', () => {
     await database.drop();
   });
 
-  const start = async (outbox: Partial<OutboxModuleOptions>): Promise<OutboxApp> => {
+  const start = async (outbox: OutboxRootOptions): Promise<OutboxApp> => {
     const url = new URL(database.url);
     url.username = role;
     url.password = 'secret';

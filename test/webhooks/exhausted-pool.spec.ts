@@ -4,7 +4,7 @@ import {
   DatabaseUnreachableError,
   EventLogService,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
@@ -17,7 +17,7 @@ import { createMigratedDatabase } from '../support/database.js';
 import { gate } from '../support/gate.js';
 import { events, KEY } from './webhook-app.js';
 
-async function start(outboxOptions: Partial<OutboxModuleOptions> = {}, poolSize = 1, hasLimit = true) {
+async function start(outboxOptions: OutboxRootOptions = {}, poolSize = 1, hasLimit = true) {
   const database = await createMigratedDatabase();
   const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
   const app = await Test.createTestingModule({

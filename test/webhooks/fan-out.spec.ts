@@ -7,7 +7,7 @@ import {
   createEvent,
   type EmitOptions,
   OutboxDispatcher,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
   ReplayService,
 } from 'nestjs-transactional-outbox';
@@ -33,7 +33,7 @@ interface Setup {
   readonly map?: Webhook<InvoicePaid>['map'];
   readonly aroundHandler?: AroundHandler;
   readonly providers?: Provider[];
-  readonly outbox?: Partial<OutboxModuleOptions>;
+  readonly outbox?: OutboxRootOptions;
 }
 
 interface Message {

@@ -7,7 +7,7 @@ import {
   OnOutboxEvent,
   OutboxDispatcher,
   OutboxEvent,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
   Sensitive,
 } from 'nestjs-transactional-outbox';
@@ -66,7 +66,7 @@ export function useWebhookApps() {
   const { start, logs } = useApplications();
   return async (
     options: Partial<Parameters<typeof WebhooksModule.forRoot>[0]> = {},
-    outboxOptions: Partial<OutboxModuleOptions> = {},
+    outboxOptions: OutboxRootOptions = {},
     inbox: InboxModuleOptions = {},
   ) => {
     const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };

@@ -8,7 +8,7 @@ import {
   type DispatcherOptions,
   OutboxDispatcher,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { DataSource, type EntitySchema } from 'typeorm';
@@ -23,7 +23,7 @@ export interface LibraryOptions {
   readonly imports?: readonly DynamicModule[];
   /** Default: by hand, nothing runs by itself. */
   readonly dispatcher?: DispatcherOptions;
-  readonly headers?: OutboxModuleOptions['headers'];
+  readonly headers?: OutboxRootOptions['headers'];
   readonly entities?: readonly (EntitySchema | Type)[];
   readonly poolSize?: number;
   readonly providers?: readonly Type[];

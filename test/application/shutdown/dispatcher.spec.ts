@@ -13,7 +13,7 @@ import {
   OnOutboxEvent,
   type OnOutboxEventOptions,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
   RetentionService,
 } from 'nestjs-transactional-outbox';
@@ -65,7 +65,7 @@ describe('a module that closes its client at shutdown, during a backlog', () => 
     const mail: MailClient = new MailClient(() =>
       eventually(async () => expect(mail.rejected > 0 || (await leased()).length === 0).toBe(true)),
     );
-    const options: OutboxModuleOptions = {
+    const options: OutboxRootOptions = {
       destinations: { mail: { transport: new InProcessTransport() } },
       routes: [{ events: [OrderNoted], to: ['mail'] }],
     };
@@ -105,7 +105,7 @@ describe('before other modules close', () => {
     maxAttempts: 1,
   });
 
-  async function start(mail: MailClient, outbox: Partial<OutboxModuleOptions>, ...providers: (new () => object)[]) {
+  async function start(mail: MailClient, outbox: OutboxRootOptions, ...providers: (new () => object)[]) {
     const app = await startOutboxApp({
       outbox,
       imports: [mailModule(mail), InboxModule.forRoot({ retention: { everyMs: 100 } })],

@@ -8,7 +8,7 @@ import {
   OnOutboxEvent,
   type OnOutboxEventOptions,
   OutboxEvent,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
@@ -56,9 +56,7 @@ export function ledgerWith(options: OnOutboxEventOptions): Type<Ledger> {
 }
 
 /** Routes the listeners automatically, and keeps the attempts of finished deliveries. By default only `drain()` dispatches. */
-export function listening(
-  dispatcher: OutboxModuleOptions['dispatcher'] = { schedule: false },
-): Partial<OutboxModuleOptions> {
+export function listening(dispatcher: OutboxRootOptions['dispatcher'] = { schedule: false }): OutboxRootOptions {
   return { listeners: { transport: new InProcessTransport() }, dispatcher, completion: 'archive' };
 }
 

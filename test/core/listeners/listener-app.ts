@@ -10,7 +10,6 @@ import {
   OnOutboxEvent,
   OutboxEvent,
   OutboxModule,
-  type OutboxModuleOptions,
   type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
@@ -56,7 +55,7 @@ export interface Setup extends ModuleMetadata {
 }
 
 /** Explicit in-process destinations for ItemSold. */
-export function routedTo(to: string[], settings: object = {}): OutboxModuleOptions {
+export function routedTo(to: string[], settings: object = {}): OutboxRootOptions {
   return {
     destinations: Object.fromEntries(
       to.map((name) => [name, { transport: new InProcessTransport(), maxAttempts: 1, ...settings }]),

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { OnOutboxEvent, OutboxDispatcher, type OutboxModuleOptions, OutboxService } from 'nestjs-transactional-outbox';
+import { OnOutboxEvent, OutboxDispatcher, type OutboxRootOptions, OutboxService } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -12,7 +12,7 @@ import { Stock, useApplications } from './listener-app.js';
 
 interface Case {
   readonly options?: { readonly transaction?: false; readonly maxAttempts?: number };
-  readonly hooks?: OutboxModuleOptions['hooks'];
+  readonly hooks?: OutboxRootOptions['hooks'];
   readonly isOrdered?: boolean;
   readonly fails?: boolean;
 }

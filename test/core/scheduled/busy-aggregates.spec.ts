@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import type { OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import type { OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import type { QueryRunner } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -12,7 +12,7 @@ const HOUR_MS = 3_600_000;
 /** How long each writer works while it holds its aggregate. */
 const WORK_MS = 200;
 
-async function start(dispatcher?: OutboxModuleOptions['dispatcher']): Promise<OutboxApp> {
+async function start(dispatcher?: OutboxRootOptions['dispatcher']): Promise<OutboxApp> {
   const app = await startOutboxApp({ outbox: { dispatcher } });
   onTestFinished(() => app.close());
   return app;

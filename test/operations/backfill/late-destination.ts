@@ -3,7 +3,7 @@ import {
   type BackfillFilter,
   type BackfillOptions,
   BackfillService,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport, type MemoryTransportOptions } from 'nestjs-transactional-outbox/memory';
 import { onTestFinished } from 'vitest';
@@ -19,7 +19,7 @@ export const note = () => noted(randomUUID());
 export const notes = (count: number) => Array.from({ length: count }, note);
 
 /** An application whose destination `late` is routed only the events of `emitLive`, and `memory` all events. */
-export async function startLate(options: MemoryTransportOptions & { outbox?: Partial<OutboxModuleOptions> } = {}) {
+export async function startLate(options: MemoryTransportOptions & { outbox?: OutboxRootOptions } = {}) {
   const [memory, late] = [new MemoryTransport(), new MemoryTransport({ respond: options.respond })];
   const events = [OrderNoted, OrderStep, SkippableStep];
   const live = new Set<unknown>();

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import {
   BacklogService,
   DeadLetterService,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   RetentionService,
   UnroutedEventError,
 } from 'nestjs-transactional-outbox';
@@ -19,7 +19,7 @@ import {
   step,
 } from '../../support/outbox-app.js';
 
-type Options = Partial<OutboxModuleOptions>;
+type Options = OutboxRootOptions;
 
 const ONLY_NOTED = [{ events: [OrderNoted], to: ['memory'] }];
 

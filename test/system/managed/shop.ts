@@ -6,7 +6,7 @@ import {
   InboxModule,
   OutboxDispatcher,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { OutboxDashboardModule } from 'nestjs-transactional-outbox/dashboard';
@@ -30,7 +30,7 @@ export interface Shop {
 }
 
 /** An application with outbox, inbox and dashboard. Its receiver rejects the aggregates `broken…`, and fails for `slow`. */
-export async function startShop(url: string, options: Partial<OutboxModuleOptions> = {}): Promise<Shop> {
+export async function startShop(url: string, options: OutboxRootOptions = {}): Promise<Shop> {
   const memory = new MemoryTransport({
     respond: ({ envelope: { aggregateId } }) => {
       if (aggregateId.startsWith('broken')) return { kind: 'dead', error: 'rejected' };

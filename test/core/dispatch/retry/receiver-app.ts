@@ -1,4 +1,4 @@
-import type { DestinationOptions, OutboxModuleOptions } from 'nestjs-transactional-outbox';
+import type { DestinationOptions, OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { expect, onTestFinished } from 'vitest';
 import { eventually } from '../../../support/eventually.js';
@@ -33,7 +33,7 @@ export async function openSender() {
     async start(
       http: HttpTransportOptions,
       destination: Partial<DestinationOptions> = {},
-      outbox: Partial<OutboxModuleOptions> = {},
+      outbox: OutboxRootOptions = {},
     ) {
       const transport = new HttpTransport({ ssrfGuard: false, ...http });
       const destinations = { memory: { transport, ...destination } };

@@ -17,7 +17,7 @@ import {
   OnOutboxEvent,
   OutboxDispatcher,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
@@ -97,7 +97,7 @@ describe('InProcessTransport', () => {
     await database.drop();
   });
 
-  const start = async (options: Partial<OutboxModuleOptions> = {}, withInbox = true): Promise<void> => {
+  const start = async (options: OutboxRootOptions = {}, withInbox = true): Promise<void> => {
     module = await Test.createTestingModule({
       imports: [
         TypeOrmModule.forRoot({
@@ -221,6 +221,6 @@ describe('InProcessTransport', () => {
       /@OnOutboxEvent\('accounting'/,
     ],
   ] as const)('startup fails with %s', async (_, options, withInbox, message) => {
-    await expect(start(options as Partial<OutboxModuleOptions>, withInbox)).rejects.toThrow(message);
+    await expect(start(options as OutboxRootOptions, withInbox)).rejects.toThrow(message);
   });
 });

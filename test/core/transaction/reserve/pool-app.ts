@@ -1,4 +1,4 @@
-import { OutboxModule, type OutboxModuleOptions, OutboxService } from 'nestjs-transactional-outbox';
+import { OutboxModule, type OutboxRootOptions, OutboxService } from 'nestjs-transactional-outbox';
 import type pg from 'pg';
 import { DataSource, type EntityManager } from 'typeorm';
 import { onTestFinished } from 'vitest';
@@ -17,7 +17,7 @@ interface Setup {
   readonly database?: TestDatabase;
   readonly url?: string;
   readonly poolSize?: number;
-  readonly outbox?: Partial<OutboxModuleOptions>;
+  readonly outbox?: OutboxRootOptions;
   /** Runs before the module starts. */
   readonly prepare?: (dataSource: DataSource, pool: pg.Pool) => void;
 }

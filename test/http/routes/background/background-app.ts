@@ -10,7 +10,7 @@ import {
   type ListenerAttempt,
   OutboxDispatcher,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
 import { githubSource } from 'nestjs-transactional-outbox/github';
@@ -41,7 +41,7 @@ export interface BackgroundApp extends InboxApp {
 }
 
 export interface BackgroundAppOptions extends InboxAppOptions {
-  readonly outbox?: Partial<OutboxModuleOptions>;
+  readonly outbox?: OutboxRootOptions;
 }
 
 export async function githubRequest(request: GitHubRequest = {}) {
@@ -58,7 +58,7 @@ export async function githubRequest(request: GitHubRequest = {}) {
 }
 
 /** The dispatcher runs only in `drain()`, unless the options give it a schedule. */
-export function outboxOptions(options: Partial<OutboxModuleOptions> = {}): OutboxModuleOptions {
+export function outboxOptions(options: OutboxRootOptions = {}): OutboxRootOptions {
   return {
     destinations: {},
     routes: [],

@@ -13,7 +13,7 @@ import {
   InboxTransaction,
   OutboxDispatcher,
   OutboxModule,
-  type OutboxModuleOptions,
+  type OutboxRootOptions,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -37,11 +37,7 @@ afterAll(() => database.drop());
 
 const postgres = () => TypeOrmModule.forRoot({ type: 'postgres', url: database.url, ...NO_RETRY });
 const inbox = () => InboxModule.forRoot({ migrate: 'auto' });
-const modules = (outbox: Partial<OutboxModuleOptions> = {}) => [
-  postgres(),
-  inbox(),
-  OutboxModule.forRoot(outboxOptions(outbox)),
-];
+const modules = (outbox: OutboxRootOptions = {}) => [postgres(), inbox(), OutboxModule.forRoot(outboxOptions(outbox))];
 
 function compile(metadata: ModuleMetadata) {
   return Test.createTestingModule(metadata).compile();

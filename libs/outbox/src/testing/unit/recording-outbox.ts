@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import type { OutboxModuleOptions } from '../../core/config/module-options.js';
+import type { OutboxRootOptions } from '../../core/config/module-options.js';
 import { resolveOptions } from '../../core/config/resolved-options.js';
 import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
@@ -18,7 +18,7 @@ export interface RecordingOutboxOptions {
   /** Largest payload, as in OutboxModule; default 1 MiB. */
   readonly maxPayloadBytes?: number;
   /** Returns headers for every event, as in OutboxModule. */
-  readonly headers?: OutboxModuleOptions['headers'];
+  readonly headers?: OutboxRootOptions['headers'];
 }
 
 export const RECORDING_OPTION_NAMES: OptionNames<RecordingOutboxOptions> = {
