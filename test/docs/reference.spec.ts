@@ -38,9 +38,7 @@ describe('the reference', () => {
   it('every public options type has a section', () => {
     const written = api.subpaths
       .flatMap(({ exports }) => exports.map(({ name }) => name))
-      .filter((name) => /(Module|Transport|Server|Dashboard)Options$/.test(name))
-      // It only narrows OutboxRootOptions.
-      .filter((name) => name !== 'OutboxModuleOptions');
+      .filter((name) => /(Module|Transport|Server|Dashboard)Options$/.test(name));
     expect(OPTION_TYPES.map(({ name }) => name)).toEqual(expect.arrayContaining(written));
   });
 

@@ -15,7 +15,6 @@ export type {
   OutboxFeatureOptions,
   OutboxHooks,
   OutboxModuleExtras,
-  OutboxModuleOptions,
   OutboxRetentionOptions,
   OutboxRootOptions,
   OutboxTableOptions,

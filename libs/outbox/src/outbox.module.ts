@@ -19,12 +19,7 @@ import {
   featureModule,
   withFeatureDestinations,
 } from './core/config/feature-routes.js';
-import type {
-  OutboxFeatureOptions,
-  OutboxModuleExtras,
-  OutboxModuleOptions,
-  OutboxRootOptions,
-} from './core/config/module-options.js';
+import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxRootOptions } from './core/config/module-options.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { optionalFunction } from './core/config/option-checks.js';
 import {
@@ -157,10 +152,10 @@ const TELEMETRY = Symbol('OutboxModule:telemetry');
 /** The services that an application may inject; those of a named DataSource through `getOutboxToken`. */
 const EXPORTED = [OutboxService, OutboxDispatcher, ...OPERATING_SERVICES];
 
-/** The interface of a class passed as `useClass` or `useExisting`. For `listeners: true`, `Options` is OutboxRootOptions. */
-export interface OutboxOptionsFactory<Options extends OutboxRootOptions = OutboxModuleOptions> {
+/** The interface of a class passed as `useClass` or `useExisting`. */
+export interface OutboxOptionsFactory {
   /** Called once at startup. If it throws, startup fails. */
-  createOutboxOptions(): Options | Promise<Options>;
+  createOutboxOptions(): OutboxRootOptions | Promise<OutboxRootOptions>;
 }
 
 const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
@@ -189,10 +184,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
 @Module({ providers: [refuseBareImport('OutboxModule')] })
 export class OutboxModule extends ConfigurableModuleClass {
   /** Registers the module. For an application with listeners, `{ listeners: true }` is enough. */
-  static override forRoot<Use = 'call'>(
-    // A call gets the default of `Use`. `Parameters<>` gets `unknown`, and so keeps the members that releases have required.
-    options: (unknown extends Use ? OutboxModuleOptions : OutboxRootOptions) & OutboxModuleExtras,
-  ): DynamicModule {
+  static override forRoot(options: OutboxRootOptions & OutboxModuleExtras): DynamicModule {
     // biome-ignore lint/complexity/noThisInStatic: Nest registers the class on which the method is called.
     return super.forRoot(options);
   }

@@ -21,19 +21,17 @@ declare const events: readonly OrderPlaced[];
 
 /** A line of a snippet that ends in "// error <code>" must have that error, and no other line may have one. */
 const snippets = {
-  'the types of a configuration keep their required members, and have a form for listeners: true': `
+  'the types of a configuration accept listeners: true': `
 import {
   defineOutboxConfig, type OutboxConfig, OutboxModule, type OutboxOptionsFactory, type OutboxRootOptions,
 } from 'nestjs-transactional-outbox';
 declare const config: OutboxConfig;
-declare const factory: OutboxOptionsFactory;
-export const counts = async () => [config.outbox?.routes.length, (await factory.createOutboxOptions()).routes.length];
-export const count = (options: Parameters<typeof OutboxModule.forRoot>[0]) => options.routes.length;
+export const short: OutboxConfig = { dataSource: config.dataSource, outbox: { listeners: true } };
 OutboxModule.forRoot({ listeners: true, isGlobal: false });
 export class Wrapper extends OutboxModule {
-  static override forRoot(options: import('nestjs-transactional-outbox').OutboxModuleOptions) { return super.forRoot(options); }
+  static override forRoot(options: OutboxRootOptions) { return super.forRoot(options); }
 }
-class ShortForm implements OutboxOptionsFactory<OutboxRootOptions> {
+class ShortForm implements OutboxOptionsFactory {
   createOutboxOptions() { return { listeners: true }; }
 }
 OutboxModule.forRootAsync({ useClass: ShortForm });

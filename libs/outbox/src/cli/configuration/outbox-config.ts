@@ -1,17 +1,17 @@
 import type { INestApplicationContext } from '@nestjs/common';
 import type { DataSource, DataSourceOptions } from 'typeorm';
-import type { OutboxModuleOptions, OutboxRootOptions } from '../../core/config/module-options.js';
+import type { OutboxRootOptions } from '../../core/config/module-options.js';
 import type { InboxModuleOptions } from '../../core/inbox/inbox-options.js';
 
 /** The application's settings for the CLI: the default export of `outbox.config.js`. */
-export interface OutboxConfig<Options extends OutboxRootOptions = OutboxModuleOptions> {
+export interface OutboxConfig {
   /**
    * The DataSource of the outbox and the inbox. The CLI opens a separate connection, without `synchronize` or
    * `migrationsRun`.
    */
   readonly dataSource: DataSource | DataSourceOptions;
-  /** The options of `OutboxModule.forRoot`. For `listeners: true`, use `defineOutboxConfig()` or `OutboxConfig<OutboxRootOptions>`. */
-  readonly outbox?: Options;
+  /** The options of `OutboxModule.forRoot`. */
+  readonly outbox?: OutboxRootOptions;
   /** The options of `InboxModule.forRoot`, if the application imports it. */
   readonly inbox?: InboxModuleOptions;
   /**
@@ -22,15 +22,12 @@ export interface OutboxConfig<Options extends OutboxRootOptions = OutboxModuleOp
 }
 
 /** A configuration, or a function that returns one. */
-export type OutboxConfigSource<Options extends OutboxRootOptions = OutboxModuleOptions> =
-  | OutboxConfig<Options>
-  | Promise<OutboxConfig<Options>>
-  | (() => OutboxConfig<Options> | Promise<OutboxConfig<Options>>);
+export type OutboxConfigSource = OutboxConfig | Promise<OutboxConfig> | (() => OutboxConfig | Promise<OutboxConfig>);
 
-/** A configuration with any form of the options. */
-export type LoadedConfig = OutboxConfig<OutboxRootOptions>;
+/** A configuration that the CLI has loaded. */
+export type LoadedConfig = OutboxConfig;
 
 /** Adds type checking to a configuration file: `export default defineOutboxConfig({ … })`. */
-export function defineOutboxConfig<Source extends OutboxConfigSource<OutboxRootOptions>>(source: Source): Source {
+export function defineOutboxConfig<Source extends OutboxConfigSource>(source: Source): Source {
   return source;
 }

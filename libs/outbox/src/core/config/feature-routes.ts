@@ -3,7 +3,7 @@ import { type ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
 import { warnAboutUnknownOptions } from '../support/options.js';
-import type { OutboxFeatureOptions, OutboxModuleOptions } from './module-options.js';
+import type { OutboxFeatureOptions, OutboxRootOptions } from './module-options.js';
 import { DESTINATION_NAMES, FEATURE_OPTION_NAMES } from './option-names.js';
 import { nameOfToken, outboxToken } from './tokens.js';
 
@@ -51,10 +51,10 @@ export function collectFeatureRoutes(modules: ModulesContainer, dataSource: Inje
 
 /** Adds the destinations of the features. @throws ConfigurationError if a name is used twice. */
 export function withFeatureDestinations(
-  configured: OutboxModuleOptions['destinations'] | undefined,
+  configured: OutboxRootOptions['destinations'],
   features: FeatureRoutes,
   modules: ModuleRef,
-): OutboxModuleOptions['destinations'] {
+): OutboxRootOptions['destinations'] {
   const all = { ...configured };
   for (const [name, create] of features.flatMap(({ destinations }) => Object.entries(destinations ?? {}))) {
     if (typeof create !== 'function') {

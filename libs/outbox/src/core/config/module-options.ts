@@ -298,16 +298,6 @@ export interface OutboxRootOptions {
   readonly expectEventsFor?: readonly EntityTarget<ObjectLiteral>[];
 }
 
-/** OutboxRootOptions with explicit destinations, routes and transports. For `listeners: true`, use OutboxRootOptions. */
-export interface OutboxModuleOptions extends OutboxRootOptions {
-  /** Destinations by name. */
-  readonly destinations: Readonly<Record<string, DestinationOptions>>;
-  /** Maps event types to destinations. */
-  readonly routes: readonly RouteOptions[];
-  /** Gives each `@OnOutboxEvent` consumer a destination and routes. It needs InboxModule. */
-  readonly listeners?: ListenerOptions;
-}
-
 /** Static settings of `forRoot` and `forRootAsync`, which an options factory cannot supply. */
 export interface OutboxModuleExtras {
   /** Registers the module globally; default true. */
