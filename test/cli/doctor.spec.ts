@@ -227,13 +227,6 @@ describe('outbox doctor', () => {
     });
   }
 
-  it('advises removing relay: "wal-only" from the options if the database is in poll mode', async () => {
-    expect(await ask('relay reader', { outbox: { relay: 'wal-only' } })).toMatchObject({
-      status: 'warning',
-      advice: 'Remove the option: "wal-only" is deprecated.',
-    });
-  });
-
   it('reports nothing for a correct setup', async () => {
     await database.query(
       `insert into outbox_schema_version (component, version, compatible_from) values ('inbox', ${inboxMigrations().length}, 1)`,

@@ -74,7 +74,8 @@ describe('outbox relay', () => {
   });
 
   it.each([
-    ['an unknown relay', ['wall', ...BECAUSE, '--yes'], '"wall" is not a relay mode. Use "poll", "wal" or "wal-only".'],
+    ['an unknown relay', ['wall', ...BECAUSE, '--yes'], 'cannot be switched to "wall". Use "poll" or "wal".'],
+    ['wal-only', ['wal-only', ...BECAUSE, '--yes'], 'cannot be switched to "wal-only". Use "poll" or "wal".'],
     ['no reason', ['poll', '--yes'], '--reason'],
     ['no terminal for the prompt', ['poll', ...BECAUSE], 'Pass --yes'],
     ['an invalid time', ['poll', ...BECAUSE, '--yes', '--catch-up', 'soon'], 'soon'],

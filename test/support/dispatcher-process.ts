@@ -18,7 +18,7 @@ export interface DispatcherSettings {
   readonly TAKES_BATCHES?: boolean;
   readonly PAUSE_BEFORE?: number;
   readonly DIE_BEFORE?: number;
-  readonly RELAY?: 'wal' | 'wal-only';
+  readonly RELAY?: 'wal';
   readonly RELAY_LEASE_MS?: number;
 }
 

@@ -11,6 +11,11 @@ export async function startWalApp(options: OutboxAppOptions = {}): Promise<Outbo
   return app;
 }
 
+/** Stores the mode `wal-only`, which the library can only leave. Call it while a reader is active and nothing emits. */
+export async function storeWalOnly({ database }: Pick<OutboxApp, 'database'>): Promise<void> {
+  await database.query("select setval('outbox_delivery_relay_mode', 3)");
+}
+
 export interface RelayRow {
   readonly mode: number;
   readonly slot: string | null;

@@ -62,7 +62,7 @@ describe("the WAL relay's advice, followed on a database with a past", () => {
     const app = await startReader(database, 'wal-only');
     const log = captureLog('warn', 'error');
     await emitSteps(await start(database), 'a', 1);
-    await follow(log.find((line) => line.includes('deprecated')));
+    await follow(log.find((line) => line.includes('wal-only mode')));
     expect(await slotsOf(database)).toEqual([]);
 
     const options = resolveOptions({ relay: 'wal', destinations: {}, routes: [] });

@@ -6,7 +6,15 @@ import { eventually } from '../support/eventually.js';
 import { startLogicalServer } from '../support/logical-server.js';
 import { step } from '../support/outbox-app.js';
 import { skipLoudly } from '../support/skip-loudly.js';
-import { closeWalApp, hasQueued, isReading, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';
+import {
+  closeWalApp,
+  hasQueued,
+  isReading,
+  queuedSteps,
+  relayRow,
+  startWalApp,
+  storeWalOnly,
+} from '../support/wal-app.js';
 
 const DEBIAN_VERSIONS = '/usr/lib/postgresql';
 
@@ -37,7 +45,7 @@ it('before PostgreSQL 18, wal-only events stay in the slot of a dropped publicat
       await manager.query('insert into business values ($1)', [orderId]);
       await app.outbox.emit(manager, step(orderId, 1));
     });
-  await relay.switchTo('wal-only', { by: 'test', reason: 'to see it' });
+  await storeWalOnly(app);
   const { slot } = await relayRow(app);
   if (slot === null) throw new Error('nothing is read');
 

@@ -1,11 +1,10 @@
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
-import { RelayService } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it, type TestContext } from 'vitest';
 import { connectTestDatabase, createTestDatabase, serverVersion, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { skipLoudly } from '../support/skip-loudly.js';
-import { relayRow, startWalApp } from '../support/wal-app.js';
+import { relayRow, startWalApp, storeWalOnly } from '../support/wal-app.js';
 
 const PATIENT = { timeoutMs: 45_000 };
 
@@ -78,7 +77,7 @@ describe('after a failover with unread events in the WAL', { timeout: 180_000 },
   it('wal-only loses no event that is emitted after the failover, even if the standby has no copy of the slot', async (context) => {
     const survivor = await follow(context, {});
     const before = await startWalApp({ database });
-    await before.module.get(RelayService).switchTo('wal-only', { by: 'test', reason: 'failover' });
+    await storeWalOnly(before);
     await before.module.close();
     await failOver(survivor);
 
@@ -96,8 +95,8 @@ describe('after a failover with unread events in the WAL', { timeout: 180_000 },
       if ((await serverVersion(database)) < 17)
         skipLoudly(context, 'THIS POSTGRESQL IS OLDER THAN 17 and copies no slots');
       const survivor = await follow(context, { hot_standby_feedback: 'on', sync_replication_slots: 'on' });
-      const before = await startWalApp({ database, outbox: { relay } });
-      await eventually(async () => expect((await relayRow(before)).mode).toBe(relay === 'wal' ? 2 : 3), PATIENT);
+      const before = await startWalApp({ database });
+      if (relay === 'wal-only') await storeWalOnly(before);
       await emitSteps(before, 'a', 1, 2);
       await delivers(before, 1, 2);
       const { slot } = await relayRow(before);
@@ -116,7 +115,7 @@ describe('after a failover with unread events in the WAL', { timeout: 180_000 },
 
       await failOver(survivor);
 
-      const after = await startWalApp({ database: survivor, outbox: { relay } });
+      const after = await startWalApp({ database: survivor });
       await emitSteps(after, 'a', 5);
       await delivers(after, 3, 4, 5);
       expect(deliveredBy(after)).toEqual([3, 4, 5]);

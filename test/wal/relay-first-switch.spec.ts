@@ -66,7 +66,9 @@ async function expectReading(emitter: OutboxApp): Promise<void> {
   await hasQueued(emitter, 1);
 }
 
-describe.each(['wal', 'wal-only'] as const)('the first switch to %s', (relay) => {
+describe('the first switch to wal', () => {
+  const relay = 'wal';
+
   it('is left to a process that has the package, and events are polled until then', async () => {
     hidePackage();
     const app = await start({ relay });

@@ -1,12 +1,8 @@
-import { Test } from '@nestjs/testing';
-import { TypeOrmModule } from '@nestjs/typeorm';
-import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { takeReaderLeaseSql } from '../../libs/outbox/src/wal/reader/reader-lease.sql.js';
 import { quotedIn } from '../cli/database-with-past.js';
 import { shellWords } from '../cli/shell.js';
 import { clientProgramsOf, dumpInto, stepsOf, untilDelivered } from '../operations/recovery/tools.js';
-import { importRelease } from '../release/import-release.js';
 import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -157,86 +153,48 @@ describe('a restore beside the renamed original', () => {
     expect(await slotsOf(restored)).toHaveLength(1);
   });
 
-  it.each(MODES)('lets a process of 0.5.0 emit and take over the lease in %s mode', async (mode) => {
-    const restored = await createWithSlot(mode);
-    const original = await replaceWithCopy(restored);
-    await startReader(original);
-    const slots = await slotsOf(original);
-    const reader = await startReader(restored);
-    const app = await start(restored);
-    const released = await importRelease('0.5.0');
-    class Step {
-      orderId = 'a';
-      constructor(readonly step: number) {}
-    }
-    released.AggregateId()(Step.prototype, 'orderId');
-    released.OutboxEvent('order.step', { aggregate: 'order', ordered: true })(Step);
-    const old = await Test.createTestingModule({
-      imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: restored.url }),
-        released.OutboxModule.forRoot({
-          relay: 'wal',
-          destinations: { memory: { transport: app.memory } },
-          routes: [{ events: [Step], to: ['memory'] }],
-          dispatcher: { schedule: false },
-        }),
-      ],
-    }).compile();
-    try {
-      await old.init();
-      await old.get(DataSource).transaction((manager) => old.get(released.OutboxService).emit(manager, new Step(1)));
-      await reader.module.close();
-      await emitSteps(app, 'a', 2);
-      await expectDelivered(app, 1, 2);
-      expect(await slotsOf(original)).toEqual(slots);
-    } finally {
-      await old.close();
-    }
-  });
-
-  it.each(MODES)('continues to read the slot that 0.7.0 has named with an OID, in %s mode', async (mode) => {
+  it.each(MODES)('continues to read a stored slot that is named with the OID, in %s mode', async (mode) => {
     const restored = await createWithSlot(mode);
     await replaceWithCopy(restored);
-    const app = await start(restored);
-    const released = await importRelease('0.7.0');
-    const old = await Test.createTestingModule({
-      imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: restored.url }),
-        released.OutboxModule.forRoot({
-          relay: 'wal',
-          destinations: { memory: { transport: app.memory } },
-          routes: [{ events: ['order.step'], to: ['memory'] }],
-        }),
-      ],
-    }).compile();
-    try {
-      await old.init();
-      await expect.poll(() => old.get(released.RelayService).status()).toMatchObject({ slotState: 'active' });
-    } finally {
-      await old.close();
-    }
-    await expect
-      .poll(() => slotsOf(restored))
-      .toEqual([{ name: expect.stringMatching(/^outbox_\w{16}_\d+$/), pid: null }]);
-    const [slot] = await slotsOf(restored);
+    const [stored] = await restored.query<{ name: string }>(
+      `select 'outbox_' || left(encode(sha256(convert_to(datname || '."public"."outbox_event"', 'UTF8')), 'hex'), 16) || '_' || oid as name
+       from pg_database where datname = current_database()`,
+    );
+    const name = String(stored?.name);
+    await restored.query(
+      `create publication ${name} for table outbox_event with (publish = 'insert', publish_via_partition_root = true)`,
+    );
+    await restored.query("select pg_create_logical_replication_slot($1, 'pgoutput')", [name]);
+    await restored.query(
+      `update outbox_delivery_relay set slot = $1::text, position = pg_current_wal_insert_lsn(), publication = (
+         select concat_ws('.', p.oid, p.xmin, t.oid, t.xmin)
+         from pg_publication p join pg_publication_rel t on t.prpubid = p.oid where p.pubname = $1::text)`,
+      [name],
+    );
 
-    await emitSteps(app, 'a', 1, 2);
+    await emitSteps(await start(restored), 'a', 1, 2);
     await expectDelivered(await startReader(restored), 1, 2);
-    expect(await slotsOf(restored)).toMatchObject([{ name: slot?.name }]);
+    expect(await slotsOf(restored)).toMatchObject([{ name }]);
+    expect(await restored.query("select from outbox_delivery_operation where action = 'relay-slot-replaced'")).toEqual(
+      [],
+    );
   });
 
   it('names the schema in the commands that switch to polling', async () => {
     const restored = await createWithPast();
     const log = captureLog('warn', 'error');
-    const outbox = { schema: 'shop', migrate: 'auto', relay: 'wal-only' } as const;
+    const outbox = { schema: 'shop', migrate: 'auto', relay: 'wal' } as const;
     const runUntil = async (condition: () => Promise<unknown>): Promise<void> => {
       const app = await startOutboxApp({ database: restored, outbox });
       await eventually(condition).finally(() => app.module.close());
     };
     await runUntil(async () =>
-      expect((await cli(restored, 'relay', 'status', '--schema', 'shop')).out).toContain('wal-only'),
+      expect((await cli(restored, 'relay', 'status', '--schema', 'shop')).out).toContain(', active'),
     );
-    expect(log.join()).toContain('`outbox relay switch poll --reason deprecated --schema shop`');
+    await restored.query("select setval('shop.outbox_delivery_relay_mode', 3)");
+    await runUntil(async () =>
+      expect(log.join()).toContain('`outbox relay switch poll --reason durability --schema shop`'),
+    );
 
     await replaceWithCopy(restored);
     const command = '`outbox relay switch poll --reason unused --schema shop --url <URL of that database>`';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
-import { type QueuedStep, queuedSteps, startWalApp } from '../support/wal-app.js';
+import { type QueuedStep, queuedSteps, startWalApp, storeWalOnly } from '../support/wal-app.js';
 import { type RestartablePostgres, startRestartablePostgres } from '../system/chaos/outage-postgres.js';
 
 const PATIENT = { timeoutMs: 60_000 };
@@ -35,10 +35,10 @@ describe('when PostgreSQL crashes while its WAL is read', { timeout: 120_000 }, 
     // Another backend can write the WAL before the signal takes effect. Only that failure of the set-up is retried.
     { retry: { count: 4, condition: new RegExp(TOO_LATE) } },
     async (relay) => {
-      app = await startWalApp({ database: postgres.database, outbox: { relay } });
+      app = await startWalApp({ database: postgres.database });
       const reading = app;
-      const switched = `select from outbox_delivery_operation where action = 'relay-${relay}'`;
-      await eventually(async () => expect(await postgres.database.query(switched)).toHaveLength(1), PATIENT);
+      if (relay === 'wal-only') await storeWalOnly(app);
+      await postgres.database.query('checkpoint');
       const queued: number[] = [];
       let survivors: Promise<QueuedStep[]> | undefined;
       const crashAndRecover = async () => {

@@ -7,8 +7,7 @@ import { type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { type RecordingServer, startRecordingServer } from '../support/recording-server.js';
 import { closeWalApp, relayRow } from '../support/wal-app.js';
 
-const RELAY = process.env.OUTBOX_TEST_RELAY === 'wal-only' ? 'wal-only' : 'wal';
-const READS = { RELAY, LEASE_MS: 1000, RELAY_LEASE_MS: 3000, BATCH_SIZE: 20 } as const;
+const READS = { RELAY: 'wal', LEASE_MS: 1000, RELAY_LEASE_MS: 3000, BATCH_SIZE: 20 } as const;
 const AGGREGATES = ['a', 'b', 'c'];
 
 /** Records which session advanced or released the lease, or queued an event, and who owned the lease at that time. */
@@ -24,7 +23,7 @@ create trigger record_write after insert on outbox_delivery for each row execute
 describe('the process that reads the WAL', () => {
   let app: OutboxApp;
   let receiver: RecordingServer;
-  /** Events that were committed; the log of `wal-only` may be behind. */
+  /** Events that were committed. */
   let emitted = 0;
   let processes: ChildProgram[];
   /** The `application_name` of each process's sessions. */
@@ -34,7 +33,7 @@ describe('the process that reads the WAL', () => {
     receiver = await startRecordingServer();
     processes = await Promise.all(['reader-1', 'reader-2', 'reader-3'].map(startReader));
     const relay = app.module.get(RelayService);
-    const isRead = { relay: RELAY, slotState: 'active' };
+    const isRead = { relay: 'wal', slotState: 'active' };
     await eventually(async () => expect(await relay.status()).toMatchObject(isRead), { timeoutMs: 45_000 });
   });
   afterAll(async () => {

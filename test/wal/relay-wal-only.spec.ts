@@ -7,7 +7,15 @@ import { serverVersion } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import { skipLoudly } from '../support/skip-loudly.js';
-import { closeWalApp, hasQueued, isReading, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';
+import {
+  closeWalApp,
+  hasQueued,
+  isReading,
+  queuedSteps,
+  relayRow,
+  startWalApp,
+  storeWalOnly,
+} from '../support/wal-app.js';
 
 const CHANGE = { by: 'test', reason: 'to see it' };
 
@@ -25,7 +33,8 @@ describe('events in wal-only mode', () => {
     relay = app.module.get(RelayService);
   });
   beforeEach(async () => {
-    await relay.switchTo('wal-only', CHANGE);
+    await relay.switchTo('wal', CHANGE);
+    await storeWalOnly(app);
     await app.database.query('truncate outbox_event, outbox_delivery, outbox_aggregate');
     app.memory.clear();
   });
@@ -133,28 +142,32 @@ describe('events in wal-only mode', () => {
     );
   });
 
-  it('are not lost, duplicated or reordered by concurrent relay switches', async () => {
-    let isStopped = false;
-    let emitted = 0;
-    const one = async (aggregate: string): Promise<void> => {
-      while (!isStopped) {
-        await emit(step(aggregate, emitted));
-        emitted += 1;
-      }
-    };
-    const emitters = Promise.all(['a', 'b', 'c', 'c'].map(one));
-    for (const to of ['wal', 'wal-only', 'poll', 'wal-only', 'wal', 'poll'] as const) {
+  it.each(['wal', 'poll'] as const)(
+    'are not lost, duplicated or reordered by a concurrent switch to %s',
+    async (to) => {
+      let isStopped = false;
+      let emitted = 0;
+      const one = async (aggregate: string): Promise<void> => {
+        while (!isStopped) {
+          await emit(step(aggregate, emitted));
+          emitted += 1;
+        }
+      };
+      const emitters = Promise.all(['a', 'b', 'c', 'c'].map(one));
+      await expect.poll(() => emitted).toBeGreaterThan(20);
       expect(await relay.switchTo(to, CHANGE)).toMatchObject({ to, isChanged: true, queued: 0 });
-    }
-    isStopped = true;
-    await emitters;
-    await eventually(async () => expect((await queuedSteps(app)).length).toBe(emitted));
-    const queued = await queuedSteps(app);
-    for (const id of ['a', 'b', 'c']) {
-      const sequences = queued.filter(({ orderId }) => orderId === id).map(({ sequence }) => sequence);
-      expect(sequences).toEqual(sequences.map((_, index) => index + 1));
-    }
-  });
+      const atSwitch = emitted;
+      await expect.poll(() => emitted).toBeGreaterThan(atSwitch + 20);
+      isStopped = true;
+      await emitters;
+      await eventually(async () => expect((await queuedSteps(app)).length).toBe(emitted));
+      const queued = await queuedSteps(app);
+      for (const id of ['a', 'b', 'c']) {
+        const sequences = queued.filter(({ orderId }) => orderId === id).map(({ sequence }) => sequence);
+        expect(sequences).toEqual(sequences.map((_, index) => index + 1));
+      }
+    },
+  );
 
   it('are skipped and recorded in the audit log if they are unreadable, and later events are read', async () => {
     const prefix = '"public"."outbox_event" event';
@@ -210,27 +223,17 @@ describe('events in wal-only mode', () => {
   });
 });
 
-describe('an application with relay: "wal-only"', () => {
-  it('switches to wal-only at its first startup, once a reader runs', { timeout: 90_000 }, async () => {
-    const app = await startWalApp({ outbox: { relay: 'wal-only' } });
-    await eventually(async () => expect((await app.module.get(RelayService).status()).relay).toBe('wal-only'), {
-      timeoutMs: 25_000,
-    });
-    await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('a', 1)));
-    await hasQueued(app, 1);
-    await closeWalApp(app);
-  });
-
+describe('a database in wal-only mode', () => {
   // A slot waits for the transactions of other files.
   it('records the WAL range and the time of the loss when its slot is lost', { timeout: 90_000 }, async () => {
     const app = await startOutboxApp();
     let reader = await startWalApp({ database: app.database });
-    await reader.module.get(RelayService).switchTo('wal-only', CHANGE);
+    await storeWalOnly(app);
     await reader.module.close();
     await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('lost', 1)));
     const { slot } = await relayRow(app);
     await app.database.query('select pg_drop_replication_slot($1)', [slot]);
-    reader = await startOutboxApp({ database: app.database, outbox: { relay: 'wal-only' } });
+    reader = await startOutboxApp({ database: app.database, outbox: { relay: 'wal' } });
     await isReading(app);
     expect((await relayRow(app)).mode).toBe(3);
     await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('read', 1)));
@@ -255,7 +258,7 @@ describe('an application with relay: "wal-only"', () => {
       const create = vi.spyOn(RelaySlots.prototype, 'create');
       try {
         const relay = reader.module.get(RelayService);
-        await relay.switchTo('wal-only', CHANGE);
+        await storeWalOnly(app);
         const switchedAt = await now();
         await eventually(async () => {
           await emitSteps(app, 'read', 1);
@@ -268,9 +271,9 @@ describe('an application with relay: "wal-only"', () => {
         await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
         if (attempt === 'second') {
           create.mockRejectedValueOnce(new Error('no free slot'));
-          await expect(app.module.get(RelayService).switchTo('wal-only', CHANGE)).rejects.toThrow('no free slot');
+          await expect(app.module.get(RelayService).switchTo('wal', CHANGE)).rejects.toThrow('no free slot');
         }
-        reader = await startWalApp({ database: app.database, outbox: { relay: 'wal-only' } });
+        reader = await startWalApp({ database: app.database });
         const [record] = await app.database.query<{ since: string }>(
           "select details ->> 'since' as since from outbox_delivery_operation where action = 'relay-events-lost'",
         );
@@ -293,7 +296,7 @@ describe('an application with relay: "wal-only"', () => {
       const app = await startOutboxApp();
       let reader = await startWalApp({ database: app.database });
       try {
-        await reader.module.get(RelayService).switchTo('wal-only', CHANGE);
+        await storeWalOnly(app);
         await emitSteps(app, 'a', 1);
         await hasQueued(app, 1);
         await reader.module.close();
@@ -302,7 +305,7 @@ describe('an application with relay: "wal-only"', () => {
         if (fault !== 'missing')
           await app.database.query("select pg_create_logical_replication_slot($1, 'pgoutput')", [slot]);
         for (let number = 2; number <= 11; number += 1) await emitSteps(app, 'a', number);
-        reader = await startWalApp({ database: app.database, outbox: { relay: 'wal-only' } });
+        reader = await startWalApp({ database: app.database });
         await emitSteps(app, 'a', 12);
         await hasQueued(app, 12);
         const inOrder = Array.from({ length: 12 }, (_, index) => ({ step: index + 1, sequence: index + 1 }));
@@ -314,9 +317,4 @@ describe('an application with relay: "wal-only"', () => {
       }
     },
   );
-
-  it('fails at startup if wal.giveUpRetainedBytes is set', async () => {
-    const refused = startOutboxApp({ outbox: { relay: 'wal-only', wal: { giveUpRetainedBytes: 1_000_000_000 } } });
-    await expect(refused).rejects.toThrow('"wal.giveUpRetainedBytes" cannot be used when "relay" is "wal-only"');
-  });
 });

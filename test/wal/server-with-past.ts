@@ -8,6 +8,7 @@ import { connectTestDatabase, createTestDatabase, type TestDatabase } from '../s
 import { eventually } from '../support/eventually.js';
 import { type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../support/outbox-app.js';
 import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../support/partitioned-log.js';
+import { storeWalOnly } from '../support/wal-app.js';
 
 export const nameOf = ({ url }: TestDatabase): string => new URL(url).pathname.slice(1);
 
@@ -65,7 +66,7 @@ export function useServerWithPast() {
     await expect
       .poll(() => relay.status())
       .toMatchObject({ relay: expect.stringMatching(/^wal/), slotState: 'active' });
-    if (mode !== undefined) await relay.switchTo(mode, { by: 'test', reason: 'setup' });
+    if (mode === 'wal-only') await storeWalOnly(app);
     return app;
   }
 

@@ -382,7 +382,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
 
   private async checkTables(): Promise<void> {
     await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
-    await warnOfWalOnly(this.dataSource, this.names, this.options);
+    if (this.options.startUpChecks !== 'off') await warnOfWalOnly(this.dataSource, this.names);
     if (this.options.dispatcher.enabled) await this.recordDestinations();
     await checkAtStart(examinedAt(this.dataSource, { names: this.names, options: this.options }), this.options);
   }

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
 import { OrderStep, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../../support/outbox-app.js';
-import { closeWalApp, hasQueued, queuedSteps, relayRow, startWalApp } from '../../support/wal-app.js';
+import { closeWalApp, hasQueued, queuedSteps, startWalApp, storeWalOnly } from '../../support/wal-app.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -34,26 +34,27 @@ describe('a scheduled event', () => {
     },
   );
 
-  it.each([
-    ['wal', 2],
-    ['wal-only', 3],
-  ] as const)('becomes due and is deduplicated with the relay %s', { timeout: 90_000 }, async (relay, mode) => {
-    const app = await startWalApp({ outbox: { relay } });
-    onTestFinished(() => closeWalApp(app));
-    await eventually(async () => expect(await relayRow(app)).toMatchObject({ mode }));
-    await app.module.get(DestinationService).pause('memory', { by: 'test', reason: 'inspect the queue' });
-    await emit(app, 2, { delayMs: HOUR_MS });
-    await app.dispatcher.drain();
-    expect(await emit(app, 1, { dedupeKey: 'k' })).toEqual(await emit(app, 1, { dedupeKey: 'k' }));
-    await hasQueued(app, 1);
-    await advanceSchedule(app.module, HOUR_MS);
-    await app.dispatcher.drain();
-    await hasQueued(app, 2);
-    expect(await queuedSteps(app)).toMatchObject([
-      { step: 1, sequence: 1 },
-      { step: 2, sequence: 2 },
-    ]);
-  });
+  it.each(['wal', 'wal-only'])(
+    'becomes due and is deduplicated with the relay %s',
+    { timeout: 90_000 },
+    async (relay) => {
+      const app = await startWalApp();
+      onTestFinished(() => closeWalApp(app));
+      if (relay === 'wal-only') await storeWalOnly(app);
+      await app.module.get(DestinationService).pause('memory', { by: 'test', reason: 'inspect the queue' });
+      await emit(app, 2, { delayMs: HOUR_MS });
+      await app.dispatcher.drain();
+      expect(await emit(app, 1, { dedupeKey: 'k' })).toEqual(await emit(app, 1, { dedupeKey: 'k' }));
+      await hasQueued(app, 1);
+      await advanceSchedule(app.module, HOUR_MS);
+      await app.dispatcher.drain();
+      await hasQueued(app, 2);
+      expect(await queuedSteps(app)).toMatchObject([
+        { step: 1, sequence: 1 },
+        { step: 2, sequence: 2 },
+      ]);
+    },
+  );
 
   it('becomes due in an outbox without destinations, as used with Debezium', async () => {
     const app = await start({

@@ -7,7 +7,8 @@ import { SWITCH_TO_POLLING } from './reader/reader-lease.sql.js';
 
 /** The relay mode and the state of the WAL reader. Sizes are in bytes, and times in ms. */
 export interface RelayState {
-  readonly relay: Relay;
+  /** The stored mode. `wal-only` can be left, but not selected. */
+  readonly relay: Relay | 'wal-only';
   /** The name of the replication slot and the publication; undefined if no slot is in use. */
   readonly slot: string | undefined;
   /**
@@ -103,7 +104,7 @@ export async function readRelayForChange(client: SqlClient, names: OutboxNames):
 }
 
 /** Unlike readRelay, this needs no privilege on a table. */
-export async function readRelayMode(client: SqlClient, names: OutboxNames): Promise<Relay> {
+export async function readRelayMode(client: SqlClient, names: OutboxNames): Promise<RelayState['relay']> {
   const { rows } = await client.query(readRelayModeSql(names), []);
   return relayOfMode(Number(rows[0]?.mode));
 }

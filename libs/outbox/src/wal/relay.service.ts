@@ -1,7 +1,7 @@
 import type { Relay } from '../core/config/module-options.js';
 import { checkChange, type ManualChange } from '../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../core/support/background.js';
-import { RelayNotChangedError } from '../core/support/errors.js';
+import { ConfigurationError, RelayNotChangedError } from '../core/support/errors.js';
 import { monotonicMs, pause, wallClockMs } from '../core/support/timing.js';
 import type { PostgresRelayControl } from './control/postgres-relay-control.js';
 import type { DestinationTally, LostEvents, RelayChange, SwitchTimeouts } from './control/relay-change.js';
@@ -9,8 +9,8 @@ import type { RelayState } from './relay-state.js';
 
 /** The result of `switchTo()`. */
 export interface RelaySwitchReport {
-  readonly from: Relay;
-  readonly to: Relay;
+  readonly from: RelayState['relay'];
+  readonly to: RelayState['relay'];
   /** False if the requested mode was already active. */
   readonly isChanged: boolean;
   /** How long emits were blocked, in ms. */
@@ -65,23 +65,19 @@ export class RelayService {
   }
 
   /**
-   * Switches the relay mode without losing or reordering events.
-   *
-   * @deprecated `wal-only` loses unread events if the replication slot is lost. Use `poll` or `wal`.
-   */
-  switchTo(relay: 'wal-only', change: ManualChange, options?: RelaySwitchOptions): Promise<RelaySwitchReport>;
-  /**
    * Switches the relay mode without losing or reordering events. At most `queued` deliveries of the report are
    * duplicated. A switch to polling blocks emits until the reader reaches the end of the WAL. A switch to the WAL needs
    * a process with `relay: 'wal'`, and is reverted if no reader starts in time.
    *
    * @throws RelayNotChangedError if the server does not support the mode, no reader starts, or the event log cannot be
    * locked.
-   * @throws ConfigurationError for a change without a name or a reason.
+   * @throws ConfigurationError for an unknown mode, or a change without a name or a reason.
    */
-  switchTo(relay: Relay, change: ManualChange, options?: RelaySwitchOptions): Promise<RelaySwitchReport>;
   async switchTo(relay: Relay, change: ManualChange, options: RelaySwitchOptions = {}): Promise<RelaySwitchReport> {
     checkChange('switchTo', change);
+    if (relay !== 'poll' && relay !== 'wal') {
+      throw new ConfigurationError(`switchTo: the relay cannot be switched to "${relay}". Use "poll" or "wal".`);
+    }
     const {
       catchUpMs = 5000,
       lockTimeoutMs = 3000,
@@ -113,14 +109,11 @@ export class RelayService {
     readerWithinMs: number,
   ): Promise<Changed> {
     if (relay === 'poll') return this.switchToPoll(change, bounds);
-    const isSent = before.relay === 'wal-only' && before.slotState !== 'lost';
-    if (isSent)
-      return relay === 'wal' ? this.withRetries(() => this.control.leaveWalOnly(change, bounds)) : NOTHING_CHANGED;
     const begun = await this.withRetries(() => this.control.switchToWal(change));
     if (begun.isChanged) await this.requireReader(change, readerWithinMs, bounds.lockTimeoutMs);
-    if (relay === 'wal') return begun;
-    const sent = await this.withRetries(() => this.control.switchToWalOnly(change, bounds));
-    return { ...begun, isChanged: begun.isChanged || sent.isChanged, pausedMs: begun.pausedMs + sent.pausedMs };
+    if (before.relay !== 'wal-only') return begun;
+    const left = await this.withRetries(() => this.control.leaveWalOnly(change, bounds));
+    return { ...begun, isChanged: begun.isChanged || left.isChanged, pausedMs: begun.pausedMs + left.pausedMs };
   }
 
   private async switchToPoll(change: ManualChange, bounds: SwitchTimeouts): Promise<Changed> {

@@ -9,7 +9,7 @@ import type { OutboxNames } from '../core/database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from '../core/emit/store/emitted-input.sql.js';
 import type { EventRelay, PendingEmit, RunningRelay } from '../core/emit/store/event-relay.js';
 import type { LocalNotifier } from '../core/support/background.js';
-import { logLine, suggestedCommand } from '../core/support/log-text.js';
+import { suggestedCommand } from '../core/support/log-text.js';
 import { WalRelay } from './reader/wal-relay.js';
 import { readRelayMode } from './relay-state.js';
 import { insertEventsWithoutSlotSql, sendEventsSql, sendEventsToIdleSlotSql } from './send-events.sql.js';
@@ -58,7 +58,10 @@ export class WalEventRelay implements EventRelay {
 
 type Statements = Readonly<Record<'toStreamedSlot' | 'toIdleSlot' | 'withoutSlot', ApplicationStatement>>;
 
-/** Stores events in `wal-only` mode: as WAL messages if a reader will receive them, and otherwise as rows. */
+/**
+ * Stores events while the stored mode is `wal-only`: as WAL messages if a reader will receive them, and otherwise as
+ * rows. A row is numbered at once, so it would get a lower sequence than the unread messages before it.
+ */
 class WalOnlyWriter {
   private readonly plain: Statements;
   private readonly deduplicating: Statements;
@@ -91,24 +94,13 @@ function isStoredOrDuplicate(row: SqlRow): boolean {
   return Number(row.stored) > 0 || Array.isArray(row.first_ids);
 }
 
-export function walOnlyDeprecation(quotedSchema?: string): string {
-  const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'deprecated'], quotedSchema);
-  return `the wal-only relay is deprecated, because it can lose committed events. To leave it, run \`${command}\` while a reader is running, then remove the "relay" option. See "Leaving wal-only" in docs/guides/wal.md.`;
-}
-
-/** Logs one warning if the option or the database selects `wal-only`. `startUpChecks: 'off'` skips the database. */
-export async function warnOfWalOnly(
-  dataSource: DataSource,
-  names: OutboxNames,
-  options: ResolvedOptions,
-): Promise<void> {
-  if (options.relay === 'wal-only') return warn(names, 'option');
-  if (options.startUpChecks === 'off') return;
+/** Logs a warning if the stored mode is `wal-only`. */
+export async function warnOfWalOnly(dataSource: DataSource, names: OutboxNames): Promise<void> {
   // A warning must not prevent startup. The other startup checks report a database that cannot be read.
   const mode = await readRelayMode(new DataSourceClient(dataSource), names).catch(() => undefined);
-  if (mode === 'wal-only') warn(names, 'database');
-}
-
-function warn(names: OutboxNames, selectedBy: 'option' | 'database'): void {
-  new Logger('OutboxRelay').warn(logLine(walOnlyDeprecation(names.schema), { selectedBy }));
+  if (mode !== 'wal-only') return;
+  const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'durability'], names.schema);
+  new Logger('OutboxRelay').warn(
+    `the database is in wal-only mode, which can lose committed events. To leave it, run \`${command}\` while a reader is running, then remove the "relay" option. See docs/guides/wal.md#leaving-wal-only.`,
+  );
 }

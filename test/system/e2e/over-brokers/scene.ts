@@ -125,7 +125,6 @@ export function describeOver(name: string, { fault, isSkipped, keepsOrder, open,
       const tally = await tallyEffects(queue.database, shipping);
       reportFaultRun(name, `${fault}, SIGKILL of a dispatcher and a consumer, consumer database outage`, tally);
       expect(tally).toMatchObject({ committed, lost: 0, appliedTwice: 0, failed: 0 });
-      // With `wal-only` it is the reader that numbers them.
       const [numbered] = await queue.database.query(
         `select count(*)::int as events, count(*) filter (where sequence = (payload->>'step')::int)::int as rightly
          from outbox_event`,

@@ -20,12 +20,11 @@ export type StartUpChecks = 'warn' | 'refuse' | 'off';
 
 /**
  * How events enter the delivery queue. `poll`: emit writes the event log and the queue. `wal`: emit writes the event
- * log, and a WAL reader fills the queue. `wal-only`: emit writes only a WAL message, and the reader writes both tables;
- * it is deprecated, because unread events are lost if the server loses that WAL.
+ * log, and a WAL reader fills the queue.
  */
-export type Relay = 'poll' | 'wal' | 'wal-only';
+export type Relay = 'poll' | 'wal';
 
-/** Options for `relay: 'wal'` and `'wal-only'`. */
+/** Options for `relay: 'wal'`. */
 export interface WalOptions {
   /**
    * URL of a direct PostgreSQL connection, because replication cannot use a pooler. Default: the DataSource's
@@ -41,7 +40,7 @@ export interface WalOptions {
   readonly warnRetainedBytes?: number;
   /**
    * Bytes of retained WAL at which the relay falls back to polling to protect the server. Unread events are queued from
-   * the event log. Not allowed with `relay: 'wal-only'`. Default: no limit.
+   * the event log. Default: no limit.
    */
   readonly giveUpRetainedBytes?: number;
 }
@@ -263,13 +262,12 @@ export interface OutboxRootOptions {
   /** Settings of the dispatcher in this process. Default: a continuous loop. */
   readonly dispatcher?: DispatcherOptions;
   /**
-   * How events enter the delivery queue; default `poll`. With `wal` or `wal-only`, this process can become the WAL
-   * reader, and an outbox that was never switched adopts the mode at startup. Both require `pg-logical-replication` and
-   * `wal_level = logical`. Setting `poll` does not switch an outbox back; use `outbox relay switch`. `wal-only` is
-   * deprecated, because it can lose events, and logs a warning at startup.
+   * How events enter the delivery queue; default `poll`. With `wal`, this process can become the WAL reader, and an
+   * outbox that was never switched adopts the mode at startup. It requires `pg-logical-replication` and
+   * `wal_level = logical`. Setting `poll` does not switch an outbox back; use `outbox relay switch`.
    */
   readonly relay?: Relay;
-  /** Settings of the WAL reader, if `relay` is `wal` or `wal-only`. */
+  /** Settings of the WAL reader, if `relay` is `wal`. */
   readonly wal?: WalOptions;
   /** Enables automatic pruning. If unset, events are pruned only on request, through RetentionService. */
   readonly retention?: OutboxRetentionOptions;

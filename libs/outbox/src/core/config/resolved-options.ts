@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { ConfigurationError } from '../support/errors.js';
 import { wholeNumber } from '../support/options.js';
 import type { Transport } from '../transport/transport.js';
-import { type DispatcherOptions, type OutboxRootOptions, resolveHooks } from './module-options.js';
+import { type DispatcherOptions, type OutboxRootOptions, type Relay, resolveHooks } from './module-options.js';
 import { oneOf, optionalFunction, resolveDatabaseTimeout } from './option-checks.js';
 import { resolveRetention } from './resolve-retention.js';
 import { type DiscoveredRouting, type Routing, resolveRouting } from './resolve-routing.js';
@@ -59,7 +59,7 @@ function applyDefaults(options: OutboxRootOptions, routing: Routing) {
     ),
     preparesStatements: options.preparedStatements ?? true,
     dispatcher: resolveDispatcher(options.dispatcher ?? {}),
-    relay: oneOf('relay', options.relay ?? 'poll', ['poll', 'wal', 'wal-only']),
+    relay: resolveRelay(options.relay ?? 'poll'),
     wal: resolveWal(options),
     retention: resolveRetention(options.retention, routing),
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
@@ -138,16 +138,15 @@ function resolveWal({ wal = {} }: OutboxRootOptions) {
   };
 }
 
-/**
- * @throws ConfigurationError if a WAL relay is configured without a dispatcher, or could discard WAL that holds the
- *   only copy of events.
- */
-function checkRelay({ relay, wal, dispatcher }: ResolvedOptions): void {
-  if (relay === 'wal-only' && wal.giveUpRetainedBytes !== undefined) {
-    throw new ConfigurationError(
-      '"wal.giveUpRetainedBytes" cannot be used when "relay" is "wal-only", because the WAL holds the only copy of unread events. Remove the option and monitor the retained WAL, or use "wal".',
-    );
-  }
+function resolveRelay(relay: Relay | 'wal-only'): Relay {
+  if (relay !== 'wal-only') return oneOf('relay', relay, ['poll', 'wal']);
+  throw new ConfigurationError(
+    '"relay" cannot be "wal-only", which can lose committed events. Set it to "wal", which also reads the unread events of that mode. See docs/guides/wal.md#leaving-wal-only.',
+  );
+}
+
+/** @throws ConfigurationError if a WAL relay is configured without a dispatcher. */
+function checkRelay({ relay, dispatcher }: ResolvedOptions): void {
   if (relay === 'poll' || dispatcher.enabled) return;
   throw new ConfigurationError(
     `"relay" is "${relay}", but "dispatcher.enabled" is false: only dispatchers read the WAL. Remove "relay" from this process; the dispatchers still read its events.`,

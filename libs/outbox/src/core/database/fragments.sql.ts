@@ -43,7 +43,7 @@ export const POLL = 1;
 export const WAL = 2;
 export const WAL_ONLY = 3;
 
-export function relayOfMode(mode: number): Relay {
+export function relayOfMode(mode: number): Relay | 'wal-only' {
   if (mode === WAL_ONLY) return 'wal-only';
   return mode === WAL ? 'wal' : 'poll';
 }

@@ -77,9 +77,7 @@ export const relayReaderCheck: Check = {
       return options !== undefined && options.relay !== 'poll'
         ? warning(
             `the configuration has \`relay: '${options.relay}'\`, but the active mode is "poll"`,
-            options.relay === 'wal-only'
-              ? 'Remove the option: "wal-only" is deprecated.'
-              : 'Run `outbox relay switch wal --reason configured` while the application is running. The application log shows why it did not switch automatically.',
+            'Run `outbox relay switch wal --reason configured` while the application is running. The application log shows why it did not switch automatically.',
           )
         : undefined;
     }

@@ -1,13 +1,11 @@
 import { durationMs, withRecordedChange } from '../../cli/arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../../cli/command.js';
-import { forSameTables } from '../../cli/command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../../cli/confirm.js';
 import { formatTime, keyValueList, table, UsageError } from '../../cli/terminal.js';
 import type { Relay } from '../../core/config/module-options.js';
 import { bytesInWords } from '../../operations/doctor/in-words.js';
 import type { RelaySwitchReport } from '../relay.service.js';
 import { lsnText, type RelayState, relayHealthOf } from '../relay-state.js';
-import { walOnlyDeprecation } from '../wal-event-relay.js';
 
 interface SwitchOptions extends RecordedChangeOptions {
   readonly catchUp: number;
@@ -18,13 +16,7 @@ export function addRelay(cli: CommandContext): void {
   const group = cli.program.command('relay').description('inspect or switch the relay mode');
   addCommand(cli, group, 'status', 'show the WAL reader, its lag and its replication slot', status);
   withRecordedChange(
-    addCommand(
-      cli,
-      group,
-      'switch <relay>',
-      'switch to "poll", "wal" or the deprecated "wal-only" while applications run',
-      switchRelay,
-    ),
+    addCommand(cli, group, 'switch <relay>', 'switch to "poll" or "wal" while applications run', switchRelay),
   )
     .option('--catch-up <duration>', 'maximum time to block emits', durationMs, 5000)
     .option('--reader-within <duration>', 'maximum wait for a WAL reader', durationMs, 20_000);
@@ -54,7 +46,6 @@ function inWords(state: RelayState): string {
 async function switchRelay({ session, options, args, terminal }: Invocation<SwitchOptions>): Promise<CommandResult> {
   const change = manualChangeOf(options);
   const relay = relayNamed(args[0]);
-  if (relay === 'wal-only') terminal.log(`Warning: ${forSameTables(walOnlyDeprecation(), options)}`);
   const { relay: service } = await session.outbox();
   const summary = PLANS[relay];
   return runConfirmed({ summary, data: { relay } }, options, terminal, async () => {
@@ -69,13 +60,11 @@ async function switchRelay({ session, options, args, terminal }: Invocation<Swit
 const PLANS: Readonly<Record<Relay, string>> = {
   poll: 'Switch to polling. Emits are blocked until the reader reaches the end of the WAL. If it does not, events that may be unread are queued from the event log, which can cause duplicates.',
   wal: 'Switch to the WAL relay. The server will retain WAL until it is read.',
-  'wal-only':
-    'Store events only in the WAL until they are read. If the slot is lost, unread events are lost permanently. Emits are blocked until the reader reaches the end of the WAL.',
 };
 
 function relayNamed(name: string | undefined): Relay {
-  if (name === 'poll' || name === 'wal' || name === 'wal-only') return name;
-  throw new UsageError(`"${name}" is not a relay mode. Use "poll", "wal" or "wal-only".`);
+  if (name === 'poll' || name === 'wal') return name;
+  throw new UsageError(`The relay cannot be switched to "${name}". Use "poll" or "wal".`);
 }
 
 function reportInWords(report: RelaySwitchReport): string {

@@ -1,6 +1,6 @@
 import type { DataSource } from 'typeorm';
 import { DataSourceClient } from '../../core/database/application-clients.js';
-import { POLL, WAL, WAL_ONLY } from '../../core/database/fragments.sql.js';
+import { POLL, WAL } from '../../core/database/fragments.sql.js';
 import { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import { isLockTimeout } from '../../core/database/sql-state.js';
@@ -41,14 +41,11 @@ const SEIZED_MS = 60_000;
  * | From      | To       | Method          | Blocks emits        | Events that the reader has not read             |
  * | --------- | -------- | --------------- | ------------------- | ----------------------------------------------- |
  * | poll      | wal      | switchToWal     | no                  | there are none                                  |
- * | wal       | wal-only | switchToWalOnly | table lock          | awaited; on timeout, `reader-behind`            |
  * | wal-only  | wal      | leaveWalOnly    | advisory lock       | awaited; on timeout, `reader-behind`            |
  * | wal       | poll     | switchToPoll    | table lock          | awaited; on timeout, queued from the event log  |
  * | wal-only  | poll     | switchToPoll    | advisory lock       | awaited, or reported as `lost` with a lost slot |
  * | wal       | wal      | replaceLostSlot | table lock          | queued from the event log                       |
  * | wal-only  | wal-only | replaceLostSlot | both locks          | reported as `lost`, unless they are in the log  |
- *
- * RelayService goes from `poll` to `wal-only` in two steps.
  */
 export class PostgresRelayControl {
   private readonly client: SqlClient;
@@ -98,21 +95,6 @@ export class PostgresRelayControl {
       await this.record(client, 'relay-wal', change, { slot });
       await client.query(sql.setRelayModeSql(this.names), [WAL]);
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: 0 };
-    });
-  }
-
-  async switchToWalOnly(change: ManualChange, { lockTimeoutMs, catchUpMs }: SwitchTimeouts): Promise<RelayChange> {
-    await this.catchUp.waitUntilNearEnd(this.client, await this.read(), catchUpMs);
-    return this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
-      const state = await readRelay(client, this.names);
-      if (state.relay !== 'wal') return { kind: 'unchanged' };
-      // In `wal` mode emits assign sequences, and in `wal-only` the reader does. The two must not overlap.
-      const blockedAtMs = await this.blockRowEmits(client);
-      // Read all rows first: they depend on the publication, which is not checked in `wal-only` mode.
-      if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
-      await client.query(sql.setRelayModeSql(this.names), [WAL_ONLY]);
-      await this.record(client, 'relay-wal-only', change, { slot: state.slot ?? null });
-      return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - blockedAtMs };
     });
   }
 

@@ -1,10 +1,10 @@
-import type { Relay } from '../../core/config/module-options.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import { isCanceled } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { RelayNotChangedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, pause } from '../../core/support/timing.js';
+import type { RelayState } from '../relay-state.js';
 import { createPublicationSql, createSlotSql, dropPublicationSql } from './relay-ddl.sql.js';
 import * as sql from './replication-slot.sql.js';
 import { dropSlotAdvice } from './slot-identity.sql.js';
@@ -22,7 +22,7 @@ export class RelaySlots {
   ) {}
 
   /** @throws RelayNotChangedError when the server or the role does not allow the WAL to be read. */
-  async requirePossible(active: Relay): Promise<void> {
+  async requirePossible(active: RelayState['relay']): Promise<void> {
     const { rows } = await this.client.query(sql.READ_REPLICATION_SETTINGS_SQL, []);
     const [row] = rows;
     const problems = replicationObstacles({

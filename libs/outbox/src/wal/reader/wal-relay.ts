@@ -232,7 +232,7 @@ class ReplicationSession {
 
   /** Renews the lease and records the position while the stream is idle. */
   private async keepLease(): Promise<void> {
-    let checkedMsAgo = CHECK_SLOT_EVERY_MS; // check early: the initial switch to wal-only may be pending
+    let checkedMsAgo = CHECK_SLOT_EVERY_MS; // the first check is not delayed
     while (!this.ended.signal.aborted) {
       await waitFor(QUIET_MS, this.ended.signal);
       await this.runSerially(async () => {
@@ -283,8 +283,6 @@ export class RelayUpkeep {
   private isWarned = false;
   private isForeignSlotReported = false;
   private retrySwitchAt = 0;
-  /** This process has made the initial switch to `wal`, and continues to `wal-only` once a reader is active. */
-  private isWalOnlyPending = false;
   /** The time of the switch after which restored events were last looked for. */
   private markedAfterMs: number | undefined;
 
@@ -292,7 +290,7 @@ export class RelayUpkeep {
     private readonly dataSource: DataSource,
     private readonly control: PostgresRelayControl,
     private readonly restored: RestoredEvents,
-    private readonly options: Pick<ResolvedOptions, 'relay' | 'wal' | 'schema'>,
+    private readonly options: Pick<ResolvedOptions, 'wal' | 'schema'>,
     private readonly logger: Logger,
     private readonly onQueued: (destinations: readonly string[]) => void,
   ) {}
@@ -305,7 +303,6 @@ export class RelayUpkeep {
     if (state.switchedAt === undefined && state.slot === undefined) return this.begin(state);
     await this.markRestoredEvents(state);
     const { retainedBytes = 0 } = state;
-    if (this.isWalOnlyPending && state.reader !== undefined) await this.switchToWalOnly();
     const { warnRetainedBytes, giveUpRetainedBytes } = this.options.wal;
     const isGivenUp =
       state.relay !== 'wal-only' && giveUpRetainedBytes !== undefined && retainedBytes >= giveUpRetainedBytes;
@@ -343,7 +340,6 @@ export class RelayUpkeep {
         return;
       }
       this.logger.log('switched to the WAL relay');
-      this.isWalOnlyPending = this.options.relay === 'wal-only';
     } catch (error) {
       this.logger.error(logLine('cannot switch to the WAL relay, polling continues', { error: describeError(error) }));
     }
@@ -358,12 +354,6 @@ export class RelayUpkeep {
       await this.control.slots.requirePossible('poll');
       throw error;
     }
-  }
-
-  private async switchToWalOnly(): Promise<void> {
-    const change = await this.control.switchToWalOnly(byTheRelay(INITIAL_MODE_REASON), SWITCH_TIMEOUTS);
-    if (change.kind === 'changed') this.logger.log('switched to wal-only mode');
-    this.isWalOnlyPending = change.kind !== 'changed' && change.kind !== 'unchanged';
   }
 
   private async replace({ relay, slot, lost, isRestored }: RelayState): Promise<void> {
