@@ -1,14 +1,21 @@
+import type { Provider } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   ConfigurationError,
   createEvent,
+  type DispatcherOptions,
   EventLogService,
   OutboxModule,
   OutboxService,
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
-import { WebhookEndpoints, WebhooksModule, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
+import {
+  WebhookEndpoints,
+  WebhooksModule,
+  webhookMigrations,
+  webhookSchemaSql,
+} from 'nestjs-transactional-outbox/webhooks';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -28,24 +35,38 @@ beforeEach(async () => {
   return () => database.drop();
 });
 
-async function start(url: string, migrate: 'auto' | 'verify', poolSize = 10) {
+interface StartOptions {
+  readonly poolSize?: number;
+  readonly keepResponseBytes?: number;
+  readonly dispatcher?: DispatcherOptions;
+  readonly providers?: Provider[];
+}
+
+async function start(url: string, migrate: 'auto' | 'verify', options: StartOptions = {}) {
+  const { poolSize = 10, keepResponseBytes = 100, dispatcher = { schedule: false }, providers } = options;
   const warnings = captureLog('warn', 'error');
   const local = { allowHttp: true, http: { ssrfGuard: { allow: ['127.0.0.1'] } } };
   const app = await Test.createTestingModule({
     imports: [
       TypeOrmModule.forRoot({ type: 'postgres', url, poolSize, retryAttempts: 0 }),
-      OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
+      OutboxModule.forRoot({ listeners: { classes: 'provided' }, dispatcher }),
       WebhooksModule.forRoot({
         keys: [KEY],
         events,
         migrate,
-        keepResponseBytes: 100,
+        keepResponseBytes,
         destination: { maxAttempts: 1 },
         ...local,
       }),
     ],
+    providers,
   }).compile();
-  await app.init();
+  const dataSource = app.get(DataSource);
+  await app.init().catch(async (error: unknown) => {
+    // close() repeats the error of a failed startup.
+    await app.close().catch(() => dataSource.destroy());
+    throw error;
+  });
   const outbox = app.get(OutboxService);
   const pay = async () => {
     await outbox.transaction(() =>
@@ -56,26 +77,29 @@ async function start(url: string, migrate: 'auto' | 'verify', poolSize = 10) {
   return { app, pay, warnings, acme: app.get(WebhookEndpoints).of('acme') };
 }
 
-it.each(['verify', 'auto'] as const)(
-  'with migrate: %s, a role with the grants of 0.3.0 sends before the migration, and logs after it',
-  async (migrate) => {
-    const { url, requests } = await startReceiver((_, index) => ({ status: index === 0 ? 500 : 204 }));
+/** The migration from the first schema of the webhook tables, which every test starts with. */
+const migrateTables = (): Promise<unknown> => database.query(webhookSchemaSql());
+
+it.each([
+  ['verify', /has a pending migration\. Add \.\.\.webhookMigrations\(\)/],
+  ['auto', /could not migrate .* Run webhookMigrations\(\) as the owner/],
+] as const)(
+  'with migrate: %s, a role that does not own the tables starts only after the migration',
+  async (migrate, advice) => {
+    const { url, requests } = await startReceiver();
     const headers = { 'x-key': 'value' };
     const use = async (roleUrl: string) => {
-      const { app, acme, pay, warnings } = await start(roleUrl, migrate);
-      try {
-        expect(warnings.join()).toContain('a migration is pending');
-        const { id } = await acme.create({ url });
-        await acme.update(id, { description: '', headers: {} });
-        await expect(acme.update(id, { headers })).rejects.toThrow(ConfigurationError);
-        await pay();
-        expect((await acme.deliveries(id)).deliveries).toMatchObject([{ failures: [{ status: 500 }] }]);
+      const refused = start(roleUrl, migrate);
+      await expect(refused).rejects.toThrow(ConfigurationError);
+      await expect(refused).rejects.toThrow(advice);
 
-        await database.query(webhookSchemaSql());
-        await acme.update(id, { headers });
+      await migrateTables();
+      const { app, acme, pay } = await start(roleUrl, migrate);
+      try {
+        const { id } = await acme.create({ url, headers });
         await pay();
-        expect(requests[1]?.headers).toMatchObject(headers);
-        const message = await acme.delivery(id, String(requests[1]?.headers['webhook-id']));
+        expect(requests[0]?.headers).toMatchObject(headers);
+        const message = await acme.delivery(id, String(requests[0]?.headers['webhook-id']));
         expect(message.attempts).toMatchObject([{ status: 204 }]);
       } finally {
         await app.close();
@@ -85,12 +109,24 @@ it.each(['verify', 'auto'] as const)(
   },
 );
 
+it('the migration can run in an onModuleInit hook', async () => {
+  const providers = [{ provide: 'migrator', useValue: { onModuleInit: migrateTables } }];
+  const { app, acme } = await start(database.url, 'verify', { providers });
+  const created = acme.create({ url: 'http://127.0.0.1/', description: 'Billing' });
+  expect(await created.finally(() => app.close())).toHaveProperty('description');
+});
+
 it("migrate: 'auto' upgrades the table, and the index of a log in use is built in the background", async () => {
+  await migrateTables();
   const before = await start(database.url, 'verify');
   const { url, requests } = await startReceiver();
   const { id } = await before.acme.create({ url });
   await before.pay();
   await before.app.close();
+  const dataSource = await new DataSource({ type: 'postgres', url: database.url }).initialize();
+  const [, LogAndHeaders] = webhookMigrations();
+  if (LogAndHeaders === undefined) throw new Error('there is no second migration');
+  await new LogAndHeaders().down(dataSource.createQueryRunner()).finally(() => dataSource.destroy());
 
   const [one, other] = await Promise.all([start(database.url, 'auto'), start(database.url, 'auto')]);
   await other.app.close();
@@ -98,6 +134,8 @@ it("migrate: 'auto' upgrades the table, and the index of a log in use is built i
     const message = await one.acme.delivery(id, String(requests[0]?.headers['webhook-id']));
     expect(message).toMatchObject({ state: 'delivered', body: String(requests[0]?.body) });
     expect(await one.acme.update(id, { description: 'Billing' })).toHaveProperty('description');
+    await one.pay();
+    expect(requests).toHaveLength(2);
     const indexes = "select from pg_index where indisvalid and pg_get_indexdef(indexrelid) like '%customer-webhooks%'";
     await eventually(async () => expect(await database.query(indexes)).toHaveLength(1), { timeoutMs: 50_000 });
   } finally {
@@ -119,24 +157,17 @@ describe('while a backup reads the endpoints, the migration', () => {
     return backup;
   }
 
-  it('waits without holding up webhooks', async () => {
-    const { app, acme, pay } = await start(database.url, 'verify');
-    try {
-      const { url, requests } = await startReceiver();
-      const { id } = await acme.create({ url });
-      const backup = await startBackup();
-      const migrated = database.query(webhookSchemaSql());
-      const waiting = "select from pg_stat_activity where datname = current_database() and query like 'do $webhooks$%'";
-      await eventually(async () => expect(await database.query(waiting)).toHaveLength(1));
-      await pay();
-      expect(requests).toHaveLength(1);
+  it('waits without holding up changes to the endpoints', async () => {
+    const backup = await startBackup();
+    const migrated = migrateTables();
+    const waiting = "select from pg_stat_activity where datname = current_database() and query like 'do $webhooks$%'";
+    await eventually(async () => expect(await database.query(waiting)).toHaveLength(1));
+    await (await connect()).query(`insert into outbox_webhook_endpoint (id, tenant, url, secrets)
+      values (gen_random_uuid(), 'acme', 'http://127.0.0.1/', '[]')`);
 
-      await backup.query('commit');
-      await migrated;
-      expect(await acme.update(id, { description: 'Billing' })).toHaveProperty('description');
-    } finally {
-      await app.close();
-    }
+    await backup.query('commit');
+    await migrated;
+    expect(await database.query('select description from outbox_webhook_endpoint')).toEqual([{ description: null }]);
   });
 
   it('does not hide a deadlock with that session from PostgreSQL', async () => {
@@ -179,6 +210,7 @@ it.each([
   ['a policy that allows it every row', withPolicies('to ROLE using (true)'), 2],
   ['a policy that allows everyone every row', withPolicies('using (true)'), 2],
 ])('a role with %s can move, enable and delete an endpoint', async (_, restriction, scheduledCount) => {
+  await migrateTables();
   const use = async (roleUrl: string) => {
     const { app, acme } = await start(roleUrl, 'verify');
     try {
@@ -217,6 +249,7 @@ it('a role that erases events may delete the attempts in another schema', async 
       const sql = "select has_table_privilege($1, 'hooks.outbox_webhook_attempt', 'delete') as may_delete";
       expect(await database.query(sql, [new URL(url).username])).toEqual([{ may_delete: true }]);
 
+      await migrateTables();
       const { app, warnings } = await start(url, 'verify');
       await app
         .get(OutboxService)
@@ -228,7 +261,9 @@ it('a role that erases events may delete the attempts in another schema', async 
 });
 
 it('an index build that waits for a transaction takes no connection of the pool', async () => {
-  const { app } = await start(database.url, 'verify', 2);
+  await migrateTables();
+  await database.query('drop index outbox_webhook_messages');
+  const { app } = await start(database.url, 'verify', { poolSize: 2 });
   const reader = app.get(DataSource).createQueryRunner();
   await reader.query('begin isolation level repeatable read; select from outbox_event');
   const building = app.get(EventLogService).createIndex({ destination: 'customer-webhooks' });
@@ -244,42 +279,58 @@ it('the owner of the tables can build the index with the command that the module
   expect(await database.query("select from pg_indexes where indexdef like '%customer-webhooks%'")).toHaveLength(1);
 });
 
-it('a role with an append-only event log keeps attempts, and is told why they have no response', async () => {
-  const { url, requests } = await startReceiver(() => ({ status: 200, body: 'ok' }));
-  await database.query(webhookSchemaSql());
-  const use = async (roleUrl: string) => {
-    const { app, acme, pay, warnings } = await start(roleUrl, 'verify');
+describe('a role with too few privileges', () => {
+  const APPEND_ONLY = 'revoke update, delete on outbox_event from ROLE';
+  const NO_ATTEMPTS = 'revoke all on outbox_webhook_attempt from ROLE';
+  beforeEach(async () => {
+    await migrateTables();
+  });
+
+  const withRole = (restriction: string, use: (url: string) => Promise<void>): Promise<void> =>
+    withRestrictedRole(database, (role) => restriction.replaceAll('ROLE', role), use);
+
+  async function attemptsOfOneMessage(roleUrl: string, options?: StartOptions): Promise<unknown> {
+    const { url, requests } = await startReceiver(() => ({ status: 200, body: 'ok' }));
+    const { app, acme, pay } = await start(roleUrl, 'verify', options);
     try {
       const { id } = await acme.create({ url });
       await pay();
-      const { attempts } = await acme.delivery(id, String(requests[0]?.headers['webhook-id']));
-      expect(attempts).toEqual([{ at: expect.any(Date), durationMs: expect.any(Number), status: 200 }]);
-      expect(warnings.join()).toContain('responses are not kept');
+      return (await acme.delivery(id, String(requests[0]?.headers['webhook-id']))).attempts;
     } finally {
       await app.close();
     }
-  };
-  await withRestrictedRole(database, (role) => `revoke update, delete on outbox_event from ${role}`, use);
-});
+  }
 
-it('attempts are kept again after the event log has become append-only while the application runs', async () => {
-  const { url, requests } = await startReceiver(() => ({ status: 200, body: 'ok' }));
-  await database.query(webhookSchemaSql());
-  const use = async (roleUrl: string) => {
-    const { app, acme, pay } = await start(roleUrl, 'verify');
-    try {
-      const { id } = await acme.create({ url });
-      const attemptsOfNext = async () => {
-        await pay();
-        return (await acme.delivery(id, String(requests.at(-1)?.headers['webhook-id']))).attempts;
-      };
-      await attemptsOfNext();
-      await database.query(`revoke update on outbox_event from ${new URL(roleUrl).username}`);
-      await attemptsOfNext();
-      expect(await attemptsOfNext()).toMatchObject([{ status: 200 }]);
-    } finally {
-      await app.close();
-    }
-  };
-  await withRestrictedRole(database, () => '', use);
+  it.each([APPEND_ONLY, NO_ATTEMPTS])('is refused at startup, with the grant that it needs: %s', (restriction) =>
+    withRole(restriction, async (url) => {
+      const refusal = await start(url, 'verify').then(
+        ({ app }) => app.close(),
+        (error: unknown) => error,
+      );
+      expect(refusal).toBeInstanceOf(ConfigurationError);
+      await database.query(String(refusal).replace(/.*run: /, ''));
+      expect(await attemptsOfOneMessage(url)).toMatchObject([{ status: 200, response: 'ok' }]);
+    }),
+  );
+
+  it('sends with an append-only event log if it keeps no responses', () =>
+    withRole(APPEND_ONLY, async (url) => {
+      expect(await attemptsOfOneMessage(url, { keepResponseBytes: 0 })).toMatchObject([{ status: 200 }]);
+    }));
+
+  it('emits and manages endpoints in a process without a dispatcher', () =>
+    withRole(`${APPEND_ONLY}; ${NO_ATTEMPTS}`, async (roleUrl) => {
+      const { url, requests } = await startReceiver();
+      const { app, acme } = await start(roleUrl, 'verify', { dispatcher: { enabled: false } });
+      try {
+        const { id } = await acme.create({ url: 'http://127.0.0.1/old' });
+        await acme.update(id, { url });
+        await acme.sendTest(id);
+      } finally {
+        await app.close();
+      }
+      const worker = await start(database.url, 'verify');
+      await drain(worker.app).finally(() => worker.app.close());
+      expect(requests).toHaveLength(1);
+    }));
 });

@@ -62,8 +62,6 @@ const ARGUMENTS: Readonly<Record<string, readonly unknown[][]>> = {
   attachPartitionSql: [[names, 'partition', ID, ID]],
   readComponentsSql: [[names.table('outbox_schema_version')]],
   'webhooks/endpoints.sql.ts': [[ENDPOINTS]],
-  insertEndpointSql: [[ENDPOINTS, ['id', 'tenant', 'url', 'types', 'description', 'secrets', 'headers']]],
-  recordOwnFaultSql: [true, false].map((isReported) => [ENDPOINTS, { isReported }]),
   findTenantsSql: [[ENDPOINTS]],
   'webhooks/attempts.sql.ts': [[ATTEMPTS]],
   readBodySql: [[names.event]],

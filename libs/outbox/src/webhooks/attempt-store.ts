@@ -5,7 +5,6 @@ import {
   appendAttemptsSql,
   findRequestSql,
   KEPT_ATTEMPTS,
-  MAY_LOCK_EVENTS_SQL,
   markRequestedSql,
   readAttemptsSql,
   readBodySql,
@@ -32,7 +31,6 @@ export class AttemptStore {
   private unwritten = new Map<string, StoredAttempt[]>();
   private lastWrite: Promise<void> = Promise.resolve();
   private isLosing = false;
-  private mayLockEvents: boolean | undefined;
   private readonly eventTable: string;
 
   constructor(
@@ -60,7 +58,7 @@ export class AttemptStore {
 
   /** Returns the attempts by message id, oldest first. If they cannot be read, the log shows what the outbox knows. */
   async read(messageIds: readonly string[]): Promise<Map<string, StoredAttempt[]>> {
-    if (messageIds.length === 0 || !(await this.tables.areCurrent())) return new Map();
+    if (messageIds.length === 0) return new Map();
     await this.flush();
     const sql = readAttemptsSql(this.tables.attempts);
     const rows = await this.query<Record<'id' | 'attempts', string>>(sql, [messageIds]).catch((error: unknown) => {
@@ -78,14 +76,11 @@ export class AttemptStore {
 
   /** Records that the customer asked for this message, although the endpoint no longer receives its type. */
   async markRequested(messageId: string): Promise<void> {
-    if (!(await this.tables.areCurrent())) return;
     const sql = markRequestedSql(this.tables.attempts);
     await this.query(sql, [messageId, this.eventTable]);
   }
 
-  /** Without the table, a request cannot be ruled out. */
-  async mayBeRequested(messageId: string): Promise<boolean> {
-    if (!(await this.tables.areCurrent())) return true;
+  async isRequested(messageId: string): Promise<boolean> {
     const sql = findRequestSql(this.tables.attempts);
     return (await this.query(sql, [messageId])).length > 0;
   }
@@ -97,29 +92,12 @@ export class AttemptStore {
     this.unwritten = new Map();
     const hasResponse = messages.some(({ attempts }) => attempts.some(({ response }) => response !== undefined));
     try {
-      if (!(await this.tables.areCurrent())) return;
-      const omitsResponses = hasResponse && !(await this.mayKeepResponses());
-      const json = JSON.stringify(messages, omitsResponses ? withoutResponse : undefined);
-      const sql = appendAttemptsSql(this.tables.attempts, this.eventTable, {
-        hasResponse: hasResponse && !omitsResponses,
-      });
-      await this.events.awaitedStatements.query(sql, [json, this.eventTable]);
+      const sql = appendAttemptsSql(this.tables.attempts, this.eventTable, { hasResponse });
+      await this.events.awaitedStatements.query(sql, [JSON.stringify(messages), this.eventTable]);
       this.isLosing = false;
     } catch (error) {
-      // The privilege may have been revoked.
-      if (this.mayLockEvents) this.mayLockEvents = undefined;
       this.reportLoss(error);
     }
-  }
-
-  /** The lock of `appendAttemptsSql` needs a privilege that a role with an append-only event log lacks. */
-  private async mayKeepResponses(): Promise<boolean> {
-    if (this.mayLockEvents !== undefined) return this.mayLockEvents;
-    const { rows } = await this.events.awaitedStatements.query(MAY_LOCK_EVENTS_SQL, [this.eventTable]);
-    this.mayLockEvents = rows.length > 0;
-    if (!this.mayLockEvents)
-      this.logger.warn(`responses are not kept. Grant update on ${this.eventTable} to this role, and restart.`);
-    return this.mayLockEvents;
   }
 
   private reportLoss(cause: unknown): void {
@@ -130,8 +108,4 @@ export class AttemptStore {
   private async query<Row>(sql: string, values: unknown[]): Promise<readonly Row[]> {
     return (await this.events.statements.query(sql, values)).rows as readonly Row[]; // the caller names its columns
   }
-}
-
-function withoutResponse(key: string, value: unknown): unknown {
-  return key === 'response' ? undefined : value;
 }

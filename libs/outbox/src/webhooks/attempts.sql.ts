@@ -24,9 +24,6 @@ export function findRequestSql(table: string): string {
   return `select from ${table} where message_id = $1 and is_requested`;
 }
 
-/** One row if this role may lock rows of the event log $1. */
-export const MAY_LOCK_EVENTS_SQL = "select where has_any_column_privilege($1::text, 'update')";
-
 /**
  * Appends the attempts of the JSON $1 to their messages, which are in the event log $2. Uses the primary keys.
  * Skips a message that was erased during its request. A response can contain personal data, so its event is locked: an

@@ -205,10 +205,7 @@ function attemptsOf({ deliveries }: FoundEvent, stored: readonly StoredAttempt[]
     });
 }
 
-/**
- * The failures that only the outbox knows: there was no request, or its entry was lost.
- * Compatibility: earlier releases made requests without an entry.
- */
+/** The failures that only the outbox knows: there was no request, or the table of attempts has no entry for it. */
 function unloggedFailures(history: readonly AttemptRecord[], stored: readonly StoredAttempt[]): StoredAttempt[] {
   const unmatched = stored.map(({ number }) => number);
   const failures: StoredAttempt[] = [];

@@ -53,7 +53,7 @@ export class EndpointMonitor {
       case 'fails-test':
         return this.store.recordFailedTest(stored.endpoint);
       case 'own-fault':
-        return this.store.recordOwnFault(stored.endpoint, { isReported: stored.reportedAt !== undefined });
+        return this.store.recordOwnFault(stored.endpoint);
     }
   }
 

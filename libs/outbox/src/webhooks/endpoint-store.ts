@@ -126,13 +126,10 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
     return Number(count);
   }
 
-  /** Names only the columns that have a value, because a pending migration may add the others. */
   async insert(endpoint: NewEndpoint, secret: SealedSecret, headers: SealedHeaders | undefined): Promise<void> {
-    const row = { ...endpoint, secrets: JSON.stringify([secret]), headers: JSON.stringify(headers) };
-    const given = Object.entries(row).filter(([, value]) => value !== undefined);
-    const columns = given.map(([column]) => column);
-    const values = given.map(([, value]) => value);
-    await this.query(queries.insertEndpointSql(this.table, columns), values);
+    const { id, tenant, url, types, description } = endpoint;
+    const values = [id, tenant, url, types, description, JSON.stringify([secret]), JSON.stringify(headers)];
+    await this.query(queries.insertEndpointSql(this.table), values);
   }
 
   async delete(id: string): Promise<void> {
@@ -187,8 +184,8 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
    * Time that is lost to a fault of the sender does not count toward disabling the endpoint. An incident that was already
    * reported is not reported again.
    */
-  async recordOwnFault({ id }: WebhookEndpoint, { isReported }: { readonly isReported: boolean }): Promise<void> {
-    await this.update(queries.recordOwnFaultSql(this.table, { isReported }), [id]);
+  async recordOwnFault({ id }: WebhookEndpoint): Promise<void> {
+    await this.update(queries.recordOwnFaultSql(this.table), [id]);
   }
 
   /** Without `failed_at`, the next `recordFailure()` starts the count again. */
@@ -198,8 +195,7 @@ export class EndpointStore implements OnModuleInit, OnApplicationBootstrap {
 
   /** @returns false if the current incident is already reported, or has ended. */
   async markReported({ id, url }: WebhookEndpoint): Promise<boolean> {
-    const sql = queries.markReportedSql(this.table);
-    return (await this.tables.areCurrent()) && (await this.update(sql, [id, url])) !== undefined;
+    return (await this.update(queries.markReportedSql(this.table), [id, url])) !== undefined;
   }
 
   /** @returns false if no incident is reported. */

@@ -2,10 +2,7 @@
 // index on (tenant, id). An update returns the changed row. Zero rows mean that there is no such endpoint, unless the
 // comment says more.
 
-/**
- * The row `e` as text, so that the application's type parsers do not change it. It names no column, so it works before the
- * last migration, and never misses headers that another process has stored since.
- */
+/** The row `e` as text, so that the application's type parsers do not change it. */
 const STORED = "json_strip_nulls(json_build_object('row', e, 'now', clock_timestamp()))::text as stored";
 
 /**
@@ -37,7 +34,7 @@ export function listTenantEndpointsSql(table: string): string {
  */
 export function listSubscribersSql(table: string): string {
   return `select json_strip_nulls(json_build_object('id', id, 'tenant', tenant, 'types', types,
-        'receivesFrom', to_jsonb(e) -> 'receives_from', 'now', clock_timestamp()))::text as json, id, ${POLICY_VERSION} as version
+        'receivesFrom', receives_from, 'now', clock_timestamp()))::text as json, id, ${POLICY_VERSION} as version
       from (select) one left join ${table} e on tenant = any ($2::text[]) order by created_at, id`;
 }
 
@@ -69,10 +66,9 @@ export function countTenantEndpointsSql(table: string): string {
   return `select count(*)::text from ${table} where tenant = $1`;
 }
 
-/** Inserts an endpoint, with one parameter for each of `columns`. */
-export function insertEndpointSql(table: string, columns: readonly string[]): string {
-  const places = columns.map((_, index) => `$${index + 1}`).join(', ');
-  return `insert into ${table} (${columns.join(', ')}) values (${places})`;
+/** Inserts an endpoint. The parameters are in the order of the columns. */
+export function insertEndpointSql(table: string): string {
+  return `insert into ${table} (id, tenant, url, types, description, secrets, headers) values ($1, $2, $3, $4, $5, $6, $7)`;
 }
 
 /** Deletes the endpoint $1. */
@@ -129,11 +125,10 @@ export function recordFailureSql(table: string): string {
       where id = $1 and url = $2 returning ${STORED}`;
 }
 
-/** Moves the start of the failures forward by the time since the last one. Takes no URL. Zero rows: no failure is counted. */
-export function recordOwnFaultSql(table: string, { isReported }: { readonly isReported: boolean }): string {
-  const times = isReported ? ['failing_since', 'reported_at'] : ['failing_since'];
-  const moved = times.map((time) => `${time} = ${time} + (now() - failed_at)`).join(', ');
-  return `update ${table} e set ${moved}, failed_at = now() where id = $1 and failed_at >= failing_since returning ${STORED}`;
+/** Moves the start of the failures and their report forward by the time since the last one. Takes no URL. Zero rows: no failure is counted. */
+export function recordOwnFaultSql(table: string): string {
+  return `update ${table} e set failing_since = failing_since + (now() - failed_at), reported_at = reported_at + (now() - failed_at),
+      failed_at = now() where id = $1 and failed_at >= failing_since returning ${STORED}`;
 }
 
 /** Marks the endpoint as failing after a test message. Zero rows: it is already failing. */

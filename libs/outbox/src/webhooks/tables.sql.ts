@@ -24,8 +24,9 @@ export const FIND_DENIED_COMMANDS_SQL = `select from pg_class e cross join ${CAN
       and exists (select from unnest(polroles) as role where case when role = 0 then true else pg_has_role(role, 'usage') end)
   ))) is not true`;
 
+/** One row: those of the privileges $2 that the `role` lacks on the table $1, or null. Reads only the catalog. */
+export const FIND_DENIED_PRIVILEGES_SQL = `select string_agg(privilege, ', ') as denied, quote_ident(current_user) as role
+  from unnest($2::text[]) as privilege where not has_any_column_privilege($1::text, privilege)`;
+
 /** Takes the advisory lock for migrating the table $1, until the transaction ends. */
 export const LOCK_MIGRATION_SQL = 'select pg_advisory_xact_lock(hashtext($1))';
-
-/** Limits how long the rest of the migration waits for a lock. */
-export const LIMIT_LOCK_WAIT_SQL = "set local lock_timeout = '5s'";

@@ -148,7 +148,7 @@ export class TenantWebhooks {
   ): Promise<WebhookEndpoint & { readonly secret: string }> {
     const { store, keys, sender, outbox, maxEndpointsPerTenant: limit } = this.services;
     checkFields(fields, [...FIELDS, 'secret']);
-    const { types, description, headers } = await this.checkSettings(fields);
+    const { types, description, headers } = this.checkSettings(fields);
     const secret = fields.secret === undefined ? newSecret() : checkSecret(fields.secret);
     const url = await sender.checkUrl(fields.url);
     const id = randomUUID();
@@ -187,7 +187,7 @@ export class TenantWebhooks {
   async update(id: string, fields: Partial<WebhookEndpointFields>): Promise<WebhookEndpoint> {
     const { store, keys } = this.services;
     checkFields(fields, FIELDS);
-    const { types, description, headers } = await this.checkSettings(fields);
+    const { types, description, headers } = this.checkSettings(fields);
     const url = fields.url === undefined ? undefined : await this.checkUrlOf(id, fields.url);
     return this.withLock(id, async ({ endpoint, sealedHeaders }) => {
       const hasNewUrl = url !== undefined && url !== endpoint.url;
@@ -359,13 +359,11 @@ export class TenantWebhooks {
     }
   }
 
-  private async checkSettings(fields: Partial<WebhookEndpointFields>): Promise<Settings> {
-    const { tables, applicationHeaders } = this.services;
+  private checkSettings(fields: Partial<WebhookEndpointFields>): Settings {
+    const { applicationHeaders } = this.services;
     const types = checkTypes(fields.types, this.services.types);
     const description = checkDescription(fields.description);
     const headers = checkHeaders(fields.headers, applicationHeaders);
-    if (description !== undefined) await tables.requireCurrent('description');
-    if (headers !== undefined) await tables.requireCurrent('headers');
     return { types, description, headers };
   }
 }

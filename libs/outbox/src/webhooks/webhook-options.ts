@@ -23,7 +23,7 @@ export interface WebhooksModuleOptions extends WebhookTableOptions {
     HttpTransportOptions,
     'ssrfGuard' | 'timeoutMs' | 'connections' | 'headers' | 'proxy' | 'tls' | 'lookup' | 'svixHeaders'
   >;
-  /** If the tables are missing at startup, `verify` fails. `auto` creates or upgrades them; default `verify`. */
+  /** If a migration is pending at startup, `verify` fails. `auto` creates or upgrades the tables; default `verify`. */
   readonly migrate?: 'verify' | 'auto';
 }
 

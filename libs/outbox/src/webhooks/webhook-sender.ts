@@ -132,7 +132,7 @@ export class WebhookSender {
   private async loadTarget(event: OutgoingEvent): Promise<Target> {
     const target = await this.find(messageOf(event).endpointId);
     if ('kind' in target || receives(target.stored.endpoint, event.envelope)) return target;
-    return (await this.attempts.mayBeRequested(event.envelope.id)) ? target : UNSUBSCRIBED;
+    return (await this.attempts.isRequested(event.envelope.id)) ? target : UNSUBSCRIBED;
   }
 
   /** The messages of a claim share one query, so that they do not fill the application's pool. */

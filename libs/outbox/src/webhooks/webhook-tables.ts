@@ -4,7 +4,7 @@ import { ConfigurationError } from '../index.js';
 import { attemptTable, endpointTable, webhookSchemaSql } from './endpoint-migration.js';
 import {
   FIND_DENIED_COMMANDS_SQL,
-  LIMIT_LOCK_WAIT_SQL,
+  FIND_DENIED_PRIVILEGES_SQL,
   LOCK_MIGRATION_SQL,
   READ_OWN_SCHEMA_SQL,
   READ_STATE_SQL,
@@ -13,70 +13,68 @@ import type { WebhooksModuleOptions } from './webhook-options.js';
 
 const ADVICE =
   "Add ...webhookMigrations() to the migrations of the DataSource and run them, or set migrate: 'auto' in WebhooksModule.";
-const RECHECK_MS = 5000;
-const UNDEFINED_TABLE = '42P01';
+/** The SQLSTATEs `undefined_table` and `undefined_column`. */
+const NOT_MIGRATED: readonly string[] = ['42P01', '42703'];
 
-/**
- * Checks and migrates the module's tables. Webhooks are also sent with only the table of the first migration, so that an
- * upgrade needs no migration and no privilege to keep working. What needs the second one asks `areCurrent()`.
- */
+/** Checks and migrates the module's tables. */
 export class WebhookTables {
   readonly endpoints: string;
   readonly attempts: string;
   private readonly logger = new Logger('Webhooks');
   private state: 'missing' | 'outdated' | 'current' = 'missing';
-  private checkedAtMs = Number.NEGATIVE_INFINITY;
+  private isSender = false;
+  /** The statements that would let this role log attempts. */
+  private missingGrants: readonly string[] = [];
 
   constructor(
     private readonly dataSource: DataSource,
-    private readonly options: Pick<WebhooksModuleOptions, 'schema' | 'migrate'>,
+    private readonly options: Pick<WebhooksModuleOptions, 'schema' | 'migrate' | 'keepResponseBytes'>,
     private readonly eventTable: string,
   ) {
     this.endpoints = endpointTable(options);
     this.attempts = attemptTable(options);
   }
 
-  /** False while the connection or the table is missing, which another `onModuleInit` hook may still change. */
+  /** False while the connection or a migration is missing, which another `onModuleInit` hook may still change. */
   async canPrepare(): Promise<boolean> {
     if (!this.dataSource.isInitialized) return false;
     if (this.options.migrate === 'auto') return true;
     await this.check();
-    return this.state !== 'missing';
+    return this.state === 'current';
   }
 
-  /** @throws ConfigurationError if there is no table of endpoints. */
+  /** @throws ConfigurationError if a migration is pending, or as `requireSenderGrants()` does. */
   async prepare(): Promise<void> {
     if (this.options.schema === undefined) await this.warnAboutDefaultSchema();
     await this.check();
     if (this.state !== 'current' && this.options.migrate === 'auto') await this.migrate();
-    if (this.state === 'missing') throw this.missingError();
-    if (this.state === 'outdated') {
-      this.logger.warn(`a migration is pending. Webhooks are sent, but their attempts are not logged. ${ADVICE}`);
-    }
+    if (this.state !== 'current') throw this.notMigratedError();
+    this.missingGrants = await this.findMissingGrants();
+    if (this.isSender) this.requireSenderGrants();
+  }
+
+  /**
+   * Call it in a process that sends webhooks, before or after `prepare()`. Other processes log no attempts.
+   *
+   * @throws ConfigurationError if the role may not log attempts.
+   */
+  requireSenderGrants(): void {
+    this.isSender = true;
+    if (this.missingGrants.length === 0) return;
+    throw new ConfigurationError(
+      `WebhooksModule: the database role lacks privileges to log attempts and their responses. As the owner of the tables, run: ${this.missingGrants.join('; ')}`,
+    );
   }
 
   /** Gives a statement on the endpoints the error of `prepare()`, because an `onModuleInit` hook can run it earlier. */
   explained<T>(statement: Promise<T>): Promise<T> {
-    if (this.state !== 'missing' || this.options.migrate === 'auto') return statement;
+    if (this.state === 'current' || this.options.migrate === 'auto') return statement;
     return statement.catch((error: unknown) =>
-      Promise.reject(Object(error).code === UNDEFINED_TABLE ? this.missingError(error) : error),
+      Promise.reject(NOT_MIGRATED.includes(Object(error).code) ? this.notMigratedError(error) : error),
     );
   }
 
-  /** Notices a migration that runs after startup. */
-  async areCurrent(): Promise<boolean> {
-    if (this.state !== 'current' && performance.now() - this.checkedAtMs > RECHECK_MS) await this.check();
-    return this.state === 'current';
-  }
-
-  /** @throws ConfigurationError if a migration is pending. */
-  async requireCurrent(field: string): Promise<void> {
-    if (this.state !== 'current') await this.check();
-    if (this.state === 'current') return;
-    throw new ConfigurationError(`An endpoint cannot have "${field}" until a pending migration has run. ${ADVICE}`);
-  }
-
-  /** Asks instead of trying, because a denied statement would abort the caller's transaction. */
+  /** A role that may only emit cannot. It asks instead of trying, because a denied statement would abort the caller's transaction. */
   async mayCancelEvents(): Promise<boolean> {
     const denied: unknown[] = await this.dataSource.query(FIND_DENIED_COMMANDS_SQL, [this.eventTable]);
     return denied.length === 0;
@@ -92,12 +90,24 @@ export class WebhookTables {
     );
   }
 
-  private missingError(cause?: unknown): ConfigurationError {
-    return new ConfigurationError(`The table ${this.endpoints} does not exist. ${ADVICE}`, cause);
+  private notMigratedError(cause?: unknown): ConfigurationError {
+    const problem = this.state === 'missing' ? 'does not exist' : 'has a pending migration';
+    return new ConfigurationError(`The table ${this.endpoints} ${problem}. ${ADVICE}`, cause);
+  }
+
+  private async findMissingGrants(): Promise<string[]> {
+    const needed: [table: string, privileges: string[]][] = [[this.attempts, ['select', 'insert', 'update']]];
+    // `appendAttemptsSql` locks the event of a response.
+    if (this.options.keepResponseBytes) needed.push([this.eventTable, ['update']]);
+    const grants: string[] = [];
+    for (const [table, privileges] of needed) {
+      const [{ denied, role }] = await this.dataSource.query(FIND_DENIED_PRIVILEGES_SQL, [table, privileges]);
+      if (denied !== null) grants.push(`grant ${denied} on ${table} to ${role}`);
+    }
+    return grants;
   }
 
   private async check(): Promise<void> {
-    this.checkedAtMs = performance.now();
     const [{ state }] = await this.dataSource.query(READ_STATE_SQL, [this.endpoints, this.attempts]);
     this.state = state;
   }
@@ -106,13 +116,13 @@ export class WebhookTables {
     try {
       await this.dataSource.transaction(async (manager) => {
         await manager.query(LOCK_MIGRATION_SQL, [this.endpoints]);
-        // Startup does not wait long for the table, because webhooks are also sent without the migration.
-        if (this.state === 'outdated') await manager.query(LIMIT_LOCK_WAIT_SQL);
         await manager.query(webhookSchemaSql(this.options));
       });
     } catch (error) {
-      if (this.state === 'missing') throw error;
-      this.logger.warn(`could not migrate ${this.endpoints}: ${error}`);
+      throw new ConfigurationError(
+        `WebhooksModule could not migrate ${this.endpoints} (${error}). Run webhookMigrations() as the owner of the tables.`,
+        error,
+      );
     }
     await this.check();
   }

@@ -143,9 +143,11 @@ function outboxFeature({ events, destination }: WebhooksModuleExtras, types: rea
 
 /** The sender needs OutboxService, which is created after the destinations, so it is looked up when it is used. */
 function transportOf(modules: ModuleRef, destination: WebhooksModuleExtras['destination']): Transport {
-  const sender = (): WebhookSender => modules.get<WebhookServices>(SERVICES, { strict: false }).sender;
+  const services = (): WebhookServices => modules.get(SERVICES, { strict: false });
+  const sender = (): WebhookSender => services().sender;
   return {
     capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
+    attach: () => services().tables.requireSenderGrants(),
     fitLimits: () => limitsFor(destination, sender().timeoutMs),
     locate: (event) => sender().locate(event),
     publish: (batch, signal) => Promise.all(batch.map((event) => sender().send(event, signal))),
