@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { Cluster, Redis } from 'ioredis';
+import { Cluster, Redis, type RedisOptions } from 'ioredis';
 import { BullmqTransport } from 'nestjs-transactional-outbox/bullmq';
 import { RedisStreamsTransport, type RedisStreamsTransportOptions } from 'nestjs-transactional-outbox/redis-streams';
 import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
@@ -27,7 +27,6 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
   let broker: BrokerServer;
   let admin: Redis;
   let name: string;
-  let log: string[];
   let errorLog: string[];
 
   beforeAll(async () => {
@@ -44,7 +43,6 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
   });
   beforeEach(() => {
     name = randomUUID();
-    log = captureLog('log', 'warn', 'error');
     errorLog = captureLog('error');
   });
 
@@ -84,7 +82,7 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
     expect(errors()).toEqual([]);
   });
 
-  it.each<[string, () => object]>([
+  it.each<[string, () => RedisOptions]>([
     ['a host and a user', () => ({ host, port, username: 'orders' })],
     ['a socket', () => ({ path })],
     ["replyMapping: 'resp3'", () => ({ host, port, replyMapping: 'resp3' })],
@@ -128,18 +126,31 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
     const options = { redis: { url: address('redis://HOST/2'), password }, queue: name };
     expect(resolveBullmqOptions(options).createClient().options).toMatchObject({ port, db: 2 });
     await publishAll(closedAfterTest(new BullmqTransport(options)), [1]);
-    expect(log.join('\n')).not.toContain('"redis.url" is ignored');
   });
 
-  it('a "url" that repeats the other options causes no warning', async () => {
+  it('a "url" that repeats the other options is accepted', async () => {
     const redis = { url: address('redis://HOST/2'), host, port, password, db: 2 };
     await expectToUse(redis, 2);
-    expect(log.join('\n')).not.toContain('"redis.url" is ignored');
   });
 
-  it('a host takes precedence over "url", with a warning', async () => {
-    const redis = { url: address('redis://HOST/2'), host, port, password };
-    await expectToUse(redis, 0);
-    expect(log.join('\n').match(/"redis.url" is ignored/g)).toHaveLength(3);
+  it.each<[string, () => object]>([
+    ['another database', () => ({ host, port })],
+    ['another port', () => ({ port: port + 1, db: 2 })],
+    ['a socket', () => ({ host, port, db: 2, path: '/run/redis.sock' })],
+    ['Sentinel', () => ({ host, port, db: 2, sentinels: [{ host, port }], name: 'primary' })],
+  ])('a "url" beside %s is refused, without its password', (_, other) => {
+    const redis = { url: address('redis://orders:hunter@HOST/2'), password, ...other() };
+    for (const create of [
+      () => new BullmqTransport({ redis, queue: name }),
+      () => new RedisStreamsTransport({ redis }),
+      () => new RedisStreamsServer({ redis, streams: [name], group: name }),
+    ]) {
+      expect(create).toThrow(/^(?!.*hunter).*Give one address/);
+    }
+  });
+
+  it('Redis Streams refuses a "url" alone, which ioredis would replace with localhost', () => {
+    const redis = { url: address('redis://HOST/2'), password };
+    expect(() => new RedisStreamsTransport({ redis })).toThrow('pass the URL itself as "redis"');
   });
 });

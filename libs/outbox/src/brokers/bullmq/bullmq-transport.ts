@@ -90,7 +90,7 @@ export function resolveBullmqOptions(options: BullmqTransportOptions) {
   };
 }
 
-/** Unlike in BullMQ, another address takes precedence, because the jobs of existing applications are stored there. */
+/** Undefined if the other options have an address. `clientFactory` then refuses a `url` that differs from it. */
 function urlOf(redis: BullmqTransportOptions['redis']): string | undefined {
   if (typeof redis !== 'object' || redis === null) return undefined;
   return redis.host || redis.port || redis.path || redis.sentinels ? undefined : redis.url;

@@ -81,8 +81,11 @@ export function clientFactory(user: string, redis: RedisConnection, url?: string
   };
 }
 
-function isAddressOf({ host = 'localhost', port = 6379, db = 0, tls }: RedisOptions, text: string): boolean {
-  if (!URL.canParse(text)) return false;
+function isAddressOf(
+  { host = 'localhost', port = 6379, db = 0, tls, path, sentinels }: RedisOptions,
+  text: string,
+): boolean {
+  if (path || sentinels || !URL.canParse(text)) return false;
   const url = new URL(text);
   const isSameServer = url.hostname === host && Number(url.port || 6379) === Number(port);
   return isSameServer && Number(url.pathname.slice(1)) === Number(db) && (url.protocol === 'redis:' || Boolean(tls));
@@ -93,7 +96,9 @@ function toFactory(user: string, redis: RedisConnection, url: string | undefined
   if (typeof redis === 'object' && redis !== null) {
     if (url) return () => new Redis(url, { ...redis, ...WITHOUT_RETRIES });
     if ('url' in redis && redis.url && !isAddressOf(redis, String(redis.url)))
-      new Logger(user).warn('"redis.url" is ignored. To use it, pass the URL itself as "redis".');
+      throw new ConfigurationError(
+        `${user}: "redis.url" differs from the address in the other options of "redis", which is localhost:6379 by default. Give one address: remove "url", or pass the URL itself as "redis".`,
+      );
     return () => new Redis({ ...redis, ...WITHOUT_RETRIES });
   }
   if (typeof redis === 'string' && /^rediss?:\/\//.test(redis)) return () => new Redis(redis, WITHOUT_RETRIES);
