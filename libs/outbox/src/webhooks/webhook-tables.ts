@@ -80,7 +80,7 @@ export class WebhookTables {
     return denied.length === 0;
   }
 
-  /** The module does not inherit a schema, because running applications have their endpoints in `public`. */
+  /** The module does not inherit a schema, because the endpoints that were stored without the option are in `public`. */
   private async warnAboutDefaultSchema(): Promise<void> {
     const ofTypeOrm: string | null = Reflect.get(this.dataSource.options, 'schema') || null;
     const [{ schema }] = await this.dataSource.query(READ_OWN_SCHEMA_SQL, [this.eventTable, ofTypeOrm]);
