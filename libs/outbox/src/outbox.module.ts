@@ -37,6 +37,7 @@ import { ShutdownHooksCheck } from './core/dispatch/diagnostics/shutdown-hooks-c
 import { markUnconfigured } from './core/dispatch/diagnostics/unconfigured.js';
 import { OutboxDispatcher } from './core/dispatch/outbox-dispatcher.js';
 import { markExternalSql } from './core/dispatch/store/destinations.sql.js';
+import { requireArchive } from './core/dispatch/store/require-archive.js';
 import { SilentChangeDetector } from './core/emit/diagnostics/silent-change-detector.js';
 import { EmitsEventExplorer } from './core/emit/emits-event-explorer.js';
 import { OutboxService } from './core/emit/outbox.service.js';
@@ -381,6 +382,7 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
   }
 
   private async checkTables(): Promise<void> {
+    await requireArchive(new DataSourceClient(this.dataSource), this.names, this.options);
     await repairAtStart(new TableRecovery(this.dataSource, outboxTables(this.names)));
     if (this.options.startUpChecks !== 'off') await warnOfWalOnly(this.dataSource, this.names);
     if (this.options.dispatcher.enabled) await this.recordDestinations();

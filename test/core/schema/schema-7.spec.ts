@@ -1,10 +1,9 @@
 import { outboxMigrations } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { DataSource } from 'typeorm';
-import { expect, it, onTestFinished } from 'vitest';
-import { captureLog } from '../../support/capture-log.js';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase } from '../../support/database.js';
-import { startOutboxApp } from '../../support/outbox-app.js';
+import { OrderNoted, type OutboxAppOptions, startOutboxApp } from '../../support/outbox-app.js';
 import { withRestrictedRole } from '../../support/restricted-role.js';
 
 const QUEUED_EVENT = `with event as (
@@ -41,11 +40,11 @@ it('a dispatcher that would be unable to record a delivery sends nothing, and sp
   onTestFinished(() => database.drop());
   await migrate(database.url, 7);
   await database.query(QUEUED_EVENT);
-  const withoutArchive = (role: string): string => `revoke insert on outbox_delivery_archive from ${role}`;
+  const withoutDelete = (role: string): string => `revoke delete on outbox_delivery from ${role}`;
 
-  await withRestrictedRole(database, withoutArchive, async (url) => {
+  await withRestrictedRole(database, withoutDelete, async (url) => {
     const destinations = { memory: { transport: new MemoryTransport(), leaseMs: 1000, publishTimeoutMs: 500 } };
-    const outbox = { migrate: 'verify', completion: 'archive', destinations } as const;
+    const outbox = { migrate: 'verify', destinations } as const;
     const app = await startOutboxApp({ database: { ...database, url }, outbox });
     await app.dispatcher.drain().finally(() => app.close());
     expect(destinations.memory.transport.received).toEqual([]);
@@ -53,30 +52,33 @@ it('a dispatcher that would be unable to record a delivery sends nothing, and sp
   });
 });
 
-it.each([
-  { tables: 'outbox_delivery_archive', sent: 1 },
-  { tables: 'outbox_delivery_archive, outbox_delivery', sent: 0 },
-])(
-  "with completion 'delete', a dispatcher whose role cannot write to $tables sends $sent event(s)",
-  async ({ tables, sent }) => {
+describe('a role without insert on the archive', () => {
+  async function startWithout(privileges: string, outbox: OutboxAppOptions['outbox']): Promise<void> {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     await migrate(database.url, 7);
-    await database.query(`${QUEUED_EVENT}; update outbox_delivery set history = '[{"error": "timeout"}]'`);
-    const warnings = captureLog('warn');
-    const restrict = (role: string): string => `revoke insert, delete on ${tables} from ${role}`;
-
+    const restrict = (role: string): string =>
+      `revoke insert on outbox_delivery_archive from ${role}; revoke ${privileges} on outbox_delivery from ${role}`;
     await withRestrictedRole(database, restrict, async (url) => {
-      const destinations = {
-        memory: { transport: new MemoryTransport() },
-        other: { transport: new MemoryTransport() },
-      };
-      const app = await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'verify', destinations } });
-      expect(await app.dispatcher.drain().finally(() => app.close())).toMatchObject({ delivered: sent });
-      expect(destinations.memory.transport.received).toHaveLength(sent);
-      expect(await database.query('select from outbox_delivery')).toHaveLength(1 - sent);
-      const grant = 'grant insert on "public"."outbox_delivery_archive"';
-      expect(warnings.filter((line) => line.includes(grant))).toHaveLength(sent);
+      const dispatcher = { enabled: true, schedule: false } as const;
+      const app = await startOutboxApp({
+        database: { ...database, url },
+        outbox: { migrate: 'verify', dispatcher, ...outbox },
+      });
+      await app.close();
     });
-  },
-);
+  }
+
+  it('cannot start a dispatcher, and the error has the grant', async () => {
+    await expect(startWithout('truncate', {})).rejects.toThrow('grant insert on "public"."outbox_delivery_archive" to');
+  });
+
+  it.each([
+    ['has no dispatcher', 'truncate', { dispatcher: { enabled: false } }],
+    ['may only emit', 'update, delete', {}],
+    ['keeps deliveries in the queue', 'truncate', { completion: 'keep' }],
+    ['has no destination', 'truncate', { destinations: {}, routes: [{ events: [OrderNoted], to: [] }] }],
+  ] as const)('starts a process that %s', async (_, privileges, outbox) => {
+    await expect(startWithout(privileges, outbox)).resolves.toBeUndefined();
+  });
+});

@@ -55,11 +55,7 @@ export class DispatcherEngine {
       preparesStatements: options.preparesStatements,
       onIdleError: (error) => logger.warn(logLine('dispatcher connection lost', { error: describeError(error) })),
     });
-    this.store = new PostgresDeliveryStore(this.pool, names, options.completion, () =>
-      logger.warn(
-        `the dispatcher's role may not write to the archive, so delivered events keep no history of failed attempts. Run \`grant insert on ${names.archive} to <role>\` and restart.`,
-      ),
-    );
+    this.store = new PostgresDeliveryStore(this.pool, names, options.completion);
     this.receivers = new PostgresReceiverStore(this.pool, names);
     const onDead = (type: string | undefined): OnDead =>
       (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';

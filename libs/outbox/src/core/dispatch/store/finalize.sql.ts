@@ -35,13 +35,9 @@ select id from kept where not is_erased`;
 select id from gone where not is_erased`;
 }
 
-/** Deletes delivered rows without archiving their history, for a role that may not write to the archive. */
-export function finalizeWithoutHistorySql(names: OutboxNames): string {
-  return `with gone as (
-  delete from ${names.delivery} where ${OURS} returning id, is_erased
-)
-select id from gone where not is_erased`;
-}
+/** A row with the current `role` if it may delete from the queue $1, but not insert into the archive $2. Reads only the catalog. */
+export const FIND_ROLE_WITHOUT_ARCHIVE_SQL = `select quote_ident(current_user) as role
+where has_table_privilege(to_regclass($1), 'delete') and not has_any_column_privilege(to_regclass($2), 'insert')`;
 
 export const FINALIZE_UNDELIVERED = namedParameters({
   token: 'bigint',

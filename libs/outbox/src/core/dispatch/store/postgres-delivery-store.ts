@@ -7,7 +7,7 @@ import {
   type Step,
   type StepResult,
 } from '../../database/sql.js';
-import { isInaccessible, withAsciiFallback } from '../../database/sql-state.js';
+import { withAsciiFallback } from '../../database/sql-state.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { claimDeliveriesSql } from './claim-deliveries.sql.js';
 import { type ClaimFacts, factsOf, toClaimResult } from './claim-rows.js';
@@ -47,7 +47,6 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     renew: statement('renew', renewLeasesSql(names)),
     setAside: statement('set-aside', setAsideSql(names)),
     delivered: statement('delivered', finalizeSql.finalizeDeliveredSql(names, completion)),
-    withoutHistory: statement('without-history', finalizeSql.finalizeWithoutHistorySql(names)),
     undelivered: statement('undelivered', finalizeSql.finalizeUndeliveredSql(names)),
     findDeadLettered: statement('find-dead-lettered', finalizeSql.findDeadLetteredSql(names)),
     refundFollowers: statement('refund-followers', finalizeSql.refundFollowersSql(names)),
@@ -72,14 +71,11 @@ export class PostgresDeliveryStore implements DispatchStore {
   private readonly prepared = new Set<string>();
   private readonly deleted = new Set<string>();
   private readonly narrowing = new Map<string, NarrowClaims>();
-  private keepsHistory = true;
 
-  /** @param onArchiveDenied is called once if deliveries are completed without their history. */
   constructor(
     private readonly client: SqlClient & SqlSteps,
     private readonly names: OutboxNames,
-    private readonly completion: Completion,
-    private readonly onArchiveDenied?: () => void,
+    completion: Completion,
   ) {
     this.sql = statementsOf(names, completion);
   }
@@ -174,16 +170,8 @@ export class PostgresDeliveryStore implements DispatchStore {
 
   /** Rejects if a missing column or privilege prevents recording deliveries, which would resend every event forever. */
   private async checkFinalize(): Promise<void> {
-    const check = ({ text }: Statement): Promise<unknown> =>
-      this.client.query(`explain ${text}`, finalizeSql.FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) }));
-    try {
-      await check(this.sql.delivered);
-    } catch (error) {
-      if (this.completion !== 'delete' || !isInaccessible(error)) throw error;
-      await check(this.sql.withoutHistory);
-      if (this.keepsHistory) this.onArchiveDenied?.();
-      this.keepsHistory = false;
-    }
+    const values = finalizeSql.FINALIZE_DELIVERED.values({ token: '0', ids: bigints([]) });
+    await this.client.query(`explain ${this.sql.delivered.text}`, values);
   }
 
   /**
@@ -254,7 +242,7 @@ export class PostgresDeliveryStore implements DispatchStore {
     const steps: Step[] = [];
     if (delivered.length > 0) {
       const values = finalizeSql.FINALIZE_DELIVERED.values({ token, ids: bigints(delivered) });
-      steps.push({ statement: this.keepsHistory ? this.sql.delivered : this.sql.withoutHistory, values });
+      steps.push({ statement: this.sql.delivered, values });
     }
     const toJson = (list: readonly object[]): string =>
       JSON.stringify(list, (_, value) => (typeof value === 'string' ? encode(value) : value));
