@@ -119,7 +119,7 @@ const rules = [
     name: 'root-entry-loads-no-client',
     comment: 'The root entry needs neither an optional client nor the argument parser of the CLI.',
     from: { path: ROOT_FILES },
-    to: { path: `(^|node_modules/)(commander|${clients.join('|')})(/|$)`, reachable: true },
+    to: { path: `(^|node_modules/)(commander|diff|${clients.join('|')})(/|$)`, reachable: true },
   },
   {
     name: 'no-circular',

@@ -48,9 +48,9 @@ describe('@EmitsEvent in a transaction that it opened', () => {
     expect(stored).toEqual([{ type: 'order.noted' }]);
   });
 
-  it("stores a row that the changelog's query does not report, unlike a row without an event", async () => {
-    const changelog = readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
-    const [query = ''] = /select o\.id from orders[^;]+/.exec(changelog) ?? [];
+  it("stores a row that the manual's query does not report, unlike a row without an event", async () => {
+    const page = readFileSync(new URL('../../../docs/operations/recovery.md', import.meta.url), 'utf8');
+    const [query = ''] = /select o\.id from orders[^;]+/.exec(page) ?? [];
     await app.database.query('alter table orders add created_at timestamptz default now()');
     const { id } = await app.orders.save({ id: randomUUID(), amountCents: 1 });
     await place();

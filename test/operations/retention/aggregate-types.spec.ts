@@ -1,5 +1,3 @@
-import { Test } from '@nestjs/testing';
-import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   AggregateId,
   BackfillService,
@@ -20,8 +18,6 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PLACES_PER_SCAN } from '../../../libs/outbox/src/operations/retention/aggregate-type-pruning.js';
 import { PAGE_SIZE } from '../../../libs/outbox/src/operations/retention/aggregate-type-pruning.sql.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
-import { importRelease } from '../../release/import-release.js';
-import releases from '../../release/releases.json' with { type: 'json' };
 import { byHand } from '../../support/by-hand.js';
 import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
@@ -474,35 +470,6 @@ describe('a retention period of an aggregate type', () => {
     expect(await app.enforce({}, AbortSignal.abort())).toMatchObject({ events: 0, yielded: false });
     await app.open(`select pg_advisory_xact_lock(hashtextextended('retention of "public"."outbox_event"', 0))`);
     expect(await app.enforce()).toMatchObject({ events: 1 });
-  });
-
-  it('deletes what a process of the last recorded release has delivered, which keeps working', async () => {
-    const app = await start();
-    const released = await importRelease(String(releases.at(-1)));
-    const old = await Test.createTestingModule({
-      imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: app.database.url }),
-        released.OutboxModule.forRoot({
-          destinations: { memory: { transport: app.memory } },
-          routes: [{ events: ['phone.removed'], to: ['memory'] }],
-          retention: { deliveredForMs: 30 * DAY_MS, everyMs: 100 },
-          dispatcher: { pollIntervalMs: 50 },
-        }),
-      ],
-    }).compile();
-    await old.init();
-    try {
-      for (const note of ['first', 'second']) {
-        await app.emit(Removed, 'a', note);
-        await eventually(async () => {
-          await app.enforce();
-          expect(await app.notes()).toEqual([]);
-        });
-      }
-      expect(app.memory.accepted.map(({ envelope }) => envelope.sequence)).toEqual([1n, 2n]);
-    } finally {
-      await old.close();
-    }
   });
 
   it('keeps an event that a replay is queuing', async () => {

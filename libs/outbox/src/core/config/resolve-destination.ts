@@ -56,7 +56,7 @@ export interface ResolvedDestination extends Required<Omit<DestinationOptions, '
   /** Whether the application set `retryBaseMs` or `retryCapMs`, which replaces the default schedule. */
   readonly isExponential: boolean;
   /** Which limits the application has set itself, even if to their default values. */
-  readonly isChosen: Readonly<Record<'publishTimeoutMs' | 'maxAttempts' | 'maxOutageMs', boolean>>;
+  readonly isChosen: Readonly<Record<'publishTimeoutMs' | 'maxAttempts', boolean>>;
   /** The most concurrent calls of a transport without batching, for each batch in flight. */
   readonly callsPerBatch: number;
   /** Whether the destination's listeners commit an inbox record with their work, so that a repeated delivery skips them. */
@@ -129,7 +129,6 @@ export function resolveDestination(
     isChosen: {
       publishTimeoutMs: options.publishTimeoutMs !== undefined,
       maxAttempts: options.maxAttempts !== undefined,
-      maxOutageMs: options.maxOutageMs !== undefined,
     },
   };
   if (resolved.timeoutMs === undefined) {

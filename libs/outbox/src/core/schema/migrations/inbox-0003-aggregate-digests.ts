@@ -3,7 +3,7 @@ import type { SchemaStep } from '../component.js';
 
 /**
  * The aggregate of a kept result and of a failed message, by which an erasure finds them. The columns have no default and
- * no index, so only the catalog changes. Earlier releases leave them null.
+ * no index, so only the catalog changes. They are null in existing rows.
  */
 export function aggregateDigests(names: InboxNames): SchemaStep {
   const tables = [names.processed, names.failed];

@@ -14,7 +14,7 @@ export function relay(names: OutboxNames): SchemaStep {
   return {
     version: 3,
     name: 'relay',
-    // Earlier releases queue their own events, and correctly leave this column null.
+    // An emit that queues its own deliveries leaves this column null.
     compatibleFrom: 1,
     up: [
       `alter table ${names.event} add column wal_xid xid8`,
