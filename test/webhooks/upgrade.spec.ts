@@ -21,7 +21,7 @@ import { DataSource } from 'typeorm';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
-import { releasedFile } from '../release/released-files.js';
+import { releasedScript } from '../release/released-files.js';
 import { captureLog } from '../support/capture-log.js';
 import { createTestDatabase, type TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
@@ -31,7 +31,7 @@ import { events, InvoicePaid, KEY } from './webhook-app.js';
 let database: TestDatabase;
 beforeEach(async () => {
   database = await createTestDatabase();
-  for (const name of ['outbox', 'inbox', 'webhooks']) await database.query(releasedFile('4a6c54e3', `${name}.sql`));
+  for (const name of ['outbox', 'inbox', 'webhooks'] as const) await database.query(releasedScript('4a6c54e3', name));
   return () => database.drop();
 });
 
