@@ -1,7 +1,8 @@
 import type { OutboxRootOptions } from 'nestjs-transactional-outbox';
 import { expect } from 'vitest';
+import { orderingKey } from '../../libs/outbox/src/core/event/envelope.js';
 import { eventually } from './eventually.js';
-import { type OutboxApp, type OutboxAppOptions, startOutboxApp } from './outbox-app.js';
+import { emitSteps, type OutboxApp, type OutboxAppOptions, startOutboxApp } from './outbox-app.js';
 
 /** An application that reads the WAL; resolves when it does. Dispatches only when asked to. */
 export async function startWalApp(options: OutboxAppOptions = {}): Promise<OutboxApp> {
@@ -14,6 +15,35 @@ export async function startWalApp(options: OutboxAppOptions = {}): Promise<Outbo
 /** Stores the mode `wal-only`, which the library can only leave. Call it while a reader is active and nothing emits. */
 export async function storeWalOnly({ database }: Pick<OutboxApp, 'database'>): Promise<void> {
   await database.query("select setval('outbox_delivery_relay_mode', 3)");
+}
+
+interface Queryable {
+  query(text: string, values: unknown[]): Promise<unknown>;
+}
+
+/** Writes steps of one aggregate as `wal-only` messages, in their stored format and under the lock of their writers. */
+export async function sendSteps(client: Queryable, aggregate: string, ...numbers: readonly number[]): Promise<void> {
+  await client.query(
+    `with sending as materialized (
+       select pg_advisory_xact_lock_shared(hashtextextended('senders of "public"."outbox_event"', 0))
+     )
+     select pg_logical_emit_message(true, '"public"."outbox_event" event', convert_to(row_to_json(m)::text, 'UTF8'))
+     from (
+       select 1 as format, pg_current_xact_id()::text as xid, clock_timestamp() as created_at, gen_random_uuid() as id,
+         'order' as aggregatetype, $1::text as aggregateid, 'order.step' as type, payload, '{}'::jsonb as headers,
+         1 as version, $2::bigint as ordering_key, octet_length(payload::text) as payload_bytes, '{memory}'::text[] as destinations
+       from sending, unnest($3::int[]) with ordinality as n(step, place),
+         jsonb_build_object('orderId', $1::text, 'step', n.step) as payload
+       order by n.place
+     ) m`,
+    [aggregate, orderingKey('order', aggregate), numbers],
+  );
+}
+
+/** Writes steps as messages if the stored mode is `wal-only`, and otherwise emits them. */
+export async function writeSteps(app: OutboxApp, aggregate: string, ...numbers: readonly number[]): Promise<void> {
+  if ((await relayRow(app)).mode === 3) await sendSteps(app.dataSource, aggregate, ...numbers);
+  else await emitSteps(app, aggregate, ...numbers);
 }
 
 export interface RelayRow {

@@ -9,6 +9,7 @@ import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
+import { sendSteps } from '../support/wal-app.js';
 import { cli, findingOf, slotsOf, useServerWithPast } from './server-with-past.js';
 
 const { start, stop, startReader, createWithPast, createEmpty } = useServerWithPast();
@@ -61,7 +62,7 @@ describe("the WAL relay's advice, followed on a database with a past", () => {
   it('leaves wal-only, and switches to the configured relay', async () => {
     const app = await startReader(database, 'wal-only');
     const log = captureLog('warn', 'error');
-    await emitSteps(await start(database), 'a', 1);
+    await sendSteps((await start(database)).dataSource, 'a', 1);
     await follow(log.find((line) => line.includes('wal-only mode')));
     expect(await slotsOf(database)).toEqual([]);
 

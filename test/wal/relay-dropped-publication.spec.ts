@@ -4,7 +4,6 @@ import { expect, it, vi } from 'vitest';
 import { codeBlocks } from '../docs/pages.js';
 import { eventually } from '../support/eventually.js';
 import { startLogicalServer } from '../support/logical-server.js';
-import { step } from '../support/outbox-app.js';
 import { skipLoudly } from '../support/skip-loudly.js';
 import {
   closeWalApp,
@@ -12,6 +11,7 @@ import {
   isReading,
   queuedSteps,
   relayRow,
+  sendSteps,
   startWalApp,
   storeWalOnly,
 } from '../support/wal-app.js';
@@ -43,7 +43,7 @@ it('before PostgreSQL 18, wal-only events stay in the slot of a dropped publicat
   const emit = (orderId: string): Promise<unknown> =>
     app.dataSource.transaction(async (manager) => {
       await manager.query('insert into business values ($1)', [orderId]);
-      await app.outbox.emit(manager, step(orderId, 1));
+      await sendSteps(manager, orderId, 1);
     });
   await storeWalOnly(app);
   const { slot } = await relayRow(app);

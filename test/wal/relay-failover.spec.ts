@@ -4,7 +4,7 @@ import { connectTestDatabase, createTestDatabase, serverVersion, type TestDataba
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { skipLoudly } from '../support/skip-loudly.js';
-import { relayRow, startWalApp, storeWalOnly } from '../support/wal-app.js';
+import { relayRow, startWalApp, storeWalOnly, writeSteps } from '../support/wal-app.js';
 
 const PATIENT = { timeoutMs: 45_000 };
 
@@ -74,21 +74,6 @@ describe('after a failover with unread events in the WAL', { timeout: 180_000 },
     await after.module.close();
   });
 
-  it('wal-only loses no event that is emitted after the failover, even if the standby has no copy of the slot', async (context) => {
-    const survivor = await follow(context, {});
-    const before = await startWalApp({ database });
-    await storeWalOnly(before);
-    await before.module.close();
-    await failOver(survivor);
-
-    const emitter = await startOutboxApp({ database: survivor });
-    await emitSteps(emitter, 'a', 1, 2);
-    await emitter.module.close();
-    const after = await startWalApp({ database: survivor });
-    await emitSteps(after, 'a', 3);
-    await delivers(after, 1, 2, 3).finally(() => after.module.close());
-  });
-
   it.for(['wal', 'wal-only'] as const)(
     "each event is read once from the standby's copy of the slot (%s)",
     async (relay, context) => {
@@ -97,7 +82,7 @@ describe('after a failover with unread events in the WAL', { timeout: 180_000 },
       const survivor = await follow(context, { hot_standby_feedback: 'on', sync_replication_slots: 'on' });
       const before = await startWalApp({ database });
       if (relay === 'wal-only') await storeWalOnly(before);
-      await emitSteps(before, 'a', 1, 2);
+      await writeSteps(before, 'a', 1, 2);
       await delivers(before, 1, 2);
       const { slot } = await relayRow(before);
       await eventually(async () => {
@@ -110,13 +95,13 @@ describe('after a failover with unread events in the WAL', { timeout: 180_000 },
       }, PATIENT);
       await before.module.close();
       const emitter = await startOutboxApp({ database });
-      await emitSteps(emitter, 'a', 3, 4);
+      await writeSteps(emitter, 'a', 3, 4);
       await emitter.module.close();
 
       await failOver(survivor);
 
       const after = await startWalApp({ database: survivor });
-      await emitSteps(after, 'a', 5);
+      await writeSteps(after, 'a', 5);
       await delivers(after, 3, 4, 5);
       expect(deliveredBy(after)).toEqual([3, 4, 5]);
       expect(

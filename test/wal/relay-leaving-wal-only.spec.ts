@@ -1,14 +1,15 @@
+import { randomUUID } from 'node:crypto';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { ConfigurationError, type OutboxModuleOptions, type Relay, RelayService } from 'nestjs-transactional-outbox';
+import { ConfigurationError, type OutboxRootOptions, type Relay, RelayService } from 'nestjs-transactional-outbox';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { ROOT } from '../docs/pages.js';
 import { untilDelivered } from '../operations/recovery/tools.js';
 import { captureLog } from '../support/capture-log.js';
 import { endAllChildren, startChild } from '../support/child-process.js';
 import type { TestDatabase } from '../support/database.js';
-import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
+import { emitSteps, noted, type OutboxApp } from '../support/outbox-app.js';
 import { relayRow } from '../support/wal-app.js';
 import { cli, slotsOf, useServerWithPast } from './server-with-past.js';
 
@@ -28,10 +29,14 @@ async function leaveFor(relay: Relay): Promise<void> {
   expect([code, JSON.parse(out)]).toMatchObject([0, { from: 'wal-only', to: relay, queued: 0 }]);
 }
 
-/** Steps 1 to `count` arrive once each, in order, and with those sequence numbers. */
-async function expectInOrder(app: OutboxApp, count: number): Promise<void> {
-  await untilDelivered(app, count);
-  expect(app.memory.accepted.map(({ envelope }) => envelope)).toMatchObject(
+/** Steps 1 to `count` arrive once each, in order, and with those sequence numbers. The `unordered` ids arrive once. */
+async function expectInOrder(app: OutboxApp, count: number, unordered: readonly string[] = []): Promise<void> {
+  await untilDelivered(app, count + unordered.length);
+  const envelopes = app.memory.accepted.map(({ envelope }) => envelope);
+  expect(envelopes.flatMap(({ id, type }) => (type === 'order.noted' ? [id] : [])).sort()).toEqual(
+    unordered.toSorted(),
+  );
+  expect(envelopes.filter(({ type }) => type === 'order.step')).toMatchObject(
     Array.from({ length: count }, (_, index) => ({ payload: { step: index + 1 }, sequence: BigInt(index + 1) })),
   );
 }
@@ -72,45 +77,51 @@ describe('a database that 0.10.0 has switched to wal-only', { timeout: 120_000 }
     expect(await database.query('select from outbox_event')).toEqual([]);
 
     const emitter = await start(database, { outbox: { dispatcher: { enabled: false } } });
-    await emitSteps(emitter, 'a', 4);
+    await expect(emitSteps(emitter, 'a', 4)).rejects.toThrow(ConfigurationError);
     const withoutReader = emitter.module.get(RelayService).switchTo(relay, CHANGE);
     await expect(withoutReader).rejects.toThrow('unread events are stored only there');
 
     const app = await startReader(database);
+    await expectInOrder(app, 3);
     await leaveFor(relay);
-    await emitSteps(emitter, 'a', 5);
-    await expectInOrder(app, 5);
+    await emitSteps(emitter, 'a', 4);
+    await expectInOrder(app, 4);
   });
 
-  it('keeps the order of an aggregate that both versions emit, through a rolling deployment and the switch', async () => {
-    const [reader, emitter] = await Promise.all([startReleased('reader'), startReleased('emitter')]);
-    const app = await start(database, { outbox: { relay: 'wal' } });
-    let emitted = 0;
-    async function emitInTurn(during: Promise<unknown>): Promise<void> {
-      let isDone = false;
-      const done = during.finally(() => {
-        isDone = true;
-      });
-      for (let round = 0; round < 10 || !isDone; round += 1) {
-        await emitter.emit(++emitted);
-        await emitSteps(app, 'a', ++emitted);
+  it.each(['wal', 'poll'] as const)(
+    'loses and reorders nothing while both versions emit, up to a switch to %s',
+    async (relay) => {
+      const [reader, emitter] = await Promise.all([startReleased('reader'), startReleased('emitter')]);
+      const app = await start(database, { outbox: { relay: 'wal' } });
+      let emitted = 0;
+      const rows: string[] = [];
+      async function emitInTurn(during: Promise<unknown>): Promise<void> {
+        let isDone = false;
+        const done = during.finally(() => {
+          isDone = true;
+        });
+        for (let round = 0; round < 10 || !isDone; round += 1) {
+          await emitter.emit(++emitted);
+          rows.push(...(await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())))));
+        }
+        await done;
       }
-      await done;
-    }
 
-    await emitInTurn(Promise.resolve());
-    const { owner } = await relayRow(app);
-    const takenOver = async (): Promise<void> => {
-      await reader.stop();
-      await expect
-        .poll(() => relayRow(app))
-        .toMatchObject({ is_active: true, owner: expect.not.stringContaining(String(owner)) });
-    };
-    await emitInTurn(takenOver());
-    await emitInTurn(leaveFor('wal'));
-    await emitInTurn(Promise.resolve());
-    await expectInOrder(app, emitted);
-  });
+      await emitInTurn(Promise.resolve());
+      const { owner } = await relayRow(app);
+      const takenOver = async (): Promise<void> => {
+        await reader.stop();
+        await expect
+          .poll(() => relayRow(app))
+          .toMatchObject({ is_active: true, owner: expect.not.stringContaining(String(owner)) });
+      };
+      await emitInTurn(takenOver());
+      await emitInTurn(leaveFor(relay));
+      await emitSteps(app, 'a', ++emitted);
+      await emitInTurn(Promise.resolve());
+      await expectInOrder(app, emitted, rows);
+    },
+  );
 
   it.each(['wal', 'poll'] as const)('stays in %s if it is switched before the deployment', async (relay) => {
     const released = await startReleased('reader');
@@ -127,15 +138,15 @@ describe('a database that 0.10.0 has switched to wal-only', { timeout: 120_000 }
 });
 
 describe('wal-only', () => {
-  async function warningsAtStartup(outbox: Partial<OutboxModuleOptions>): Promise<string[]> {
+  async function warningsAtStartup(outbox: Partial<OutboxRootOptions>): Promise<string[]> {
     const warnings = captureLog('warn');
     await start(database, { outbox });
     return warnings.filter((message) => message.includes('wal-only'));
   }
 
-  it('is refused as an option, with the value to use', async () => {
+  it('is refused as an option, with the command to run first', async () => {
     await expect(start(database, { outbox: { relay: WAL_ONLY } })).rejects.toThrow(
-      /cannot be "wal-only".*Set it to "wal"/,
+      /cannot be "wal-only".*Before you deploy, run `outbox relay switch poll/,
     );
   });
 

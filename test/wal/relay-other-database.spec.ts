@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { takeReaderLeaseSql } from '../../libs/outbox/src/wal/reader/reader-lease.sql.js';
 import { quotedIn } from '../cli/database-with-past.js';
@@ -6,10 +7,11 @@ import { clientProgramsOf, dumpInto, stepsOf, untilDelivered } from '../operatio
 import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
-import { emitSteps, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
+import { noted, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { tableNames } from '../support/outbox-queue.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
 import { skipLoudly } from '../support/skip-loudly.js';
+import { writeSteps } from '../support/wal-app.js';
 import { cli, findingOf, nameOf, slotsOf, useServerWithPast } from './server-with-past.js';
 
 const { start, stop, startReader, createWithPast, createEmpty, copy, replaceWithCopy } = useServerWithPast();
@@ -47,7 +49,7 @@ describe.each(MODES)('a staging copy of a database in %s mode', (mode) => {
     const reader = state === 'up' ? await startReader(production) : undefined;
     const switched = template ?? (await dump());
     const started = await copy(switched);
-    await emitSteps(await start(production), 'a', 1, 2);
+    await writeSteps(await start(production), 'a', 1, 2);
     const slots = await slotsOf(production);
 
     expect(await cli(switched, ...TO_POLL)).toMatchObject({ code: 0 });
@@ -56,7 +58,7 @@ describe.each(MODES)('a staging copy of a database in %s mode', (mode) => {
     expect((await cli(started, 'relay', 'status')).out).toContain(`belongs to the database ${nameOf(production)}`);
     expect(await cli(started, 'repair', '--yes')).toMatchObject({ code: 0 });
     const staging = await startReader(started);
-    await emitSteps(staging, 'a', 7);
+    await writeSteps(staging, 'a', 7);
     await expectDelivered(staging, 7);
     expect(await slotsOf(production)).toEqual(slots);
     await expectDelivered(reader ?? (await startReader(production)), 1, 2);
@@ -112,15 +114,16 @@ describe('a restore beside the renamed original', () => {
     const restored = await createWithSlot(mode);
     const original = await replaceWithCopy(restored);
     const reader = state === 'up' ? await startReader(original) : undefined;
-    await emitSteps(await start(original), 'a', 7);
+    await writeSteps(await start(original), 'a', 7);
     const slots = await slotsOf(original);
     const log = captureLog('warn', 'error');
 
-    await emitSteps(await start(restored), 'a', 1);
-    expect(await restored.query("select from outbox_event where aggregateid = 'a'")).toHaveLength(1);
+    const emitter = await start(restored);
+    await emitter.outbox.transaction(() => emitter.outbox.emit(noted(randomUUID())));
     const app = await startReader(restored);
-    await emitSteps(app, 'a', 2);
-    await expectDelivered(app, 1, 2);
+    await writeSteps(app, 'a', 2);
+    await untilDelivered(app, 2);
+    expect(app.memory.accepted.map(({ envelope }) => envelope.type)).toEqual(['order.noted', 'order.step']);
     expect(await slotsOf(original)).toEqual(slots);
 
     const report = expect.stringMatching(`${slots[0]?.name}\\b.*${nameOf(original)}`);
@@ -172,7 +175,7 @@ describe('a restore beside the renamed original', () => {
       [name],
     );
 
-    await emitSteps(await start(restored), 'a', 1, 2);
+    await writeSteps(await start(restored), 'a', 1, 2);
     await expectDelivered(await startReader(restored), 1, 2);
     expect(await slotsOf(restored)).toMatchObject([{ name }]);
     expect(await restored.query("select from outbox_delivery_operation where action = 'relay-slot-replaced'")).toEqual(
@@ -210,30 +213,13 @@ describe('a restore beside the renamed original', () => {
   });
 });
 
-it('a role that may not read pg_database emits in wal-only mode, and passes the check of the slot', async () => {
-  const database = await createWithSlot('wal-only');
-  const reader = await startReader(database);
+it('a role that may not read pg_database passes the check of the slot', async () => {
+  const database = await createWithSlot('wal');
   await withRestrictedRole(
     database,
     () => 'revoke select on pg_database from public',
     async (url) => {
-      const app = await startOutboxApp({ database: { ...database, url }, outbox: { dispatcher: { enabled: false } } });
-      await emitSteps(app, 'a', 1).finally(() => app.module.close());
       expect(await findingOf({ ...database, url }, 'relay slot')).toMatchObject({ status: 'ok' });
     },
   );
-  await expectDelivered(reader, 1);
-});
-
-it('an emit in wal-only mode takes no lock on the database, also beside a physical slot', async () => {
-  const app = await startReader(await createWithSlot('wal-only'));
-  await app.database.query("select pg_create_physical_replication_slot('standby')");
-  await app.outbox.transaction(async (manager) => {
-    await app.outbox.emit(step('a', 1));
-    expect(await manager.query("select from outbox_event where aggregateid = 'a'")).toEqual([]);
-    expect(
-      await manager.query("select from pg_locks where pid = pg_backend_pid() and classid = 'pg_database'::regclass"),
-    ).toEqual([]);
-  });
-  await expectDelivered(app, 1);
 });

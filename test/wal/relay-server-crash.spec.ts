@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
 import { eventually } from '../support/eventually.js';
-import { emitSteps, type OutboxApp } from '../support/outbox-app.js';
-import { type QueuedStep, queuedSteps, startWalApp, storeWalOnly } from '../support/wal-app.js';
+import { type OutboxApp } from '../support/outbox-app.js';
+import { type QueuedStep, queuedSteps, startWalApp, storeWalOnly, writeSteps } from '../support/wal-app.js';
 import { type RestartablePostgres, startRestartablePostgres } from '../system/chaos/outage-postgres.js';
 
 const PATIENT = { timeoutMs: 60_000 };
@@ -61,11 +61,11 @@ describe('when PostgreSQL crashes while its WAL is read', { timeout: 120_000 }, 
       });
       await stopWalWriter();
 
-      await emitSteps(reading, 'a', 1);
+      await writeSteps(reading, 'a', 1);
       await eventually(() => expect(survivors).toBeDefined(), PATIENT);
       expect(await survivors, TOO_LATE).toEqual([]);
 
-      await emitSteps(reading, 'a', 2);
+      await writeSteps(reading, 'a', 2);
       await eventually(
         async () =>
           expect((await queuedSteps(reading)).map(({ step, sequence }) => [step, sequence])).toEqual([

@@ -1,18 +1,25 @@
 import { randomUUID } from 'node:crypto';
-import { RelayService, ReplayService } from 'nestjs-transactional-outbox';
+import {
+  ConfigurationError,
+  EmitsEvent,
+  RelayService,
+  ReplayService,
+  TransactionNotCommittedError,
+} from 'nestjs-transactional-outbox';
+import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { RelaySlots } from '../../libs/outbox/src/wal/control/relay-slots.js';
 import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
-import { serverVersion } from '../support/database.js';
+import { RelayUpkeep } from '../../libs/outbox/src/wal/reader/wal-relay.js';
 import { eventually } from '../support/eventually.js';
-import { emitSteps, noted, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
-import { skipLoudly } from '../support/skip-loudly.js';
+import { noted, Order, OrderStep, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import {
   closeWalApp,
   hasQueued,
   isReading,
   queuedSteps,
   relayRow,
+  sendSteps,
   startWalApp,
   storeWalOnly,
 } from '../support/wal-app.js';
@@ -25,7 +32,15 @@ const logged = async ({ database }: OutboxApp): Promise<number> => {
   return row?.count ?? -1;
 };
 
-describe('events in wal-only mode', () => {
+async function isLogAwaited({ database }: OutboxApp): Promise<boolean> {
+  const waiting = await database.query(
+    `select from pg_locks l join pg_database d on d.oid = l.database
+     where d.datname = current_database() and l.relation = 'outbox_event'::regclass and not l.granted`,
+  );
+  return waiting.length > 0;
+}
+
+describe('messages in wal-only mode', () => {
   let app: OutboxApp;
   let relay: RelayService;
   beforeAll(async () => {
@@ -43,55 +58,34 @@ describe('events in wal-only mode', () => {
 
   const emit = (...events: object[]): Promise<string[]> =>
     app.dataSource.transaction((manager) => app.outbox.emit(manager, events));
+  const send = (aggregate: string, ...numbers: number[]): Promise<void> =>
+    sendSteps(app.dataSource, aggregate, ...numbers);
 
-  it('write no row in the transaction that emits them, and are stored, queued and delivered unchanged', async () => {
-    const event = { ...step('äöü \u{1F980} "quoted"', 7), note: 'n'.repeat(1_000_000), nothing: null };
-    const headers = { 'x-trace': 'ä', other: '"' };
-    const ids = await app.dataSource.transaction(async (manager) => {
-      const emitted = await app.outbox.emit(manager, Object.assign(step('', 0), event), { headers });
-      const [row] = await manager.query(
-        `select (select count(*) from outbox_event)::int as events, (select count(*) from outbox_delivery)::int as deliveries,
-           (select count(*) from outbox_aggregate)::int as counters`,
-      );
-      expect(row).toEqual({ events: 0, deliveries: 0, counters: 0 });
-      return emitted;
-    });
-    await hasQueued(app, 1);
-    await app.dispatcher.drain();
-    const [received] = app.memory.received;
-    expect(received?.envelope).toMatchObject({ id: ids[0], type: 'order.step', payload: event, sequence: 1n });
-    expect(received?.envelope.headers).toMatchObject(headers);
-  });
-
-  it('are discarded when their transaction or savepoint is rolled back', async () => {
-    const failing = app.dataSource.transaction(async (manager) => {
-      await app.outbox.emit(manager, step('rolled back', 1));
-      throw new Error('no');
-    });
-    await expect(failing).rejects.toThrow('no');
-    await app.dataSource.transaction(async (manager) => {
-      await app.outbox.emit(manager, step('kept', 1));
-      await manager
-        .transaction(async (inner) => {
-          await app.outbox.emit(inner, step('kept', 2));
-          throw new Error('only this');
-        })
-        .catch(() => undefined);
-      await app.outbox.emit(manager, step('kept', 3));
-    });
-    await hasQueued(app, 2);
-    expect(await queuedSteps(app)).toEqual([
-      { orderId: 'kept', step: 1, sequence: 1 },
-      { orderId: 'kept', step: 3, sequence: 2 },
+  it('are queued in commit order with the rows of unordered emits', async () => {
+    const [one, list, deduplicated] = [randomUUID(), randomUUID(), randomUUID()];
+    await send('a', 1);
+    await emit(noted(one));
+    await send('a', 2);
+    await emit(noted(list), noted(list));
+    await app.outbox.transaction(() => app.outbox.emit(noted(deduplicated), { dedupeKey: 'k' }));
+    await send('a', 3);
+    await hasQueued(app, 7);
+    expect((await queuedSteps(app)).map(({ orderId }) => orderId)).toEqual([
+      'a',
+      one,
+      'a',
+      list,
+      list,
+      deduplicated,
+      'a',
     ]);
+    expect(await app.database.query('select from outbox_event where wal_xid is not null')).toHaveLength(4);
   });
 
   it('are numbered and queued in the order of their commits', async () => {
     const ids = [randomUUID(), randomUUID()];
-    await Promise.all(
-      Array.from({ length: 40 }, (_, number) => emit(step(ids[number % 2] ?? '', number), noted(randomUUID()))),
-    );
-    await hasQueued(app, 80);
+    await Promise.all(Array.from({ length: 40 }, (_, number) => send(ids[number % 2] ?? '', number)));
+    await hasQueued(app, 40);
     const queued = await queuedSteps(app);
     for (const id of ids) {
       const sequences = queued.filter(({ orderId }) => orderId === id).map(({ sequence }) => sequence);
@@ -101,8 +95,8 @@ describe('events in wal-only mode', () => {
 
   it('are replayed by sequence when their transactions committed in reverse order', async () => {
     await app.dataSource.transaction(async (manager) => {
-      await app.outbox.emit(manager, step('a', 2));
-      await emit(step('a', 1));
+      await sendSteps(manager, 'a', 2);
+      await send('a', 1);
     });
     await hasQueued(app, 2);
     await app.dispatcher.drain();
@@ -112,8 +106,8 @@ describe('events in wal-only mode', () => {
 
   it('have created_at in sequence order, even if their transactions committed in the reverse order of the emits', async () => {
     await app.dataSource.transaction(async (manager) => {
-      await app.outbox.emit(manager, step('a', 2));
-      await emit(step('a', 1));
+      await sendSteps(manager, 'a', 2);
+      await send('a', 1);
       await hasQueued(app, 1);
     });
     await hasQueued(app, 2);
@@ -134,7 +128,7 @@ describe('events in wal-only mode', () => {
       if (batches === 2) throw new Error('connection lost');
       return answer;
     });
-    await emit(...Array.from({ length: 2000 }, (_, number) => step('large', number)));
+    await send('large', ...Array.from({ length: 2000 }, (_, number) => number));
     await hasQueued(app, 2000);
     expect(batches).toBeGreaterThan(3);
     expect((await queuedSteps(app)).map(({ step, sequence }) => [step, sequence])).toEqual(
@@ -142,38 +136,40 @@ describe('events in wal-only mode', () => {
     );
   });
 
-  it.each(['wal', 'poll'] as const)(
-    'are not lost, duplicated or reordered by a concurrent switch to %s',
-    async (to) => {
-      let isStopped = false;
-      let emitted = 0;
-      const one = async (aggregate: string): Promise<void> => {
-        while (!isStopped) {
-          await emit(step(aggregate, emitted));
-          emitted += 1;
-        }
-      };
-      const emitters = Promise.all(['a', 'b', 'c', 'c'].map(one));
-      await expect.poll(() => emitted).toBeGreaterThan(20);
-      expect(await relay.switchTo(to, CHANGE)).toMatchObject({ to, isChanged: true, queued: 0 });
-      const atSwitch = emitted;
-      await expect.poll(() => emitted).toBeGreaterThan(atSwitch + 20);
-      isStopped = true;
-      await emitters;
-      await eventually(async () => expect((await queuedSteps(app)).length).toBe(emitted));
-      const queued = await queuedSteps(app);
-      for (const id of ['a', 'b', 'c']) {
-        const sequences = queued.filter(({ orderId }) => orderId === id).map(({ sequence }) => sequence);
-        expect(sequences).toEqual(sequences.map((_, index) => index + 1));
-      }
-    },
-  );
+  it.each(['intact', 'lost'])('a switch to polling waits for an uncommitted row if the slot is %s', async (slot) => {
+    if (slot === 'lost') await app.database.query("update outbox_delivery_relay set system_id = 'another server'");
+    // Keeps the reader from replacing the slot first.
+    vi.spyOn(RelayUpkeep.prototype, 'checkSlot').mockResolvedValue();
+    let switching: Promise<unknown> | undefined;
+    await app.dataSource.transaction(async (manager) => {
+      await app.outbox.emit(manager, noted(randomUUID()));
+      switching = relay.switchTo('poll', CHANGE);
+      await eventually(async () => expect((await relayRow(app)).mode === 1 || (await isLogAwaited(app))).toBe(true));
+    });
+    expect(await switching).toMatchObject({ from: 'wal-only', to: 'poll' });
+    expect(await queuedSteps(app)).toHaveLength(1);
+  });
+
+  it.each(['wal', 'poll'] as const)('a row that the publication omits is queued after a switch to %s', async (to) => {
+    const { slot } = await relayRow(app);
+    await app.database.query(`alter publication "${slot}" drop table outbox_event`);
+    const id = randomUUID();
+    await emit(noted(id));
+    // Each message makes the reader record its progress, which would mark the row as read.
+    for (let number = 1; number <= 4; number += 1) {
+      await send('a', number);
+      await hasQueued(app, number);
+    }
+    await relay.switchTo(to, CHANGE);
+    await eventually(async () => expect((await queuedSteps(app)).at(-1)?.orderId).toBe(id), { timeoutMs: 30_000 });
+    if (to === 'wal') await isReading(app);
+  });
 
   it('are skipped and recorded in the audit log if they are unreadable, and later events are read', async () => {
     const prefix = '"public"."outbox_event" event';
     await app.database.query('select pg_logical_emit_message(true, $1, $2)', [prefix, '{"format":1,"id":"no']);
     await app.database.query('select pg_logical_emit_message(true, $1, $2)', [prefix, '{"format":99}']);
-    await emit(step('after', 1));
+    await send('after', 1);
     await hasQueued(app, 1);
     const records = await app.database.query<{ reason: string; content: string }>(
       `select reason, convert_from(decode(details->>'content', 'base64'), 'UTF8') as content
@@ -185,20 +181,8 @@ describe('events in wal-only mode', () => {
     ]);
   });
 
-  it('do not depend on the publication on PostgreSQL 18 and later', async (context) => {
-    // What happens before is in relay-dropped-publication.spec.ts.
-    if ((await serverVersion(app.database)) < 18) skipLoudly(context, 'THIS POSTGRESQL IS OLDER THAN 18');
-    const { slot } = await relayRow(app);
-    await app.database.query(`drop publication "${slot}"`);
-    await emit(step('without', 1));
-    await hasQueued(app, 1);
-    expect(await relay.switchTo('wal', CHANGE)).toMatchObject({ to: 'wal' });
-    await emit(step('with', 1));
-    await hasQueued(app, 2);
-  });
-
   it('a switch to polling succeeds on an idle database', async () => {
-    await emit(step('a', 1));
+    await send('a', 1);
     await hasQueued(app, 1);
     const position = 'select position::text from outbox_delivery_relay';
     let last: unknown;
@@ -215,7 +199,7 @@ describe('events in wal-only mode', () => {
 
   it('a switch to polling is rejected while the reader hangs, and no event is lost', async () => {
     vi.spyOn(PostgresReaderStore.prototype, 'queue').mockResolvedValue({ kind: 'not visible yet' });
-    await emit(step('a', 1));
+    await send('a', 1);
     await expect(relay.switchTo('poll', CHANGE, { catchUpMs: 50 })).rejects.toThrow('did not reach the end of the WAL');
     vi.restoreAllMocks();
     await hasQueued(app, 1);
@@ -230,13 +214,13 @@ describe('a database in wal-only mode', () => {
     let reader = await startWalApp({ database: app.database });
     await storeWalOnly(app);
     await reader.module.close();
-    await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('lost', 1)));
+    await app.dataSource.transaction((manager) => sendSteps(manager, 'lost', 1));
     const { slot } = await relayRow(app);
     await app.database.query('select pg_drop_replication_slot($1)', [slot]);
     reader = await startOutboxApp({ database: app.database, outbox: { relay: 'wal' } });
     await isReading(app);
     expect((await relayRow(app)).mode).toBe(3);
-    await app.dataSource.transaction((manager) => app.outbox.emit(manager, step('read', 1)));
+    await app.dataSource.transaction((manager) => sendSteps(manager, 'read', 1));
     await hasQueued(app, 1);
     expect(await logged(app)).toBe(1);
     const [record] = await app.database.query<{ details: object }>(
@@ -261,12 +245,12 @@ describe('a database in wal-only mode', () => {
         await storeWalOnly(app);
         const switchedAt = await now();
         await eventually(async () => {
-          await emitSteps(app, 'read', 1);
+          await sendSteps(app.dataSource, 'read', 1);
           expect(Number((await relay.status()).readUntil)).toBeGreaterThan(switchedAt);
         });
         await reader.module.close();
         const stoppedAt = await now();
-        await emitSteps(app, 'lost', 1);
+        await sendSteps(app.dataSource, 'lost', 1);
         const { slot } = await relayRow(app);
         await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
         if (attempt === 'second') {
@@ -290,31 +274,78 @@ describe('a database in wal-only mode', () => {
   );
 
   it.each(['missing', 'ahead of the tables'])(
-    'writes events as rows while the slot is %s, and loses none',
+    'loses no row while the slot is %s',
     { timeout: 90_000 },
     async (fault) => {
       const app = await startOutboxApp();
       let reader = await startWalApp({ database: app.database });
       try {
         await storeWalOnly(app);
-        await emitSteps(app, 'a', 1);
-        await hasQueued(app, 1);
         await reader.module.close();
         const { slot } = await relayRow(app);
         await eventually(() => app.database.query('select pg_drop_replication_slot($1)', [slot]));
         if (fault !== 'missing')
           await app.database.query("select pg_create_logical_replication_slot($1, 'pgoutput')", [slot]);
-        for (let number = 2; number <= 11; number += 1) await emitSteps(app, 'a', number);
+        await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
         reader = await startWalApp({ database: app.database });
-        await emitSteps(app, 'a', 12);
-        await hasQueued(app, 12);
-        const inOrder = Array.from({ length: 12 }, (_, index) => ({ step: index + 1, sequence: index + 1 }));
-        expect(await queuedSteps(app)).toMatchObject(inOrder);
-        expect(await app.database.query('select from outbox_event where wal_xid is not null')).toHaveLength(10);
+        await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID())));
+        await hasQueued(app, 2);
       } finally {
         await reader.module.close();
         await closeWalApp(app);
       }
     },
   );
+});
+
+describe('an ordered event in wal-only mode', () => {
+  class Steps {
+    constructor(readonly dataSource: DataSource) {}
+
+    @EmitsEvent(OrderStep, (order: Order) => ({ orderId: order.id, step: 1 }))
+    place(): Promise<Order> {
+      return this.dataSource.getRepository(Order).save({ id: randomUUID(), amountCents: 1 });
+    }
+  }
+
+  let app: OutboxApp;
+  beforeAll(async () => {
+    const steps = {
+      provide: Steps,
+      useFactory: (dataSource: DataSource) => new Steps(dataSource),
+      inject: [DataSource],
+    };
+    app = await startOutboxApp({ providers: [steps] });
+    await storeWalOnly(app);
+    return () => app.close();
+  });
+
+  async function expectNothingStored(): Promise<void> {
+    for (const table of ['orders', 'outbox_event', 'outbox_aggregate', 'outbox_event_dedupe'])
+      expect(await app.database.query(`select from ${table}`)).toEqual([]);
+  }
+
+  it.each([{}, { dedupeKey: 'k' }])('is refused with the command to run, with the options %j', async (options) => {
+    const emitting = app.dataSource.transaction(async (manager) => {
+      await manager.insert(Order, { id: randomUUID(), amountCents: 1 });
+      await app.outbox.emit(manager, [noted(randomUUID()), step('a', 1)], options);
+    });
+    await expect(emitting).rejects.toThrow(ConfigurationError);
+    await expect(emitting).rejects.toThrow(/Nothing was stored.*`outbox relay switch poll --reason durability`/);
+    await expectNothingStored();
+  });
+
+  it('rolls back a method with @EmitsEvent', async () => {
+    await expect(app.module.get(Steps).place()).rejects.toThrow(ConfigurationError);
+    await expectNothingStored();
+  });
+
+  it('keeps its transaction from committing if the error is caught', async () => {
+    const emitting = app.dataSource.transaction(async (manager) => {
+      await manager.insert(Order, { id: randomUUID(), amountCents: 1 });
+      await app.outbox.emit(manager, step('a', 1)).catch(() => undefined);
+    });
+    await expect(emitting).rejects.toThrow(TransactionNotCommittedError);
+    await expectNothingStored();
+  });
 });

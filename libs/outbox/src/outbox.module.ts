@@ -297,7 +297,7 @@ function createInternals(
     watched.length === 0 ? undefined : new SilentChangeDetector(dataSource, watched, new Logger('OutboxDetector'));
   detector?.start();
 
-  const store = new PostgresEventStore(names, relay, options);
+  const store = new PostgresEventStore(names, options);
   const erasure = new PostgresEventErasure(names, options);
   const outbox = new OutboxService(context, store, erasure, options, emitted, detector, telemetry);
   return { dataSource, options, names, scheduleName, telemetry, emitted, polled, relay, outbox };

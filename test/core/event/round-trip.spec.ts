@@ -16,7 +16,7 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { captureLog } from '../../support/capture-log.js';
 import type { OutboxApp } from '../../support/outbox-app.js';
-import { closeWalApp, startWalApp, storeWalOnly } from '../../support/wal-app.js';
+import { closeWalApp, startWalApp } from '../../support/wal-app.js';
 import { type InboxApp, SECRET, startInboxApp } from '../inbox/inbox-app.js';
 import { type Arrival, EXPECTED, Line, SAMPLES, Specimen } from './specimen.js';
 
@@ -88,9 +88,8 @@ describe('an emitted payload', { timeout: 120_000 }, () => {
     return received();
   }
 
-  it.each(['wal', 'wal-only', 'poll'] as const)('arrives as an equal value with the %s relay', async (relay) => {
-    if (relay === 'wal-only') await storeWalOnly(sender);
-    else await sender.module.get(RelayService).switchTo(relay, { by: 'test', reason: 'round trip' });
+  it.each(['wal', 'poll'] as const)('arrives as an equal value with the %s relay', async (relay) => {
+    await sender.module.get(RelayService).switchTo(relay, { by: 'test', reason: 'round trip' });
     const ids: string[] = [];
     for (const { event, headers } of SAMPLES) ids.push(...(await emit(event, headers)));
     for (const received of await deliver(ids)) deepStrictEqual(received, EXPECTED);

@@ -1,11 +1,18 @@
 import { randomUUID } from 'node:crypto';
-import { DestinationService, type EmitOptions } from 'nestjs-transactional-outbox';
+import { DestinationService, type EmitOptions, RelayService } from 'nestjs-transactional-outbox';
 import { advanceSchedule, clearOutbox, emittedEvents } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { captureLog } from '../../support/capture-log.js';
 import { eventually } from '../../support/eventually.js';
-import { OrderStep, type OutboxApp, type OutboxAppOptions, startOutboxApp, step } from '../../support/outbox-app.js';
-import { closeWalApp, hasQueued, queuedSteps, startWalApp, storeWalOnly } from '../../support/wal-app.js';
+import {
+  noted,
+  OrderStep,
+  type OutboxApp,
+  type OutboxAppOptions,
+  startOutboxApp,
+  step,
+} from '../../support/outbox-app.js';
+import { closeWalApp, hasQueued, queuedSteps, sendSteps, startWalApp, storeWalOnly } from '../../support/wal-app.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -34,27 +41,45 @@ describe('a scheduled event', () => {
     },
   );
 
-  it.each(['wal', 'wal-only'])(
-    'becomes due and is deduplicated with the relay %s',
-    { timeout: 90_000 },
-    async (relay) => {
-      const app = await startWalApp();
-      onTestFinished(() => closeWalApp(app));
-      if (relay === 'wal-only') await storeWalOnly(app);
-      await app.module.get(DestinationService).pause('memory', { by: 'test', reason: 'inspect the queue' });
-      await emit(app, 2, { delayMs: HOUR_MS });
-      await app.dispatcher.drain();
-      expect(await emit(app, 1, { dedupeKey: 'k' })).toEqual(await emit(app, 1, { dedupeKey: 'k' }));
-      await hasQueued(app, 1);
-      await advanceSchedule(app.module, HOUR_MS);
-      await app.dispatcher.drain();
-      await hasQueued(app, 2);
-      expect(await queuedSteps(app)).toMatchObject([
-        { step: 1, sequence: 1 },
-        { step: 2, sequence: 2 },
-      ]);
-    },
-  );
+  it('becomes due and is deduplicated with the WAL relay', { timeout: 90_000 }, async () => {
+    const app = await startWalApp();
+    onTestFinished(() => closeWalApp(app));
+    await app.module.get(DestinationService).pause('memory', { by: 'test', reason: 'inspect the queue' });
+    await emit(app, 2, { delayMs: HOUR_MS });
+    await app.dispatcher.drain();
+    expect(await emit(app, 1, { dedupeKey: 'k' })).toEqual(await emit(app, 1, { dedupeKey: 'k' }));
+    await hasQueued(app, 1);
+    await advanceSchedule(app.module, HOUR_MS);
+    await app.dispatcher.drain();
+    await hasQueued(app, 2);
+    expect(await queuedSteps(app)).toMatchObject([
+      { step: 1, sequence: 1 },
+      { step: 2, sequence: 2 },
+    ]);
+  });
+
+  it('waits until wal-only mode is left if it is ordered, and holds back no other', { timeout: 90_000 }, async () => {
+    const app = await startWalApp();
+    onTestFinished(() => closeWalApp(app));
+    const change = { by: 'test', reason: 'inspect the queue' };
+    await storeWalOnly(app);
+    await app.module.get(DestinationService).pause('memory', change);
+    await emit(app, 2, { delayMs: HOUR_MS });
+    await app.outbox.transaction(() => app.outbox.emit(noted(randomUUID()), { delayMs: HOUR_MS }));
+    await advanceSchedule(app.module, HOUR_MS);
+    await app.dispatcher.drain();
+    await hasQueued(app, 1);
+    await sendSteps(app.dataSource, 'a', 1);
+
+    await app.module.get(RelayService).switchTo('poll', change);
+    await app.dispatcher.drain();
+    await hasQueued(app, 3);
+    expect(await queuedSteps(app)).toMatchObject([
+      { sequence: null },
+      { step: 1, sequence: 1 },
+      { step: 2, sequence: 2 },
+    ]);
+  });
 
   it('becomes due in an outbox without destinations, as used with Debezium', async () => {
     const app = await start({

@@ -20,7 +20,7 @@ describe('@EmitsEvent in a transaction that it opened', () => {
 
   beforeEach(async () => {
     app = await startOutboxApp({ poolSize: 1, outbox: { databaseTimeoutMs: 1000, dispatcher: { wakeUp: false } } });
-    // The first emit finds out the relay mode, and that the connection is direct.
+    // The first emit finds out that the connection is direct.
     await place();
     await app.database.query('truncate orders, outbox_event, outbox_delivery');
     client = await app.dataSource.transaction(async ({ queryRunner }) => queryRunner?.connect());
@@ -109,7 +109,6 @@ describe('@EmitsEvent in a transaction that it opened', () => {
   it('leaves an event to the relay right after a switch to wal-only', async () => {
     await app.database.query(`select setval('outbox_delivery_relay_mode', 3)`);
     await place();
-    // There is no slot, so the event is stored as a row.
     expect(await app.database.query('select from outbox_event where wal_xid is not null')).toHaveLength(1);
   });
 });

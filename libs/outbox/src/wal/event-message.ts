@@ -1,13 +1,13 @@
 import type { OutboxNames } from '../core/database/table-names.js';
 
-/** The version of the message format. Increase it if older readers could not read the new format. */
-export const MESSAGE_FORMAT = 1;
+/** The version of the message format. */
+const MESSAGE_FORMAT = 1;
 
 export function eventPrefixOf(names: OutboxNames): string {
   return `${names.event} event`;
 }
 
-/** The key of an advisory lock. Each `wal-only` emit holds it in shared mode, and a switch takes it exclusively. */
+/** The key of an advisory lock. The writer of a `wal-only` message holds it in shared mode, and a switch takes it exclusively. */
 export function sendersOf(names: OutboxNames): string {
   return `senders of ${names.event}`;
 }
@@ -21,7 +21,7 @@ export type EventMessage =
 const DECODER = new TextDecoder('utf-8', { fatal: true });
 const TEXTS = ['id', 'xid', 'created_at', 'aggregatetype', 'aggregateid', 'type'];
 
-/** Checks that a message has the format that `send-events.sql.ts` writes. PostgreSQL checks the values later. */
+/** Checks that a message has the format of an event. PostgreSQL checks the values later. */
 export function readEventMessage(content: Uint8Array): EventMessage {
   try {
     const text = DECODER.decode(content);

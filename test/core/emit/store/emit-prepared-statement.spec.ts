@@ -102,9 +102,8 @@ describe('the statement of emit()', () => {
         return { rows: [{ stored: 1 }] };
       },
     };
-    const relay = { store: () => expect.unreachable('the relay has taken over nothing') };
     for (const schema of ['public', 'other']) {
-      const store = new PostgresEventStore(outboxNames(schema, resolveTables()), relay, { preparesStatements: true });
+      const store = new PostgresEventStore(outboxNames(schema, resolveTables()), { preparesStatements: true });
       for (const orderingKey of [undefined, '7']) await store.insert(ticket, [{ ...STORABLE, orderingKey }]);
     }
     expect(new Set(names).size).toBe(4);

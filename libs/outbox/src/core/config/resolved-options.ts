@@ -141,7 +141,7 @@ function resolveWal({ wal = {} }: OutboxRootOptions) {
 function resolveRelay(relay: Relay | 'wal-only'): Relay {
   if (relay !== 'wal-only') return oneOf('relay', relay, ['poll', 'wal']);
   throw new ConfigurationError(
-    '"relay" cannot be "wal-only", which can lose committed events. Set it to "wal", which also reads the unread events of that mode. See docs/guides/wal.md#leaving-wal-only.',
+    '"relay" cannot be "wal-only", which can lose committed events. Before you deploy, run `outbox relay switch poll --reason durability` and remove the option, or switch to "wal" and set it to "wal". See docs/guides/wal.md#leaving-wal-only.',
   );
 }
 

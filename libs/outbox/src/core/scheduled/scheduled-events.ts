@@ -4,7 +4,6 @@ import { type DispatcherPool, SHORT_LOCK_TIMEOUT_MS } from '../database/dispatch
 import type { SqlClient, SqlRow } from '../database/sql.js';
 import { isCanceled, isLockTimeout } from '../database/sql-state.js';
 import type { OutboxNames } from '../database/table-names.js';
-import type { EventRelay } from '../emit/store/event-relay.js';
 import type { StorableEvent } from '../emit/store/event-store.js';
 import { PostgresEventStore } from '../emit/store/postgres-event-store.js';
 import { type LocalNotifier, runDetached } from '../support/background.js';
@@ -53,10 +52,9 @@ export class PostgresScheduledStore {
   constructor(
     private readonly pool: Pick<DispatcherPool, 'query' | 'transaction' | 'forLockWaits'>,
     private readonly names: OutboxNames,
-    relay: EventRelay,
     private readonly presence: Presence,
   ) {
-    this.log = new PostgresEventStore(names, relay, { preparesStatements: false });
+    this.log = new PostgresEventStore(names, { preparesStatements: false });
   }
 
   /**

@@ -1,5 +1,6 @@
 import { milliseconds } from '../database/fragments.sql.js';
 import type { OutboxNames } from '../database/table-names.js';
+import { selectTakeover } from '../emit/store/insert-events.sql.js';
 
 /**
  * Whether the tables $1 (scheduled events) and $2 (dedupe keys) exist and the role may use them, and whether they were
@@ -54,10 +55,11 @@ export function takeDueEventsOfAggregateSql(names: OutboxNames): string {
   return takeDueEvents(names, 's.ordering_key = $3::bigint');
 }
 
+/** Leaves ordered events scheduled while the takeover is `events`, because they cannot be numbered. */
 function takeDueEvents(names: OutboxNames, condition: string): string {
   return `with locked as materialized (
   select s.id, s.due_at, s.place, s.ordering_key, s.payload_bytes from ${names.scheduled} s
-  where s.due_at <= now() and ${condition}
+  where s.due_at <= now() and (s.ordering_key is null or (${selectTakeover(names)}) <> 'events') and ${condition}
   order by s.due_at, s.place limit $1 for update skip locked
 ), ready as (
   select l.id, sum(l.payload_bytes) over (order by l.due_at, l.place) - l.payload_bytes as bytes_before

@@ -83,7 +83,7 @@ export const relayReaderCheck: Check = {
     }
     if (slotState === 'lost') {
       return problem(
-        `the replication slot ${slot ?? 'of the relay'} is lost: ${lost}; ${relay === 'wal-only' ? 'its unread events are lost' : 'unread events remain in the event log'}`,
+        `the replication slot ${slot ?? 'of the relay'} is lost: ${lost}; ${relay === 'wal-only' ? 'its unread WAL messages are lost' : 'unread events remain in the event log'}`,
         "Start an application with `relay: 'wal'`, which replaces the slot. If that fails, check the application log. Events that may be unread are queued from the event log, which can cause duplicates.",
       );
     }

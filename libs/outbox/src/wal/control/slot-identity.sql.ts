@@ -19,8 +19,8 @@ export function slotNameOf(table: string): string {
 }
 
 /** The name of an outbox's slot if the usual name is taken. */
-export function alternateSlotNameOf(table: string, databaseOid = DATABASE_OID): string {
-  return `${slotNameOf(table)} || '_' || ${databaseOid}`;
+export function alternateSlotNameOf(table: string): string {
+  return `${slotNameOf(table)} || '_' || ${DATABASE_OID}`;
 }
 
 /** The statement that a message prints for dropping a slot. It does nothing in another database than the slot's. */

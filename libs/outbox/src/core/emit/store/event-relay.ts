@@ -1,6 +1,4 @@
 import type { DispatcherPool } from '../../database/dispatcher-pool.js';
-import type { SqlRow } from '../../database/sql.js';
-import type { ApplicationStatement } from '../../database/statement.js';
 
 /**
  * All that emit and dispatch know about the optional relay, which `wal/` implements.
@@ -11,23 +9,15 @@ import type { ApplicationStatement } from '../../database/statement.js';
  * wrote them.
  */
 export interface EventRelay {
-  /**
-   * Replaces the statements of insert-events.sql.ts, and returns the same columns. Stores all events or none in the
-   * caller's transaction, and none if the takeover is no longer `events`.
-   */
-  store(emit: PendingEmit): Promise<SqlRow>;
   /** Starts writing what the relay has taken over. Returns undefined if the options leave that to other processes. */
   start(pool: DispatcherPool): RunningRelay | undefined;
 }
 
-/** What the relay writes after the commit, in place of emit. `events` includes their counters and deliveries. */
+/**
+ * What the relay writes after the commit, in place of emit. With `events` (the mode `wal-only`), it writes the
+ * deliveries, and also stores and numbers the events of WAL messages, so emit must not number any.
+ */
 export type Takeover = 'nothing' | 'deliveries' | 'events';
-
-export interface PendingEmit {
-  readonly hasDedupeKey: boolean;
-  /** Runs a statement in the caller's transaction, with the parameters of emitted-input.sql.ts, and returns its row. */
-  execute(statement: ApplicationStatement): Promise<SqlRow>;
-}
 
 export interface RunningRelay {
   /** Finishes the current write and lets another process continue. */

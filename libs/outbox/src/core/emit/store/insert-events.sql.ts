@@ -35,7 +35,7 @@ const SELECT_RESULT =
  * Writes unordered events and a delivery for each destination, except what the relay has taken over. Locks no existing
  * row.
  *
- * Returns one row. `stored`: how many events were written, either all or none. `takeover`: `events` stores none.
+ * Returns one row. `stored`: how many events were written, either all or none.
  */
 export function insertUnorderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   const isRelayed = "(select takeover <> 'nothing' from relay)";
@@ -44,7 +44,7 @@ export function insertUnorderedEventsSql(names: OutboxNames, emitted = ALL_EMITT
     destination: 'd.destination',
     payload_bytes: 'i.payload_bytes',
   });
-  return `with ${relayAndInput(names, emitted, UNLESS_TAKEN_OVER)}, stored as (
+  return `with ${relayAndInput(names, emitted, 'true')}, stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
   select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations,
     case when ${isRelayed} then pg_current_xact_id() end
@@ -68,16 +68,16 @@ export function insertOneEventSql(names: OutboxNames): string {
     payload_bytes: '$10::int',
   });
   return `with relay as materialized (
-  select takeover, (takeover <> 'events' and ${IS_SAME_TRANSACTION}) is true as stores
+  select takeover, ${IS_SAME_TRANSACTION} is true as stores
   from (${selectTakeover(names)}) mode
 ), stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
   select $1::uuid, $3::text, $4::text, $5::text, $6::jsonb, $7::jsonb, $8::int, $9::text[],
-    case when takeover = 'deliveries' then pg_current_xact_id() end
+    case when takeover <> 'nothing' then pg_current_xact_id() end
   from relay where stores
 ), queued as (
   ${insert}
-  from relay where stores and takeover <> 'deliveries'
+  from relay where stores and takeover = 'nothing'
 )
 select stores::int as stored, takeover, pg_backend_pid() as backend_pid from relay`;
 }
@@ -91,13 +91,9 @@ select stores::int as stored, takeover, pg_backend_pid() as backend_pid from rel
  * (`settled`): a writer that waited here through a switch would queue its event at once, and the relay would queue the
  * preceding event, of a writer that began later, behind it.
  *
- * @param condition under which the events are stored.
+ * Stores nothing if the takeover is `events`.
  */
-export function insertOrderedEventsSql(
-  names: OutboxNames,
-  emitted = ALL_EMITTED,
-  condition = UNLESS_TAKEN_OVER,
-): string {
+export function insertOrderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   const isRelayed = "(select takeover <> 'nothing' from settled)";
   const insert = insertDeliveries(names, {
     event_id: 'n.id',
@@ -105,7 +101,7 @@ export function insertOrderedEventsSql(
     ordering_key: 'n.ordering_key',
     payload_bytes: 'n.payload_bytes',
   });
-  return `with ${relayAndInput(names, emitted, condition)}, counted as materialized (
+  return `with ${relayAndInput(names, emitted, UNLESS_TAKEN_OVER)}, counted as materialized (
   insert into ${names.aggregate} as a (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, i.adds
   from input i where i.adds is not null

@@ -2,12 +2,15 @@ import { byteaText } from '../../database/pg-native.js';
 import type { SqlRow } from '../../database/sql.js';
 import { type ApplicationStatement, statementOf } from '../../database/statement.js';
 import type { OutboxNames } from '../../database/table-names.js';
+import { ConfigurationError } from '../../support/errors.js';
+import { suggestedCommand } from '../../support/log-text.js';
 import type { PgResult } from '../../transaction/connection/pg-client.js';
 import type { TransactionClient } from '../../transaction/connection/transaction-client.js';
 import { endedError } from '../../transaction/transaction-errors.js';
+import { ABORT_TRANSACTION_SQL } from './abort-transaction.sql.js';
 import { cancelEventsSql, lockCancelKeySql, recordCancellationsSql } from './cancel-events.sql.js';
 import { ALL_EMITTED, type EmittedInput, unlessDuplicate } from './emitted-input.sql.js';
-import type { EventRelay, PendingEmit, Takeover } from './event-relay.js';
+import type { Takeover } from './event-relay.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
 import * as sql from './insert-events.sql.js';
 
@@ -28,13 +31,9 @@ export class PostgresEventStore implements EventStore {
   private readonly single: ApplicationStatement;
   private readonly scheduling: ApplicationStatement;
 
-  /** The takeover that was last seen, if any. Each statement checks the current one itself. */
-  private takeover: Takeover | undefined;
-
   /** @param options.preparesStatements whether connections that reach PostgreSQL directly keep the statements. */
   constructor(
     private readonly names: OutboxNames,
-    private readonly relay: Pick<EventRelay, 'store'>,
     options: { readonly preparesStatements: boolean },
   ) {
     this.table = names.event;
@@ -60,15 +59,11 @@ export class PostgresEventStore implements EventStore {
       rowsJson ??= toEventRows(events);
       return [rowsJson, transactionId, ...valuesOf(options)];
     };
-    const emit: PendingEmit = {
-      hasDedupeKey: options.dedupe !== undefined,
-      execute: (statement) => queryRow(client, statement, list),
-    };
-    if (options.schedule !== undefined) {
-      return outcomeOf(await emit.execute(this.scheduling), events.length) ?? throwEnded();
-    }
     const { statement, values = list } = this.insertFor(events, options);
-    return this.insertNow(emit, () => queryRow(client, statement, values), events.length);
+    const row = await queryRow(client, statement, values);
+    const stored = outcomeOf(row, events.length);
+    if (stored !== undefined) return stored;
+    return takeoverOf(row) === 'events' && events.some(isOrdered) ? this.refuseOrdered(client) : throwEnded();
   }
 
   async cancel(client: TransactionClient, { id, key }: CancelTarget): Promise<boolean> {
@@ -87,25 +82,22 @@ export class PostgresEventStore implements EventStore {
     return isCanceled === true;
   }
 
-  private insertFor(events: readonly StorableEvent[], { dedupe }: StoreOptions): Insert {
+  /** Aborts the transaction like a rejected insert, so that a caller that catches the error cannot commit without the events. */
+  private async refuseOrdered(client: TransactionClient): Promise<never> {
+    const error = walOnlyError(this.names);
+    await client
+      .query((transactionId) => ({ text: ABORT_TRANSACTION_SQL, values: [error.message, transactionId] }))
+      .catch(() => undefined);
+    throw error;
+  }
+
+  private insertFor(events: readonly StorableEvent[], { dedupe, schedule }: StoreOptions): Insert {
+    if (schedule !== undefined) return { statement: this.scheduling };
     const { ordered, unordered } = dedupe === undefined ? this.plain : this.deduplicating;
-    if (events.some((event) => event.orderingKey !== undefined)) return { statement: ordered };
+    if (events.some(isOrdered)) return { statement: ordered };
     const only = events.length === 1 ? events[0] : undefined;
     if (dedupe !== undefined || only === undefined) return { statement: unordered };
     return { statement: this.single, values: (transactionId) => valuesOfOne(only, transactionId) };
-  }
-
-  /** Takes one round trip, unless the relay has started or stopped taking over events since the last emit. */
-  private async insertNow(emit: PendingEmit, insert: () => Promise<SqlRow>, count: number): Promise<StoredEvents> {
-    for (;;) {
-      const wasTakenOver = this.takeover === 'events';
-      const row = await (wasTakenOver ? this.relay.store(emit) : insert());
-      this.takeover = takeoverOf(row);
-      const stored = outcomeOf(row, count);
-      if (stored !== undefined) return stored;
-      const isTakenOver = this.takeover === 'events';
-      if (isTakenOver === wasTakenOver) throwEnded();
-    }
   }
 }
 
@@ -138,6 +130,17 @@ function outcomeOf(row: SqlRow, events: number): StoredEvents | undefined {
 
 function takeoverOf(row: SqlRow): Takeover | undefined {
   return row.takeover as Takeover | undefined; // selectTakeover returns no other value
+}
+
+function isOrdered({ orderingKey }: StorableEvent): boolean {
+  return orderingKey !== undefined;
+}
+
+function walOnlyError({ schema }: OutboxNames): ConfigurationError {
+  const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'durability'], schema);
+  return new ConfigurationError(
+    `Nothing was stored: an ordered event cannot be numbered while the database is in wal-only mode. Run \`${command}\`. See docs/guides/wal.md#leaving-wal-only.`,
+  );
 }
 
 function throwEnded(): never {
