@@ -90,7 +90,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
         ? new DispatcherEngine(dataSource, names, options, this.logger, telemetry, this.unfinished)
         : undefined;
       this.engine = engine;
-      const scheduledStore = engine && new PostgresScheduledStore(engine.pool, names, relay, presenceOf(options));
+      const scheduledStore = engine && new PostgresScheduledStore(engine.pool, names, presenceOf(options));
       this.scheduled = scheduledStore && new ScheduledEvents(scheduledStore, emitted, this.logger);
       const runsLoop = engine !== undefined && options.dispatcher.schedule === 'loop';
       if (runsLoop) {
