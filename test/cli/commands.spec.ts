@@ -40,8 +40,8 @@ describe('the outbox CLI', { timeout: 180_000 }, () => {
     expect(await json('status')).toMatchObject({
       isWrong: true,
       destinations: [
-        { destination: 'inventory', state: ['ok'] },
-        { destination: 'shipping', state: ['late'], pending: 1 },
+        { destination: 'inventory', conditions: [] },
+        { destination: 'shipping', conditions: ['lagging'], pending: 1 },
       ],
     });
     expect((await run('status', '--max-age', '1h')).code).toBe(0);

@@ -44,7 +44,7 @@ describe('a destination whose failures can be an outage or bad events', () => {
     await emitDue(step('order', 2));
     expect(await health()).toMatchObject({ status: 'degraded', conditions: ['undecided'], reasons: [UNDECIDED] });
     expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining(UNDECIDED) });
-    expect(JSON.parse((await status('--json')).out).destinations).toMatchObject([{ state: ['undecided'] }]);
+    expect(JSON.parse((await status('--json')).out).destinations).toMatchObject([{ conditions: ['undecided'] }]);
     const timeline = await app.app.get(EventLogService).timeline(id);
     expect(timeline?.deliveries[0]?.heldBecause).toBe('failing, which can be an outage or bad events: HTTP 500');
   });

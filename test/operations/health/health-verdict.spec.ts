@@ -10,7 +10,7 @@ import { byHand } from '../../support/by-hand.js';
 import { noted, step } from '../../support/outbox-app.js';
 
 const ERROR = 'HTTP 422: unknown sku';
-const HEALTHY = { page: { status: 'healthy' }, code: 0, cli: { state: ['ok'] }, terminus: { status: 'up' } };
+const HEALTHY = { page: { status: 'healthy' }, code: 0, cli: { conditions: [] }, terminus: { status: 'up' } };
 
 describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () => {
   let app: DashboardApp;
@@ -43,17 +43,17 @@ describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () =>
   };
 
   it.each([
-    ['retry', 'unordered', noted, 'failing'],
-    ['retry', 'ordered', (id: string) => step(id, 1), 'failing'],
-    ['dead', 'unordered', noted, 'dead letters'],
-  ] as const)('agree on a destination that returns %s for every %s event', async (kind, _, event, state) => {
+    ['retry', 'unordered', noted, ['failing']],
+    ['retry', 'ordered', (id: string) => step(id, 1), ['failing']],
+    ['dead', 'unordered', noted, ['failing', 'dead letters']],
+  ] as const)('agree on a destination that returns %s for every %s event', async (kind, _, event, conditions) => {
     await attempt({ kind, error: 'an earlier error' }, 2, event);
     await attempt({ kind, error: ERROR }, 1, event);
     await app.database.query(`update outbox_destination set progressed_at = now() - interval '50 seconds'`);
     expect(await verdicts()).toMatchObject({
       page: { status: 'failing', lastError: ERROR },
       code: 1,
-      cli: { status: 'degraded', state: [state], lastError: ERROR, failures: 0 },
+      cli: { status: 'degraded', conditions, lastError: ERROR, failures: 0 },
       terminus: { status: 'degraded', shipping: expect.stringContaining(ERROR) },
     });
     expect((await status()).out).toMatch(new RegExp(`^shipping +failing[^]*${ERROR}`, 'm'));
@@ -101,7 +101,7 @@ describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () =>
     expect(await verdicts()).toMatchObject({
       page: { status: 'lagging' },
       code: 1,
-      cli: { state: ['late'] },
+      cli: { conditions: ['lagging'] },
       terminus: { status: 'degraded' },
     });
   });
@@ -111,7 +111,7 @@ describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () =>
     expect(await verdicts()).toMatchObject({
       page: { status: 'stopped' },
       code: 1,
-      cli: { status: 'down', state: ['stopped'] },
+      cli: { status: 'down', conditions: ['stopped'] },
       terminus: { status: 'down' },
     });
     expect((await status('--stalled-after', '10m')).code).toBe(0);
@@ -123,7 +123,7 @@ describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () =>
     expect(await verdicts()).toMatchObject({
       page: { status: 'degraded' },
       code: 1,
-      cli: { state: ['leases ended'] },
+      cli: { conditions: ['expired leases'] },
       terminus: { status: 'degraded' },
     });
   });

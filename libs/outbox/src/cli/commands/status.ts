@@ -25,8 +25,6 @@ interface StatusOptions {
 }
 
 interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<AssessedHealth, 'oldestMs'> {
-  /** `ok`, or what is wrong, or `paused`. */
-  readonly state: readonly string[];
   /** The part of `pending` that the table shows in a column of its own. */
   readonly retrying: number;
   readonly failures: number;
@@ -36,15 +34,7 @@ interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<A
   readonly error: string | undefined;
 }
 
-/** The values of the JSON field `state` that scripts rely on, in their order. */
-const STATES: readonly (readonly [DestinationCondition, string])[] = [
-  ['paused', 'paused'],
-  ['unreachable', 'unreachable'],
-  ['dead letters', 'dead letters'],
-  ['expired leases', 'leases ended'],
-  ['lagging', 'late'],
-];
-const REPORTED_WHILE_PAUSED: readonly DestinationCondition[] = ['paused', 'dead letters', 'expired leases'];
+const PROBLEMS_WHILE_PAUSED: readonly DestinationCondition[] = ['dead letters', 'expired leases'];
 
 export function addStatus(cli: CommandContext): void {
   addCommand(cli, cli.program, 'status', 'show the health and backlog of each destination', status)
@@ -76,7 +66,7 @@ async function status({ session, options }: Invocation<StatusOptions>): Promise<
   const relayHealth = activeRelayHealth(await relay.status());
   const hasProblem =
     relayHealth?.status === 'down' ||
-    rows.some(({ state }) => state.some((word) => word !== 'ok' && word !== 'paused')) ||
+    rows.some(isUnhealthy) ||
     (options.strict === true && rows.some(isLaggingWhilePaused));
   const text = formatStatus(rows, options);
   return {
@@ -126,16 +116,11 @@ function rowOf(
     delivered: state?.delivered ?? 0,
     progressedAt: state?.progressedAt,
     pause: state?.pause,
-    state: stateOf(health.conditions),
   };
 }
 
-/** Conditions that are not in STATES appear only where the result would otherwise be `ok`. */
-function stateOf(conditions: readonly DestinationCondition[]): readonly string[] {
-  if (conditions.length === 0) return ['ok'];
-  const reported = conditions.filter((one) => !conditions.includes('paused') || REPORTED_WHILE_PAUSED.includes(one));
-  const states = STATES.filter(([condition]) => reported.includes(condition)).map(([, state]) => state);
-  return states.length > 0 ? states : reported;
+function isUnhealthy({ conditions }: DestinationStatus): boolean {
+  return conditions.some((one) => !conditions.includes('paused') || PROBLEMS_WHILE_PAUSED.includes(one));
 }
 
 function isLaggingWhilePaused({ conditions }: DestinationStatus): boolean {
