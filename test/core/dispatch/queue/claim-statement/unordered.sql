@@ -12,19 +12,17 @@ pacing as (select failures > 0 as is_probe,
   where destination = :destination and paused_at is null
     and case when failures > 0 then resume_at <= now() else :spacingMs is not null end
   for update),
-lanes as (select null::bigint as shared, (select d.id from "public"."outbox_delivery" d
-  where d.destination = :destination and d.available_at <= now() and d.available_at >= coalesce('epoch'::timestamptz + :fromUs * interval '1 microsecond', '-infinity')
-    and d.status = 0 and d.ordering_key is not null and not d.is_waiting
-  order by d.available_at, d.id limit 1) is not null as needs_lanes),
 gate as materialized (select t.paused_at is not null as is_paused,
     t.paused_at is null and (pacing.is_probe is not null or (t.failures = 0 and :spacingMs is null)) as admits,
     coalesce(pacing.is_probe, false) as is_probe,
     least(case when pacing.is_probe then 1 end, case when :spacingMs is not null then greatest(0, floor((extract(epoch from now() - pacing.rate_at) * 1000)::float8 / :spacingMs) + 1) end)::bigint as allowance,
     t.failing_since is not null as is_failing, t.recovered_at,
-    t.resume_at, pacing.rate_at, lanes.shared as lanes, coalesce(lanes.needs_lanes, false) as needs_lanes
+    t.resume_at, pacing.rate_at, (select d.id from "public"."outbox_delivery" d
+  where d.destination = :destination and d.available_at <= now() and d.available_at >= coalesce('epoch'::timestamptz + :fromUs * interval '1 microsecond', '-infinity')
+    and d.status = 0 and d.ordering_key is not null and not d.is_waiting
+  order by d.available_at, d.id limit 1) is not null as needs_order
   from "public"."outbox_destination" t
   left join pacing on true
-  cross join lanes
   where t.destination = :destination),
 
 -- 2. What is due?
@@ -35,7 +33,7 @@ due_unordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, 
     and (d.is_isolated or not :isolatesSuspects)) as is_spent
   from "public"."outbox_delivery" d
   where d.destination = :destination and d.available_at <= now() and d.available_at >= coalesce('epoch'::timestamptz + :fromUs * interval '1 microsecond', '-infinity')
-    and (select admits and not needs_lanes from gate) and (d.lease_until is null or d.lease_until < now())
+    and (select admits and not needs_order from gate) and (d.lease_until is null or d.lease_until < now())
     and (:mayTakeSuspect or not (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
     and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.lane is null
@@ -48,11 +46,10 @@ due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.
     and (d.is_isolated or not :isolatesSuspects)) as is_spent
   from "public"."outbox_delivery" d
   where d.destination = :destination and d.available_at <= now() and d.available_at >= coalesce('epoch'::timestamptz + :fromUs * interval '1 microsecond', '-infinity')
-    and (select admits and not needs_lanes from gate) and (d.lease_until is null or d.lease_until < now())
+    and (select admits and not needs_order from gate) and (d.lease_until is null or d.lease_until < now())
     and (:mayTakeSuspect or not (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
-    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting and (select lanes is not null from gate)
-    and ((select lanes from gate) >> (d.ordering_key & 31)::int) & 1 = 1 and (d.redrives = 0 or d.lease_version = 0 or (
+    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting and (d.redrives = 0 or d.lease_version = 0 or (
     select not coalesce(bool_and(other.id > d.id) and bool_or(other.lease_until >= now()), false)
     from (select k.id, k.lease_until from "public"."outbox_delivery" k
     where k.destination = :destination and k.ordering_key >= d.ordering_key and k.ordering_key <= d.ordering_key
@@ -101,7 +98,7 @@ charged as (update "public"."outbox_destination" t
     else g.rate_at + cardinality(taken.ids) * :spacingMs * interval '1 millisecond' end
   from gate g, taken
   where t.destination = :destination and g.allowance is not null
-    and (cardinality(taken.ids) > 0 or (g.is_probe and not g.needs_lanes and not exists (select from seen)))),
+    and (cardinality(taken.ids) > 0 or (g.is_probe and not g.needs_order and not exists (select from seen)))),
 claimed as materialized (update "public"."outbox_delivery" d
   set status = case when (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects)) then 1 else 0 end,
@@ -142,7 +139,7 @@ select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_
     'isFailing', g.is_failing,
     'recoveredAtMs', (extract(epoch from g.recovered_at) * 1000)::float8,
     'resumeMs', (extract(epoch from g.resume_at - now()) * 1000)::float8,
-    'needsLanes', g.needs_lanes,
+    'needsOrder', g.needs_order,
     'throttledMs', case when g.allowance = 0 then (extract(epoch from g.rate_at - now()) * 1000)::float8 end,
     'lastUs', (select extract(epoch from min(reached)) * 1000000 from (
     select coalesce(max(available_at) filter (where is_head and is_taken), min(available_at)) as reached
