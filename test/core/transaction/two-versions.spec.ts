@@ -16,7 +16,7 @@ const FILES = {
   'the release 0.10.0': './released.mjs',
 };
 const IMPORT_EACH = `for (const file of process.argv.slice(1)) {
-  console.log(await import(file).then(() => 'loaded', (error) => error.name + ': ' + error.message));
+  console.log(await import(file).then((copy) => copy.outsideTransaction(() => 'loaded')).catch((error) => error.name + ': ' + error.message));
 }`;
 
 type Copy = keyof typeof FILES;
@@ -40,7 +40,7 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true }));
 
-/** Imports the copies into a new process, and returns the outcome of each import. */
+/** Imports and uses the copies in a new process, and returns the outcome for each. */
 async function importInOrder(...copies: Copy[]): Promise<string[]> {
   const args = ['--input-type=module', '--eval', IMPORT_EACH, ...copies.map((copy) => FILES[copy])];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: folder });
@@ -55,7 +55,7 @@ it.each<[Copy, Copy]>([
   ['the release 0.10.0', 'this version'],
   ['this version', 'the release 0.10.0'],
   ['this version', 'a later version'],
-])('a process that has loaded %s refuses to import %s', async (first, second) => {
+])('a process that has loaded %s refuses %s', async (first, second) => {
   expect(await importInOrder(first, second)).toEqual([
     'loaded',
     expect.stringMatching(/^ConfigurationError: .*two versions.*npm ls/),

@@ -5,8 +5,8 @@ export const VERSION = '0.10.0';
 
 const PREFIX = 'nestjs-transactional-outbox/';
 
-/** A copy without a version in its keys does not look for others, but reads one of these as soon as it is loaded. */
-const UNVERSIONED_KEYS: readonly string[] = ['ambient/1', 'enlisted/2', 'enlisted/3', 'enlisted/4'];
+/** 0.10.0 does not look for other versions, but uses what it finds under these keys: a WeakSet and an AsyncLocalStorage. */
+const UNVERSIONED_KEYS: readonly string[] = ['enlisted/4', 'ambient/4'];
 
 /**
  * Returns the one value of this name in the process. TypeORM's classes belong to the process, so the state of their
@@ -23,16 +23,16 @@ export function processWide<T>(name: string, create: () => T): T {
 }
 
 /**
- * Makes the import of the second version fail, whichever that is. A check in the modules would not be enough, because
- * `afterCommit()` and `outsideTransaction()` need none, and would not see the other version's transaction.
+ * Makes the second version fail, whichever that is. A check in the modules would not be enough, because `afterCommit()`
+ * and `outsideTransaction()` need none, and would not see the other version's transaction.
  */
 function excludeOtherVersions(): void {
   const keys = Object.getOwnPropertySymbols(globalThis);
   if (keys.some(({ description }) => description?.startsWith(PREFIX))) refuseSecondVersion();
   Reflect.set(globalThis, Symbol.for(PREFIX + VERSION), true);
-  for (const name of UNVERSIONED_KEYS) {
-    Object.defineProperty(globalThis, Symbol.for(PREFIX + name), { get: refuseSecondVersion, configurable: true });
-  }
+  // Not a getter that throws, because tools such as test runners read every global.
+  const refusing = { add: refuseSecondVersion, getStore: refuseSecondVersion, run: refuseSecondVersion };
+  for (const name of UNVERSIONED_KEYS) Reflect.set(globalThis, Symbol.for(PREFIX + name), refusing);
 }
 
 function refuseSecondVersion(): never {
