@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import {
   ConfigurationError,
   EmitsEvent,
+  outsideTransaction,
   RelayService,
   ReplayService,
   TransactionNotCommittedError,
@@ -10,7 +11,6 @@ import { DataSource } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { RelaySlots } from '../../libs/outbox/src/wal/control/relay-slots.js';
 import { PostgresReaderStore } from '../../libs/outbox/src/wal/reader/postgres-reader-store.js';
-import { RelayUpkeep } from '../../libs/outbox/src/wal/reader/wal-relay.js';
 import { eventually } from '../support/eventually.js';
 import { noted, Order, OrderStep, type OutboxApp, startOutboxApp, step } from '../support/outbox-app.js';
 import {
@@ -32,14 +32,6 @@ const logged = async ({ database }: OutboxApp): Promise<number> => {
   return row?.count ?? -1;
 };
 
-async function isLogAwaited({ database }: OutboxApp): Promise<boolean> {
-  const waiting = await database.query(
-    `select from pg_locks l join pg_database d on d.oid = l.database
-     where d.datname = current_database() and l.relation = 'outbox_event'::regclass and not l.granted`,
-  );
-  return waiting.length > 0;
-}
-
 describe('messages in wal-only mode', () => {
   let app: OutboxApp;
   let relay: RelayService;
@@ -56,30 +48,19 @@ describe('messages in wal-only mode', () => {
   afterEach(() => vi.restoreAllMocks());
   afterAll(() => closeWalApp(app));
 
-  const emit = (...events: object[]): Promise<string[]> =>
-    app.dataSource.transaction((manager) => app.outbox.emit(manager, events));
   const send = (aggregate: string, ...numbers: number[]): Promise<void> =>
     sendSteps(app.dataSource, aggregate, ...numbers);
 
-  it('are queued in commit order with the rows of unordered emits', async () => {
-    const [one, list, deduplicated] = [randomUUID(), randomUUID(), randomUUID()];
+  it('are not written by an emit, which queues its events in its own transaction', async () => {
+    await app.outbox.transaction(async (manager) => {
+      await app.outbox.emit(noted(randomUUID()));
+      await app.outbox.emit([noted(randomUUID()), noted(randomUUID())]);
+      await app.outbox.emit(noted(randomUUID()), { dedupeKey: 'k' });
+      expect(await manager.query('select from outbox_delivery')).toHaveLength(4);
+    });
     await send('a', 1);
-    await emit(noted(one));
-    await send('a', 2);
-    await emit(noted(list), noted(list));
-    await app.outbox.transaction(() => app.outbox.emit(noted(deduplicated), { dedupeKey: 'k' }));
-    await send('a', 3);
-    await hasQueued(app, 7);
-    expect((await queuedSteps(app)).map(({ orderId }) => orderId)).toEqual([
-      'a',
-      one,
-      'a',
-      list,
-      list,
-      deduplicated,
-      'a',
-    ]);
-    expect(await app.database.query('select from outbox_event where wal_xid is not null')).toHaveLength(4);
+    await hasQueued(app, 5);
+    expect(await app.database.query('select from outbox_event where wal_xid is not null')).toEqual([]);
   });
 
   it('are numbered and queued in the order of their commits', async () => {
@@ -136,33 +117,13 @@ describe('messages in wal-only mode', () => {
     );
   });
 
-  it.each(['intact', 'lost'])('a switch to polling waits for an uncommitted row if the slot is %s', async (slot) => {
-    if (slot === 'lost') await app.database.query("update outbox_delivery_relay set system_id = 'another server'");
-    // Keeps the reader from replacing the slot first.
-    vi.spyOn(RelayUpkeep.prototype, 'checkSlot').mockResolvedValue();
-    let switching: Promise<unknown> | undefined;
+  it.each(['wal', 'poll'] as const)('an emit that commits after a switch to %s is queued once', async (to) => {
     await app.dataSource.transaction(async (manager) => {
       await app.outbox.emit(manager, noted(randomUUID()));
-      switching = relay.switchTo('poll', CHANGE);
-      await eventually(async () => expect((await relayRow(app)).mode === 1 || (await isLogAwaited(app))).toBe(true));
+      await outsideTransaction(() => relay.switchTo(to, CHANGE));
     });
-    expect(await switching).toMatchObject({ from: 'wal-only', to: 'poll' });
-    expect(await queuedSteps(app)).toHaveLength(1);
-  });
-
-  it.each(['wal', 'poll'] as const)('a row that the publication omits is queued after a switch to %s', async (to) => {
-    const { slot } = await relayRow(app);
-    await app.database.query(`alter publication "${slot}" drop table outbox_event`);
-    const id = randomUUID();
-    await emit(noted(id));
-    // Each message makes the reader record its progress, which would mark the row as read.
-    for (let number = 1; number <= 4; number += 1) {
-      await send('a', number);
-      await hasQueued(app, number);
-    }
-    await relay.switchTo(to, CHANGE);
-    await eventually(async () => expect((await queuedSteps(app)).at(-1)?.orderId).toBe(id), { timeoutMs: 30_000 });
-    if (to === 'wal') await isReading(app);
+    await app.outbox.transaction(() => app.outbox.emit(step('a', 1)));
+    await hasQueued(app, 2);
   });
 
   it('are skipped and recorded in the audit log if they are unreadable, and later events are read', async () => {

@@ -162,5 +162,5 @@ const OBSTACLES = {
     'an emitting transaction did not end in time. End it (pg_stat_activity shows the oldest), or try again under lower load.',
   'switch-in-progress': 'another process is changing it. Check `outbox relay status`, and try again.',
   'reader-behind':
-    'the reader did not reach the end of the WAL in time, and unread events are stored only there. Check `outbox relay status`, or allow more time (`--catch-up`).',
+    "the reader did not reach the end of the WAL in time, and unread events are stored only there. If `outbox relay status` shows no reader, start the application with `relay: 'wal'`. Otherwise allow more time (`--catch-up`).",
 } as const;

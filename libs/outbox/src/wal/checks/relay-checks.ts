@@ -91,7 +91,7 @@ export const relayReaderCheck: Check = {
       const unread = unreadBytes === undefined ? '' : `; ${bytesInWords(unreadBytes)} are unread`;
       return problem(
         `the WAL relay has no active reader${error === undefined ? '' : ` (${error})`}${unread}`,
-        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? '' : ', or switch to polling: `outbox relay switch poll --reason no-reader`'}.`,
+        `Start an application with \`relay: 'wal'\`${relay === 'wal-only' ? ', and see docs/guides/wal.md#leaving-wal-only' : ', or switch to polling: `outbox relay switch poll --reason no-reader`'}.`,
       );
     }
     if (error !== undefined) {
@@ -118,7 +118,7 @@ export const relayPublicationCheck: Check = {
   runsAtStartup: false,
   async inspect({ database, outbox }) {
     if (outbox === undefined) return undefined;
-    const { slot, lost } = await outbox.relay.read();
+    const { relay, slot, lost } = await outbox.relay.read();
     if (slot === undefined) return undefined;
     const wrong = wrongWith(await database.replication(outbox.names));
     if (wrong === undefined && lost === undefined) return ok(`the publication ${slot} includes every event`);
@@ -126,7 +126,9 @@ export const relayPublicationCheck: Check = {
       wrong === undefined
         ? `the publication ${slot} cannot be read, because its slot is lost: ${lost}`
         : `the publication ${slot} is misconfigured: ${wrong}`,
-      'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
+      relay === 'wal-only'
+        ? 'See docs/guides/wal.md#leaving-wal-only.'
+        : 'The reader recreates it and queues skipped events, if its role owns the event log and has CREATE on the database.',
     );
   },
 };

@@ -58,7 +58,7 @@ async function switchRelay({ session, options, args, terminal }: Invocation<Swit
 }
 
 const PLANS: Readonly<Record<Relay, string>> = {
-  poll: 'Switch to polling. Emits are blocked until the reader reaches the end of the WAL. If it does not, events that may be unread are queued from the event log, which can cause duplicates.',
+  poll: 'Switch to polling. Emits are blocked until the reader reaches the end of the WAL. If it does not, events that may be unread are queued from the event log, which can cause duplicates. From wal-only, the switch fails instead.',
   wal: 'Switch to the WAL relay. The server will retain WAL until it is read.',
 };
 

@@ -43,7 +43,7 @@ const SEIZED_MS = 60_000;
  * | poll      | wal      | switchToWal     | no                  | there are none                                  |
  * | wal-only  | wal      | leaveWalOnly    | advisory lock       | awaited; on timeout, `reader-behind`            |
  * | wal       | poll     | switchToPoll    | table lock          | awaited; on timeout, queued from the event log  |
- * | wal-only  | poll     | switchToPoll    | both locks          | as through `wal`, or as below with a lost slot  |
+ * | wal-only  | poll     | switchToPoll    | advisory lock       | awaited, or reported as `lost` with a lost slot |
  * | wal       | wal      | replaceLostSlot | table lock          | queued from the event log                       |
  * | wal-only  | wal-only | replaceLostSlot | both locks          | reported as `lost`, unless they are in the log  |
  */
@@ -98,9 +98,9 @@ export class PostgresRelayControl {
     });
   }
 
-  /** Emits of rows continue. If the publication has changed, the slot counts as lost afterwards, which queues them. */
   async leaveWalOnly(change: ManualChange, { lockTimeoutMs, catchUpMs }: SwitchTimeouts): Promise<RelayChange> {
     const before = await this.read();
+    if (before.slot !== undefined) await this.slots.requirePublication(before.slot);
     await this.catchUp.waitUntilNearEnd(this.client, before, catchUpMs);
     return this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
@@ -108,6 +108,7 @@ export class PostgresRelayControl {
       const blockedAtMs = await this.blockMessageEmits(client);
       // The reader must assign sequences to all messages before emits assign them again.
       if (!(await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs))) return { kind: 'reader-behind' };
+      await client.query(sql.trustPublicationSql(this.names), []);
       await client.query(sql.setRelayModeSql(this.names), [WAL]);
       await this.record(client, 'relay-wal', change, { slot: state.slot ?? null });
       return { kind: 'changed', ...NOTHING_QUEUED, pausedMs: monotonicMs() - blockedAtMs };
@@ -117,16 +118,18 @@ export class PostgresRelayControl {
   async switchToPoll(change: ManualChange, { lockTimeoutMs, catchUpMs }: SwitchTimeouts): Promise<RelayChange> {
     const before = await readRelayForChange(this.client, this.names);
     if (before.relay === 'poll' && before.slot === undefined) return { kind: 'unchanged' };
-    if (hasReadableMessages(before)) return this.switchToPollThroughWal(change, { lockTimeoutMs, catchUpMs });
     const isNear = await this.catchUp.waitUntilNearEnd(this.client, before, catchUpMs);
     if (before.relay === 'wal' && !isNear)
       this.queuedToPoll = addQueued(this.queuedToPoll, await this.dropSlotAndQueueUnread());
     const result = await this.withSwitchLockAndFlush(lockTimeoutMs, async (client, flush): Promise<RelayChange> => {
       const state = await readRelay(client, this.names);
-      if (hasReadableMessages(state)) return { kind: 'switch-in-progress' };
       const blockedAtMs = await this.blockEmits(client, state);
       const isRead = await this.catchUp.isReadToTheEnd(client, flush, state, catchUpMs);
-      const lost = state.relay === 'wal-only' ? await this.recordLostEvents(client, state) : undefined;
+      const lost =
+        state.relay === 'wal-only' && state.slotState === 'lost'
+          ? await this.recordLostEvents(client, state)
+          : undefined;
+      if (state.relay === 'wal-only' && !isRead && lost === undefined) return { kind: 'reader-behind' };
       const rest = isRead ? NOTHING_QUEUED : await queueUnread(client, this.names);
       const unread = addQueued(this.queuedToPoll, rest);
       await client.query(sql.endReadingSql(this.names), []);
@@ -138,15 +141,6 @@ export class PostgresRelayControl {
     this.queuedToPoll = NOTHING_QUEUED;
     if (before.slot !== undefined) await this.dropUnusedSlot(before.slot);
     return result;
-  }
-
-  /** The reader cannot store messages while the event log is locked, and only that lock waits for the emits of rows. */
-  private async switchToPollThroughWal(change: ManualChange, timeouts: SwitchTimeouts): Promise<RelayChange> {
-    const left = await this.leaveWalOnly(change, timeouts);
-    if (left.kind !== 'changed' && left.kind !== 'unchanged') return left;
-    const result = await this.switchToPoll(change, timeouts);
-    if (left.kind !== 'changed' || result.kind !== 'changed') return result;
-    return { ...result, pausedMs: left.pausedMs + result.pausedMs };
   }
 
   /** Call it when `switchToPoll` will not be retried. A reader can then continue at once, in a new slot if necessary. */
@@ -165,7 +159,9 @@ export class PostgresRelayControl {
     return this.withNewSlot(isNotLost, async (client, slot, beginsAt) => {
       const blockedAtMs = monotonicMs();
       const state = await readRelay(client, this.names);
-      await this.blockEmits(client, state);
+      // An emit that found no slot assigns its own sequences, and must end before the reader assigns them again.
+      if (state.relay === 'wal-only') await this.blockMessageEmits(client);
+      await this.blockRowEmits(client);
       const unread = addQueued(ahead, await queueUnread(client, this.names));
       if (state.relay !== 'wal-only') {
         await client.query(sql.beginReadingSql(this.names), [slot, null]);
@@ -305,10 +301,8 @@ export class PostgresRelayControl {
     return monotonicMs();
   }
 
-  private async blockEmits(client: SqlClient, { relay }: RelayState): Promise<number> {
-    const messagesBlockedAtMs = relay === 'wal-only' ? await this.blockMessageEmits(client) : undefined;
-    const rowsBlockedAtMs = await this.blockRowEmits(client);
-    return messagesBlockedAtMs ?? rowsBlockedAtMs;
+  private blockEmits(client: SqlClient, { relay }: RelayState): Promise<number> {
+    return relay === 'wal-only' ? this.blockMessageEmits(client) : this.blockRowEmits(client);
   }
 
   /** Records the lost WAL range in the audit log. It ends at `to`, or at the current end of the WAL. */
@@ -344,10 +338,6 @@ export class PostgresRelayControl {
     const values = sql.RECORD_RELAY_CHANGE.values({ by, action, reason, details: JSON.stringify(details), affected });
     await client.query(sql.recordRelayChangeSql(this.names), values);
   }
-}
-
-function hasReadableMessages({ relay, slotState }: RelayState): boolean {
-  return relay === 'wal-only' && slotState !== 'lost';
 }
 
 function isWalActive(state: RelayState): boolean {

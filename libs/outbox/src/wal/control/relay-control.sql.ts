@@ -16,6 +16,11 @@ export function beginReadingSql(names: OutboxNames): string {
   switched_at = clock_timestamp(), last_error = null`;
 }
 
+/** Records the current fingerprint of the publication. All earlier events must have been read. */
+export function trustPublicationSql(names: OutboxNames): string {
+  return `update ${names.relay} r set publication = ${publicationOf(names, 'r.slot')}`;
+}
+
 /** Clears the slot's name and fences off the reader. The caller must have queued all unread events. */
 export function endReadingSql(names: OutboxNames): string {
   return `update ${names.relay} set slot = null, publication = null, epoch = epoch + 1, owner = null, lease_until = null,
@@ -23,7 +28,7 @@ export function endReadingSql(names: OutboxNames): string {
   part_lsn = null, part_taken = 0, switched_at = clock_timestamp(), last_error = null`;
 }
 
-/** Waits for the writers of `wal-only` messages, and blocks new ones until the caller's transaction ends. $1 is `sendersOf`. */
+/** Waits for `wal-only` emits, and blocks new ones until the caller's transaction ends. $1 is `sendersOf`. */
 export const BLOCK_MESSAGE_EMITS_SQL = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
 
 export const RECORD_RELAY_CHANGE = namedParameters({

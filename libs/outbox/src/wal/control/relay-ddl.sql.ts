@@ -51,15 +51,10 @@ export function publicationOf(names: OutboxNames, name: string): string {
       and p.pubinsert and p.pubviaroot and to_jsonb(t) ->> 'prqual' is null and to_jsonb(t) ->> 'prattrs' is null)`;
 }
 
-/** A condition on the relay row `r`: the publication is unchanged since the slot was created. */
-export function isPublicationUnchanged(names: OutboxNames): string {
-  return `coalesce(r.publication = ${publicationOf(names, 'r.slot')}, false)`;
-}
-
 /**
- * A condition on the relay row `r`: the publication allows the slot to be read. Always true in `wal-only` mode, where
- * the slot has the only copy of unread messages, which no publication filters.
+ * A condition on the relay row `r`: the publication is unchanged since the slot was created. Always true in `wal-only`
+ * mode, where events are WAL messages, which no publication filters.
  */
 export function isPublished(names: OutboxNames): string {
-  return `((select last_value from ${names.relayMode}) = ${WAL_ONLY} or ${isPublicationUnchanged(names)})`;
+  return `((select last_value from ${names.relayMode}) = ${WAL_ONLY} or coalesce(r.publication = ${publicationOf(names, 'r.slot')}, false))`;
 }

@@ -1,7 +1,7 @@
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
-import { isPublicationUnchanged, isPublished } from '../control/relay-ddl.sql.js';
+import { isPublished } from '../control/relay-ddl.sql.js';
 
 const SHARED_PARAMETERS = {
   epoch: 'bigint',
@@ -141,11 +141,9 @@ export const CHECK_SENT_EVENT_SQL = `select id from json_to_record($1::json) as 
  * fenced off.
  *
  * The horizon is a snapshot whose events have all been read. `next_horizon` becomes the horizon when the reader passes
- * `next_lsn`, the position at which it was taken. In `wal-only` mode the reader continues with a changed publication,
- * but the horizon does not, so the rows that it may have skipped stay unread.
+ * `next_lsn`, the position at which it was taken.
  */
 function fencedProgress(names: OutboxNames): string {
-  const movesHorizon = `r.next_lsn <= ${p.position} and ${isPublicationUnchanged(names)}`;
   return `gate as materialized (
   select coalesce(bool_and(pg_visible_in_snapshot(xid, pg_current_snapshot())), true) as is_visible,
     (select ${isPublished(names)} from ${names.relay} r where r.epoch = ${p.epoch}) as is_published
@@ -154,8 +152,8 @@ function fencedProgress(names: OutboxNames): string {
   update ${names.relay} r
   set position = greatest(${p.position}, r.position), part_lsn = ${p.partLsn}, part_taken = ${p.partTaken},
     lease_until = clock_timestamp() + ${p.leaseMs} * interval '1 millisecond', last_error = null,
-    horizon = case when ${movesHorizon} then r.next_horizon else r.horizon end,
-    horizon_at = case when ${movesHorizon} then r.next_horizon_at else r.horizon_at end,
+    horizon = case when r.next_lsn <= ${p.position} then r.next_horizon else r.horizon end,
+    horizon_at = case when r.next_lsn <= ${p.position} then r.next_horizon_at else r.horizon_at end,
     next_horizon = case when r.next_lsn > ${p.position} then r.next_horizon else pg_current_snapshot() end,
     next_horizon_at = case when r.next_lsn > ${p.position} then r.next_horizon_at else now() end,
     next_lsn = case when r.next_lsn > ${p.position} then r.next_lsn else pg_current_wal_insert_lsn() end

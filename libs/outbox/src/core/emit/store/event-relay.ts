@@ -14,8 +14,8 @@ export interface EventRelay {
 }
 
 /**
- * What the relay writes after the commit, in place of emit. With `events` (the mode `wal-only`), it writes the
- * deliveries, and also stores and numbers the events of WAL messages, so emit must not number any.
+ * What the relay writes after the commit, in place of emit. With `events` (the mode `wal-only`), it stores, numbers
+ * and queues the events of WAL messages. Emit must then number no event, and queues the others itself.
  */
 export type Takeover = 'nothing' | 'deliveries' | 'events';
 

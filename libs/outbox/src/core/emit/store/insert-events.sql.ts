@@ -38,7 +38,7 @@ const SELECT_RESULT =
  * Returns one row. `stored`: how many events were written, either all or none.
  */
 export function insertUnorderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
-  const isRelayed = "(select takeover <> 'nothing' from relay)";
+  const isRelayed = "(select takeover = 'deliveries' from relay)";
   const insert = insertDeliveries(names, {
     event_id: 'i.id',
     destination: 'd.destination',
@@ -73,11 +73,11 @@ export function insertOneEventSql(names: OutboxNames): string {
 ), stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
   select $1::uuid, $3::text, $4::text, $5::text, $6::jsonb, $7::jsonb, $8::int, $9::text[],
-    case when takeover <> 'nothing' then pg_current_xact_id() end
+    case when takeover = 'deliveries' then pg_current_xact_id() end
   from relay where stores
 ), queued as (
   ${insert}
-  from relay where stores and takeover = 'nothing'
+  from relay where stores and takeover <> 'deliveries'
 )
 select stores::int as stored, takeover, pg_backend_pid() as backend_pid from relay`;
 }
@@ -94,7 +94,7 @@ select stores::int as stored, takeover, pg_backend_pid() as backend_pid from rel
  * Stores nothing if the takeover is `events`.
  */
 export function insertOrderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
-  const isRelayed = "(select takeover <> 'nothing' from settled)";
+  const isRelayed = "(select takeover = 'deliveries' from settled)";
   const insert = insertDeliveries(names, {
     event_id: 'n.id',
     destination: 'd.destination',

@@ -122,10 +122,13 @@ function valuesOf({ dedupe, schedule }: StoreOptions): unknown[] {
   return dedupe === undefined ? [] : key;
 }
 
+/** With these, an emit writes the deliveries itself. The statement for scheduled events reports none. */
+const QUEUEING: readonly (Takeover | undefined)[] = ['nothing', 'events'];
+
 /** Undefined if the statement did nothing. */
 function outcomeOf(row: SqlRow, events: number): StoredEvents | undefined {
   if (Array.isArray(row.first_ids)) return { areQueued: false, firstIds: row.first_ids };
-  return row.stored === events ? { areQueued: takeoverOf(row) === 'nothing' } : undefined;
+  return row.stored === events ? { areQueued: QUEUEING.includes(takeoverOf(row)) } : undefined;
 }
 
 function takeoverOf(row: SqlRow): Takeover | undefined {
