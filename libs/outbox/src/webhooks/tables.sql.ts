@@ -30,3 +30,6 @@ export const FIND_DENIED_PRIVILEGES_SQL = `select string_agg(privilege, ', ') as
 
 /** Takes the advisory lock for migrating the table $1, until the transaction ends. */
 export const LOCK_MIGRATION_SQL = 'select pg_advisory_xact_lock(hashtext($1))';
+
+/** Limits how long the rest of the migration waits for a lock. */
+export const LIMIT_LOCK_WAIT_SQL = "set local lock_timeout = '5s'";

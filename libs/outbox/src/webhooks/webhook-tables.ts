@@ -5,6 +5,7 @@ import { attemptTable, endpointTable, webhookSchemaSql } from './endpoint-migrat
 import {
   FIND_DENIED_COMMANDS_SQL,
   FIND_DENIED_PRIVILEGES_SQL,
+  LIMIT_LOCK_WAIT_SQL,
   LOCK_MIGRATION_SQL,
   READ_OWN_SCHEMA_SQL,
   READ_STATE_SQL,
@@ -116,6 +117,8 @@ export class WebhookTables {
     try {
       await this.dataSource.transaction(async (manager) => {
         await manager.query(LOCK_MIGRATION_SQL, [this.endpoints]);
+        // Other processes' statements on the endpoints queue behind a migration that waits for the table.
+        if (this.state === 'outdated') await manager.query(LIMIT_LOCK_WAIT_SQL);
         await manager.query(webhookSchemaSql(this.options));
       });
     } catch (error) {

@@ -147,8 +147,11 @@ function transportOf(modules: ModuleRef, destination: WebhooksModuleExtras['dest
   const sender = (): WebhookSender => services().sender;
   return {
     capabilities: { batch: false, keepsOrderPerKey: false, deduplicates: false },
-    attach: () => services().tables.requireSenderGrants(),
-    fitLimits: () => limitsFor(destination, sender().timeoutMs),
+    fitLimits() {
+      // Only a dispatching process calls this. `attach` would make the routes take the transport for a listener's.
+      services().tables.requireSenderGrants();
+      return limitsFor(destination, sender().timeoutMs);
+    },
     locate: (event) => sender().locate(event),
     publish: (batch, signal) => Promise.all(batch.map((event) => sender().send(event, signal))),
     close: () => sender().close(),
