@@ -80,11 +80,11 @@ describe('a field of a class with a schema', () => {
     expect((await app.get(EventLogService).payload(id))?.payload).toContain('[sensitive]');
   });
 
-  it('arrives from a stored event if the constructor that assigns it needs its arguments', async () => {
+  it('arrives with a decorator if the constructor that assigns it needs its arguments', async () => {
     @OutboxEvent(TYPE, { aggregate: 'user' })
     class UserCreated extends createZodDto(user) {
-      @AggregateId() override name = '';
-      readonly team: string;
+      @AggregateId() declare name: string;
+      @Expose() declare team: string;
 
       constructor(created: { name: string; team: { id: string } }) {
         super();
@@ -92,10 +92,23 @@ describe('a field of a class with a schema', () => {
         this.team = created.team.id;
       }
     }
-    const { deliver, queue } = await listen(UserCreated);
+    const { queue } = await listen(UserCreated);
     expect(await queue({ name: 'Ann', team: 'a' })).toEqual({ name: 'Ann', team: 'a' });
-    const event = new UserCreated({ name: 'Ann', team: { id: 'a' } });
-    await expect(deliver(event)).rejects.toThrow(/does not declare team.*@Expose\(\)/);
+  });
+
+  it('is not assumed for an unknown key just because the constructor needs its arguments', async () => {
+    // As compiled without `useDefineForClassFields`: the class has no field declarations.
+    class UserCreated {
+      static schema = user;
+
+      constructor(created: { name: string }) {
+        Object.assign(this, { name: created.name.trim() });
+      }
+    }
+    AggregateId()(UserCreated.prototype, 'name');
+    OutboxEvent(TYPE, { aggregate: 'user' })(UserCreated);
+    const { queue } = await listen(UserCreated);
+    expect(await queue({ name: 'Ann', isAdmin: true })).toEqual({ name: 'Ann' });
   });
 
   it.each([

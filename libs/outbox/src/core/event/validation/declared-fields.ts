@@ -29,12 +29,11 @@ export function storesPlainFields(eventClass: EventClass): boolean {
 }
 
 /**
- * Whether a blank instance lacks fields of the class: its constructor cannot run, or one of the known fields is missing.
- * Without `useDefineForClassFields`, as in a Nest 10 project, TypeScript removes a field that has no value.
+ * Whether a blank instance lacks one of the known fields, and so can lack others. Without `useDefineForClassFields`, as in
+ * a Nest 10 project, TypeScript removes a field that has no value.
  */
 export function hasHiddenFields(eventClass: EventClass, known: readonly string[]): boolean {
-  const fields = instanceFieldsOf(eventClass);
-  return (fields.size === 0 && blankFactoryOf(eventClass).requiresArguments) || known.some((key) => !fields.has(key));
+  return known.some((key) => !instanceFieldsOf(eventClass).has(key));
 }
 
 export function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
