@@ -97,7 +97,7 @@ function toFactory(user: string, redis: RedisConnection, url: string | undefined
     if (url) return () => new Redis(url, { ...redis, ...WITHOUT_RETRIES });
     if ('url' in redis && redis.url && !isAddressOf(redis, String(redis.url)))
       throw new ConfigurationError(
-        `${user}: "redis.url" differs from the address in the other options of "redis", which is localhost:6379 by default. Give one address: remove "url", or pass the URL itself as "redis".`,
+        `${user}: "redis.url" differs from the address in the other options of "redis", whose defaults are localhost and port 6379. Give one address: pass the URL itself as "redis", or remove "url".`,
       );
     return () => new Redis({ ...redis, ...WITHOUT_RETRIES });
   }

@@ -12,7 +12,7 @@ import type { LoadedConfig } from './outbox-config.js';
 
 const FILE_NAMES = ['outbox.config.js', 'outbox.config.mjs', 'outbox.config.cjs'];
 const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
-const ENV_FILE_ADVICE = ' To give it the variables of .env, pass --dotenv .env.';
+const ENV_FILE_ADVICE = ' To give it the variables of .env, pass --dotenv .env, which overrides the environment.';
 
 /**
  * The configuration of the file, or of `outbox.config.{js,mjs,cjs}` in the working directory; undefined when there is none.

@@ -60,7 +60,7 @@ export function swallowedError(cause?: unknown): TransactionNotCommittedError {
 
 export function notCommittedError(cause: unknown): TransactionNotCommittedError {
   return new TransactionNotCommittedError(
-    'PostgreSQL did not commit the transaction. Other code, such as a wrapper of query(), has rolled it back, left out its COMMIT or hidden the error of its COMMIT. Let that error propagate, and repeat the whole transaction instead of one statement.',
+    'PostgreSQL did not commit the transaction. Other code, such as a wrapper of query(), has rolled it back, left out its COMMIT or hidden the error of its COMMIT. Let that error propagate, and repeat the whole transaction instead of one statement. To roll back in a test, use rollBackAfter().',
     cause,
   );
 }
