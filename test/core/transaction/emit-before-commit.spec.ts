@@ -106,8 +106,8 @@ describe('@EmitsEvent in a transaction that it opened', () => {
     await expectStored(1);
   });
 
-  it('leaves an event to the relay right after a switch to wal-only', async () => {
-    await app.database.query(`select setval('outbox_delivery_relay_mode', 3)`);
+  it('leaves an event to the relay right after a switch to wal', async () => {
+    await app.database.query(`select setval('outbox_delivery_relay_mode', 2)`);
     await place();
     expect(await app.database.query('select from outbox_event where wal_xid is not null')).toHaveLength(1);
   });
