@@ -36,9 +36,11 @@ create table outbox_delivery (
   receiver text,
   is_postponed boolean not null default false,
   is_erased boolean not null default false,
+  is_checked boolean not null default false,
   CHECK ((ordering_key IS NULL) = (lane IS NULL)),
   PRIMARY KEY (id),
-  CHECK (status = ANY (ARRAY[0, 1, 2]))
+  CHECK (status = ANY (ARRAY[0, 1, 2])),
+  TRIGGER DEFERRABLE INITIALLY DEFERRED
 ) with (fillfactor=40, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_insert_scale_factor=0.05, autovacuum_analyze_scale_factor=0.05, autovacuum_vacuum_cost_delay=0);
 CREATE UNIQUE INDEX outbox_delivery_event ON outbox_delivery USING btree (event_id, destination);
 CREATE INDEX outbox_delivery_unordered ON outbox_delivery USING btree (destination, available_at, id) WHERE status = 0 AND lane IS NULL;
@@ -167,6 +169,7 @@ create table outbox_event (
   destinations text[] not null,
   created_at timestamp with time zone not null default clock_timestamp(),
   wal_xid xid8,
+  ordered_for text[],
   PRIMARY KEY (id)
 );
 CREATE INDEX outbox_event_created_at ON outbox_event USING brin (created_at);
@@ -196,6 +199,7 @@ create table outbox_event_scheduled (
   ordering_key bigint,
   destinations text[] not null,
   created_at timestamp with time zone not null default clock_timestamp(),
+  ordered_for text[],
   PRIMARY KEY (id)
 ) with (autovacuum_vacuum_scale_factor=0.02);
 CREATE INDEX outbox_event_scheduled_due ON outbox_event_scheduled USING btree (due_at, place);

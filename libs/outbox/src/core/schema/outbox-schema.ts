@@ -20,6 +20,7 @@ import { scheduledEventsAndDedupeKeys } from './migrations/outbox-0004-scheduled
 import { streamingDispatch } from './migrations/outbox-0005-streaming-dispatch.js';
 import { failingReceivers } from './migrations/outbox-0006-failing-receivers.js';
 import { historyAndErasure } from './migrations/outbox-0007-history-and-erasure.js';
+import { orderByDefault } from './migrations/outbox-0008-order-by-default.js';
 import { indexBuildsOf, namesUsedBy, statementsWithout } from './step-plan.js';
 
 /** The outbox's tables. Never change a released step; add a new one. */
@@ -44,6 +45,7 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       streamingDispatch(names),
       failingReceivers(names),
       historyAndErasure(names),
+      orderByDefault(names),
     ],
     markers: [
       { table: names.lane, column: 'lease_version' },
@@ -53,6 +55,7 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       { table: names.delivery, column: 'is_waiting' },
       { table: names.delivery, column: 'is_postponed' },
       { table: names.delivery, column: 'is_erased' },
+      { table: names.event, column: 'ordered_for' },
     ],
   };
 }

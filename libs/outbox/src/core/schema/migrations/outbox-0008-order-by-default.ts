@@ -1,0 +1,91 @@
+import { literal } from '../../database/sql.js';
+import type { OutboxNames } from '../../database/table-names.js';
+import type { SchemaStep } from '../component.js';
+
+/**
+ * Order without a counter (docs/contributing/decisions/0014).
+ *
+ * `ordered_for` lists the destinations at which an event keeps its order. Null means all if it has a sequence, and
+ * otherwise none. A trigger gives a delivery its place at the commit, and a function tells a claim whether an aggregate is free.
+ */
+export function orderByDefault(names: OutboxNames): SchemaStep {
+  const { delivery, event, scheduled, schema } = names;
+  const place = `${schema}.${names.index('delivery', 'place')}()`;
+  const mayLead = `${schema}.${names.index('delivery', 'may_lead')}(text, bigint, bigint)`;
+  return {
+    version: 8,
+    name: 'order-by-default',
+    compatibleFrom: 1,
+    up: [
+      `alter table ${event} add column ordered_for text[]`,
+      `alter table ${scheduled} add column ordered_for text[]`,
+      `alter table ${delivery} add column is_checked boolean not null default false`,
+      // It runs as its owner, because a role that emits may only insert.
+      `create or replace function ${place} returns trigger language plpgsql security definer
+set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_sort = off set jit = off
+as ${literal(placeBody(names))}`,
+      // A restored row has an earlier `created_at`. A replay or a backfill has chosen its order itself.
+      `create constraint trigger place_at_commit after insert on ${delivery} deferrable initially deferred for each row
+when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= now()) execute function ${place}`,
+      `revoke all on function ${place} from public`,
+      `create or replace function ${mayLead} returns boolean language plpgsql as ${literal(mayLeadBody(names))}`,
+      `grant execute on function ${mayLead} to public`,
+    ],
+    down: [
+      `drop function ${mayLead}`,
+      `drop function ${place} cascade`,
+      `alter table ${delivery} drop column is_checked`,
+      `alter table ${scheduled} drop column ordered_for`,
+      `alter table ${event} drop column ordered_for`,
+    ],
+  };
+}
+
+/** The deliveries `k` that hold an aggregate. The key is a range, so that only the index `…_key` can supply their order. */
+function ofAggregate({ delivery }: OutboxNames, destination: string, key: string): string {
+  return `from ${delivery} k where k.destination = ${destination} and k.ordering_key >= ${key} and k.ordering_key <= ${key}
+      and k.lane is not null and (k.status = 0 or k.holds_key)`;
+}
+
+/**
+ * Moves a new delivery to the end of the queue if another statement has queued a later one of its aggregate. A moved row
+ * counts as one of another statement, so the transaction's further rows follow it. Only the first row of a statement looks
+ * at all later ones, which keeps a long list linear.
+ *
+ * Above READ COMMITTED, the snapshot hides later deliveries, so every row is moved. That reads only the row itself, and
+ * cannot cause a serialization failure.
+ */
+function placeBody(names: OutboxNames): string {
+  const aggregate = ofAggregate(names, 'new.destination', 'new.ordering_key');
+  const isOwn = 'k.xmin = new.xmin and k.cmin = new.cmin';
+  const newestFirst = 'order by k.ordering_key desc, k.id desc limit 1';
+  return `declare
+  stays boolean := false;
+begin
+  if current_setting('transaction_isolation') in ('read committed', 'read uncommitted') then
+    select ${isOwn} into stays ${aggregate} and k.id > new.id ${newestFirst};
+    if not found then return null; end if;
+    if stays and (select ${isOwn} ${aggregate} and k.id < new.id ${newestFirst}) is not true then
+      stays := (select k.id ${aggregate} and k.id > new.id and not (${isOwn}) ${newestFirst}) is null;
+    end if;
+  end if;
+  if not stays then
+    update ${names.delivery} set id = default, available_at = default, created_at = default where ctid = new.ctid;
+  end if;
+  return null;
+end`;
+}
+
+/**
+ * Whether the delivery $3 is the first of ordering key $2 at destination $1, and no later one is leased. The lock excludes
+ * other claims of the aggregate until the commit, and the query then takes a new snapshot. It ends at an unclaimed row that
+ * `is_checked`: every claim since the mark has seen that row, and so cannot have taken a later one.
+ */
+function mayLeadBody(names: OutboxNames): string {
+  return `begin
+  if not pg_try_advisory_xact_lock(hashtextextended($1, $2)) then return false; end if;
+  return (select k.id < $3 or k.lease_until >= now() ${ofAggregate(names, '$1', '$2')}
+      and (k.id < $3 or k.lease_until >= now() or (k.is_checked and k.lease_version = 0))
+    order by k.ordering_key, k.id limit 1) is not true;
+end`;
+}
