@@ -23,7 +23,7 @@ gate as materialized (select t.paused_at is not null as is_paused,
   where t.destination = :destination),
 
 -- 2. What is due?
-due_unordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters,
+due_unordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters, d.lease_version,
     (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
     and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts)) as is_suspect, (d.lease_until is not null and d.attempts >= :maxAttempts
@@ -36,7 +36,7 @@ due_unordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, 
     and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.lane is null
   order by d.available_at, d.id
   limit least(:batchSize, :maxChains) for update skip locked),
-due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters,
+due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters, d.lease_version,
     (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
     and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts)) as is_suspect, (d.lease_until is not null and d.attempts >= :maxAttempts
@@ -46,20 +46,18 @@ due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.
     and (select admits and not needs_order from gate) and (d.lease_until is null or d.lease_until < now())
     and (:mayTakeSuspect or not (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
-    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting and (d.redrives = 0 or d.lease_version = 0 or (
-    select not coalesce(bool_and(other.id > d.id) and bool_or(other.lease_until >= now()), false)
-    from (select k.id, k.lease_until from "public"."outbox_delivery" k
-    where k.destination = :destination and k.ordering_key >= d.ordering_key and k.ordering_key <= d.ordering_key
-      and k.lane is not null and (k.status = 0 or k.holds_key) and k.id <> d.id
-      order by k.ordering_key, k.id limit 100) other))
+    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting
   order by d.available_at, d.id
   limit least(:batchSize, :maxChains) for update skip locked),
 seen as materialized (select u.*, true as is_head, 0::bigint as behind from due_unordered u
   union all
   select o.*,
-    case when o.id = min(o.id) over same_key then o.id = (select k.id from "public"."outbox_delivery" k
+    case when o.id > min(o.id) over same_key then false
+      when (select k.id = o.id and k.lease_version = o.lease_version
+    from "public"."outbox_delivery" k
     where k.destination = :destination and k.ordering_key >= o.ordering_key and k.ordering_key <= o.ordering_key
-      and k.lane is not null and (k.status = 0 or k.holds_key) order by k.ordering_key, k.id limit 1) else false end,
+      and k.lane is not null and (k.status = 0 or k.holds_key) order by k.ordering_key, k.id limit 1) then "public"."outbox_delivery_may_lead"(:destination, o.ordering_key, o.id)
+      else false end,
     count(*) over same_key - 1
   from due_ordered o window same_key as (partition by o.ordering_key)),
 
@@ -127,7 +125,17 @@ claimed as materialized (update "public"."outbox_delivery" d
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
     d.expiries > 0 and d.id in (select id from heads where is_suspect) as is_isolated,
     d.failed_at, d.redriven_at, d.receiver,
-    jsonb_array_length(jsonb_path_query_array(d.history, '$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?no response within")')) as timeouts)
+    jsonb_array_length(jsonb_path_query_array(d.history, '$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?no response within")')) as timeouts),
+checked as (update "public"."outbox_delivery" set is_checked = true
+  where id = any (array(select d.id from "public"."outbox_delivery" d
+    where d.id = any (array(
+      select (select k.id from "public"."outbox_delivery" k
+    where k.destination = :destination and k.ordering_key >= c.ordering_key and k.ordering_key <= c.ordering_key
+      and k.lane is not null and (k.status = 0 or k.holds_key) and k.id > c.last_id
+        order by k.ordering_key, k.id limit 1)
+      from (select ordering_key, max(id) as last_id from claimed where ordering_key is not null group by ordering_key) c))
+      and not d.is_checked and d.lease_version = 0
+    for update skip locked)))
 
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,

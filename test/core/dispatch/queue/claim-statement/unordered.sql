@@ -26,7 +26,7 @@ gate as materialized (select t.paused_at is not null as is_paused,
   where t.destination = :destination),
 
 -- 2. What is due?
-due_unordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters,
+due_unordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters, d.lease_version,
     (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
     and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts)) as is_suspect, (d.lease_until is not null and d.attempts >= :maxAttempts
@@ -39,7 +39,7 @@ due_unordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, 
     and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.lane is null
   order by d.available_at, d.id
   limit least(:batchSize, :maxChains) for update skip locked),
-due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters,
+due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters, d.lease_version,
     (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
     and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts)) as is_suspect, (d.lease_until is not null and d.attempts >= :maxAttempts
@@ -49,12 +49,7 @@ due_ordered as (select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.
     and (select admits and not needs_order from gate) and (d.lease_until is null or d.lease_until < now())
     and (:mayTakeSuspect or not (:isolatesSuspects and d.lease_until is not null and not (d.lease_until is not null and d.attempts >= :maxAttempts
     and (d.is_isolated or not :isolatesSuspects))
-    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting and (d.redrives = 0 or d.lease_version = 0 or (
-    select not coalesce(bool_and(other.id > d.id) and bool_or(other.lease_until >= now()), false)
-    from (select k.id, k.lease_until from "public"."outbox_delivery" k
-    where k.destination = :destination and k.ordering_key >= d.ordering_key and k.ordering_key <= d.ordering_key
-      and k.lane is not null and (k.status = 0 or k.holds_key) and k.id <> d.id
-      order by k.ordering_key, k.id limit 100) other))
+    and (d.expiries > 0 or d.attempts + 1 >= :maxAttempts))) and d.status = 0 and d.ordering_key is not null and not d.is_waiting
   order by d.available_at, d.id
   limit least(:batchSize, :maxChains) for update skip locked),
 seen as materialized (select u.*, true as is_head, 0::bigint as behind from due_unordered u),

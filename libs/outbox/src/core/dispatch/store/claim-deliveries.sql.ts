@@ -5,6 +5,7 @@ import {
   type ClaimVariant,
   chainCandidates,
   chargeGate,
+  checkNext,
   dueOrdered,
   dueUnordered,
   followerRoom,
@@ -38,8 +39,8 @@ const TIMEOUT_ERRORS = `'$[*].error ? (@ like_regex "^(retries exhausted after [
  * become dead letters. The rendered SQL of the three variants is in test/core/dispatch/queue/claim-statement/.
  *
  * An ordered delivery is taken only if it is the head of its aggregate, or together with all deliveries before it. An
- * old snapshot is safe: it can show a predecessor that has gone, and the lock rechecks the head itself
- * (docs/contributing/decisions/0001).
+ * old snapshot is safe: it can show a predecessor that has gone, and `chainCandidates` checks each head again
+ * (docs/contributing/decisions/0001 and 0014).
  *
  * Uses `…_unordered`, `…_ready` and `…_key`, and skips locked deliveries. Locks the destination for a probe or a rate
  * limit. One row has the ClaimFacts in its last column; it has no `id` if nothing was taken. PostgreSQL skips a step
@@ -67,7 +68,7 @@ taken as materialized (${TAKEN}),
 
 -- 4. Take it.
 charged as (${chargeGate(names)}),
-claimed as materialized (${leaseOrReap(names)})
+claimed as materialized (${leaseOrReap(names)})${variant === 'unordered' ? '' : `,\nchecked as (${checkNext(names)})`}
 
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
   e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,

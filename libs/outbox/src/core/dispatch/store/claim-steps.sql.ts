@@ -1,7 +1,7 @@
 import { inMs, milliseconds, PENDING } from '../../database/fragments.sql.js';
 import { namedParameters } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
-import { headOf, IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from './delivery-expressions.sql.js';
+import { IS_READY, IS_UNORDERED, ofAggregate, timeOfUs } from './delivery-expressions.sql.js';
 import type { WindowRequest } from './delivery-store.js';
 
 const PARAMETERS = namedParameters({
@@ -132,31 +132,36 @@ export function dueUnordered(names: OutboxNames): string {
 
 /** Locks the oldest due ordered deliveries. */
 export function dueOrdered(names: OutboxNames): string {
-  // A skipped dead letter that is redriven becomes the head while later deliveries may be in flight.
-  const hasNoLaterInFlight = `(d.redrives = 0 or d.lease_version = 0 or (
-    select not coalesce(bool_and(other.id > d.id) and bool_or(other.lease_until >= now()), false)
-    from (select k.id, k.lease_until ${ofAggregate(names, 'd.ordering_key', p.destination)} and k.id <> d.id
-      order by k.ordering_key, k.id limit 100) other))`;
-  return lockOldest(names, `${IS_READY} and ${hasNoLaterInFlight}`);
+  return lockOldest(names, IS_READY);
 }
 
 function lockOldest(names: OutboxNames, kind: string): string {
   const isClaimable = `(select admits and not needs_order from gate) and ${IS_FREE}
     and (${p.mayTakeSuspect} or not ${IS_SUSPECT})`;
-  return `select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters,
+  return `select d.id, d.ordering_key, d.payload_bytes, d.available_at, d.has_waiters, d.lease_version,
     ${IS_SUSPECT} as is_suspect, ${IS_SPENT} as is_spent
   ${oldestDue(names, `${isClaimable} and ${kind}`)}
   limit ${MOST_SEEN} for update skip locked`;
 }
 
-/** The locked deliveries, with whether each can start a chain, and how many others of its aggregate were seen. */
+/**
+ * The locked deliveries, with whether each can start a chain, and how many others of its aggregate were seen.
+ *
+ * A head must not have been claimed since the snapshot, or its followers could skip a row that the other claim has marked
+ * (`checkNext`). The function of migration 8 then finds what the snapshot cannot show: an earlier delivery that has just
+ * committed, or a later one that is running.
+ */
 export function chainCandidates(names: OutboxNames, variant: ClaimVariant): string {
   const unordered = 'select u.*, true as is_head, 0::bigint as behind from due_unordered u';
   if (variant === 'unordered') return unordered;
+  const isUnchangedHead = `(select k.id = o.id and k.lease_version = o.lease_version
+    ${ofAggregate(names, 'o.ordering_key', p.destination)} order by k.ordering_key, k.id limit 1)`;
   return `${unordered}
   union all
   select o.*,
-    case when o.id = min(o.id) over same_key then o.id = ${headOf(names, 'o.ordering_key', p.destination)} else false end,
+    case when o.id > min(o.id) over same_key then false
+      when ${isUnchangedHead} then ${names.schema}.${names.index('delivery', 'may_lead')}(${p.destination}, o.ordering_key, o.id)
+      else false end,
     count(*) over same_key - 1
   from due_ordered o window same_key as (partition by o.ordering_key)`;
 }
@@ -204,3 +209,15 @@ export function runningBytes(variant: ClaimVariant): string {
 export const TAKEN = `select array(
     select id from sized where bytes_before < ${p.batchBytes}
     order by available_at, id limit (select allowance from gate)) as ids`;
+
+/** Marks the delivery behind each claimed chain, so that the next claim of its aggregate need not read the whole backlog. */
+export function checkNext(names: OutboxNames): string {
+  return `update ${names.delivery} set is_checked = true
+  where id = any (array(select d.id from ${names.delivery} d
+    where d.id = any (array(
+      select (select k.id ${ofAggregate(names, 'c.ordering_key', p.destination)} and k.id > c.last_id
+        order by k.ordering_key, k.id limit 1)
+      from (select ordering_key, max(id) as last_id from claimed where ordering_key is not null group by ordering_key) c))
+      and not d.is_checked and d.lease_version = 0
+    for update skip locked))`;
+}
