@@ -61,7 +61,7 @@ export class BareDispatcher {
       timeLimiter: new PublishTimeLimiter(),
       log,
       telemetry: new OutboxTelemetry().ofDestination(DESTINATION),
-      onDead: typeof onDead === 'function' ? onDead : () => onDead,
+      onDead: typeof onDead === 'function' ? (event) => onDead(event?.type) : () => onDead,
       random: systemRandom,
       onDelivered: () => undefined,
     });

@@ -26,7 +26,7 @@ export class Order {
 }
 
 /** An unordered event. */
-@OutboxEvent('order.noted', { aggregate: 'order' })
+@OutboxEvent('order.noted', { aggregate: 'order', ordered: false })
 export class OrderNoted {
   @AggregateId()
   @IsUUID()

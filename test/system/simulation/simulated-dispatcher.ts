@@ -1,4 +1,5 @@
 import { Logger } from '@nestjs/common';
+import type { OnDeadRule } from '../../../libs/outbox/src/core/config/order.js';
 import type { ResolvedDestination } from '../../../libs/outbox/src/core/config/resolve-destination.js';
 import { MemoryBudget } from '../../../libs/outbox/src/core/dispatch/claim/memory-budget.js';
 import { DestinationDispatch } from '../../../libs/outbox/src/core/dispatch/destination-dispatch.js';
@@ -7,7 +8,6 @@ import type { DispatchRun } from '../../../libs/outbox/src/core/dispatch/dispatc
 import { PublishTimeLimiter } from '../../../libs/outbox/src/core/dispatch/publish/publish-time-limiter.js';
 import type { DispatchStore } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import type { ReceiverStore } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
-import type { OnDead } from '../../../libs/outbox/src/core/event/definition.js';
 import type { Random } from '../../../libs/outbox/src/core/support/timing.js';
 import { OutboxTelemetry } from '../../../libs/outbox/src/core/telemetry/outbox-telemetry.js';
 import type { Trace } from './trace.js';
@@ -27,7 +27,7 @@ export interface SimulatedDispatcherParts {
   readonly pollMs: number;
   readonly retriesAtStartup?: boolean;
   readonly random: Random;
-  readonly onDead: (type: string | undefined) => OnDead;
+  readonly onDead: OnDeadRule;
   readonly onFault: (error: unknown) => void;
   readonly connect: (process: SimulatedDispatcher) => Connection;
 }

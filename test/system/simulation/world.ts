@@ -78,7 +78,7 @@ export class World {
       trace: this.trace,
       pollMs: this.scenario.pollMs,
       random: this.random.next,
-      onDead: (type) => (type === 'skipping' ? 'skip' : 'block'),
+      onDead: (event) => (event?.type === 'skipping' ? 'skip' : 'block'),
       onFault: (error) => this.complain(`the dispatcher threw: ${error instanceof Error ? error.stack : 'no error'}`),
       connect: (process) => this.connect(process, index),
     });

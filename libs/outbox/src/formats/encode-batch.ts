@@ -1,4 +1,4 @@
-import { orderingKey } from '../core/event/envelope.js';
+import { keepsOrder, orderingKey } from '../core/event/envelope.js';
 import { runIsolated } from '../core/support/background.js';
 import { ConfigurationError } from '../core/support/errors.js';
 import { untilAborted } from '../core/support/timing.js';
@@ -56,7 +56,7 @@ export function isSilent<M>({ encoded, outcomes }: EncodedBatch<M>): boolean {
 
 /** The aggregate's key; undefined for unordered events: they neither hold others nor are held. */
 export function orderedKey({ envelope }: OutgoingEvent): string | undefined {
-  return envelope.sequence === undefined ? undefined : orderingKey(envelope.aggregateType, envelope.aggregateId);
+  return keepsOrder(envelope) ? orderingKey(envelope.aggregateType, envelope.aggregateId) : undefined;
 }
 
 type Outcomes = Promise<readonly PublishOutcome[]>;

@@ -153,6 +153,7 @@ function toReceivedEvent(event: SourceEvent, message: SourceMessage): ReceivedEv
     aggregateType,
     aggregateId: aggregateId?.toString(),
     sequence: sequence == null ? undefined : toSequence(sequence),
+    ...(typeof event.isOrdered === 'boolean' && { isOrdered: event.isOrdered }),
     createdAt: createdAt == null ? undefined : new Date(createdAt),
     ...(stableContent === undefined ? {} : { stableContent }),
   };

@@ -1,4 +1,4 @@
-import { orderingKey } from '../core/event/envelope.js';
+import { keepsOrder, orderingKey } from '../core/event/envelope.js';
 import { OutOfRangeError } from '../core/support/errors.js';
 import {
   type Dead,
@@ -131,8 +131,7 @@ export class FaultyTransport<T extends Transport> implements Transport {
   #plan(batch: readonly OutgoingEvent[]): (PublishOutcome | undefined)[] {
     const failedKeys = new Set<string>();
     return batch.map(({ envelope }) => {
-      const key =
-        envelope.sequence === undefined ? undefined : orderingKey(envelope.aggregateType, envelope.aggregateId);
+      const key = keepsOrder(envelope) ? orderingKey(envelope.aggregateType, envelope.aggregateId) : undefined;
       if (key !== undefined && failedKeys.has(key)) return held;
       const fault = this.#faults[0];
       if (fault?.kind !== 'outcome' && fault?.kind !== 'lose') return undefined;

@@ -14,7 +14,7 @@ import type {
 } from '../../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import { PostgresReceiverStore } from '../../../../libs/outbox/src/core/dispatch/store/postgres-receiver-store.js';
 import type { StorableEvent } from '../../../../libs/outbox/src/core/emit/store/event-store.js';
-import { insertOrderedEventsSql } from '../../../../libs/outbox/src/core/emit/store/insert-events.sql.js';
+import { insertNumberedEventsSql } from '../../../../libs/outbox/src/core/emit/store/insert-events.sql.js';
 import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/postgres-event-store.js';
 import { orderingKey } from '../../../../libs/outbox/src/core/event/envelope.js';
 import { outboxSchemaSql } from '../../../../libs/outbox/src/core/schema/outbox-schema.js';
@@ -104,7 +104,7 @@ export async function openPostgresStore(
     breakers: new PostgresReceiverStore(client, names),
     deadLetters: new PostgresDeadLetterStore(client, names),
     async emit(...events) {
-      await rows(insertOrderedEventsSql(names), [toEventRows(events.map(toStorable)), null]);
+      await rows(insertNumberedEventsSql(names), [toEventRows(events.map(toStorable)), null]);
       const newest = `select d.id from ${names.delivery} d order by d.id desc limit $1`;
       const ids = await rows<{ id: string }>(`select n.id::text from (${newest}) n order by n.id`, [events.length]);
       return ids.map(({ id }) => id);

@@ -5,7 +5,7 @@ import type { HandlerFailure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
-import { type Position, positionOf } from '../../core/inbox/stale-events.js';
+import { orderedAggregateOf } from '../../core/inbox/stale-events.js';
 import { runIsolated } from '../../core/support/background.js';
 import { DeliveryError, type InboxRefusedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
@@ -17,7 +17,7 @@ import { copyInput } from './copy-input.js';
 import { brokerServicesOf } from './parking/failed-messages.js';
 import { PoisonMessageDetector } from './poison-message-detector.js';
 
-/** Part of `sequence` and of Debezium's `aggregateSequence`. */
+/** Part of `sequence`, `sequenced` and Debezium's `aggregateSequence`. */
 const SEQUENCE_HINT = 'equence';
 
 /** Calls the handlers that still have to process the message, through their guards, interceptors and pipes. */
@@ -143,7 +143,7 @@ export class RetryLoop implements Sender {
     return readBrokerMessage(this.broker.raw(), source);
   }
 
-  /** An event that an InboxSource reads joins its aggregate's queue here, because its sequence was unknown before. */
+  /** An event that an InboxSource reads joins its aggregate's queue here, because its order was unknown before. */
   async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
     this.hasBegunAttempt = true;
     if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
@@ -206,8 +206,8 @@ export class RetryLoop implements Sender {
   }
 
   private joinQueue(event: ReceivedEvent | undefined): boolean {
-    const position = positionOf(event);
-    this.place = position && this.queues.join(position);
+    const aggregate = orderedAggregateOf(event);
+    this.place = aggregate === undefined ? undefined : this.queues.join({ aggregate, sequence: event?.sequence });
     return this.place !== undefined;
   }
 
@@ -335,26 +335,28 @@ export interface Place {
 }
 
 interface Entry {
-  readonly sequence: bigint;
+  readonly sequence: bigint | undefined;
   start?: (() => void) | undefined;
 }
 
 interface Queue {
-  /** By sequence, then by arrival. */
+  /** By arrival, except that an event passes those with a higher sequence that are directly before it. */
   readonly entries: Entry[];
   running?: Entry | undefined;
 }
 
-/** Runs the messages of each aggregate one at a time, lowest sequence first. It does not wait for missing numbers. */
+/** Runs the messages of each aggregate one at a time, in order. It does not wait for missing numbers. */
 export class AggregateQueues {
   private readonly queues = new Map<string, Queue>();
 
-  join({ aggregate, sequence }: Position): Place {
+  join({ aggregate, sequence }: { readonly aggregate: string; readonly sequence: bigint | undefined }): Place {
     const queue = this.queues.get(aggregate) ?? { entries: [] };
     this.queues.set(aggregate, queue);
     const { entries } = queue;
     const entry: Entry = { sequence };
-    entries.splice(entries.findLastIndex((other) => other.sequence <= sequence) + 1, 0, entry);
+    const staysAhead = (other: Entry): boolean =>
+      sequence === undefined || other.sequence === undefined || other.sequence <= sequence;
+    entries.splice(entries.findLastIndex(staysAhead) + 1, 0, entry);
     const pause = (): void => {
       if (queue.running === entry) queue.running = undefined;
       startNext(queue);

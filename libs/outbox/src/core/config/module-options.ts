@@ -51,7 +51,7 @@ export interface OutboxTableOptions {
   readonly event?: string;
   /** The delivery queue; default `outbox_delivery`. */
   readonly delivery?: string;
-  /** The table of lanes for ordered delivery; default `outbox_lane`. */
+  /** The table of lanes, which is unused but must exist; default `outbox_lane`. */
   readonly lane?: string;
   /** The table of per-aggregate sequence numbers; default `outbox_aggregate`. */
   readonly aggregate?: string;
@@ -71,6 +71,11 @@ export interface RateLimitOptions {
 export interface DestinationOptions {
   /** The transport that publishes the events, for example `new HttpTransport({ url })`. */
   readonly transport: Transport;
+  /**
+   * `false` lets the events of an aggregate run in parallel and pass a failing one, whatever their class says. If unset, they
+   * keep their order, except that a `url` function orders only those with `ordered: true`.
+   */
+  readonly ordered?: boolean;
   /** Maximum events per claim, counted separately for ordered and unordered events; 1 to 1,000, default 100. */
   readonly batchSize?: number;
   /**

@@ -12,6 +12,7 @@ import { namesOf } from './option-checks.js';
 import { RETENTION_NUMBERS } from './resolve-retention.js';
 
 export const SETTING_NAMES: OptionNames<DestinationSettings> = {
+  ordered: true,
   batchSize: true,
   batchBytes: true,
   batchesInFlight: true,

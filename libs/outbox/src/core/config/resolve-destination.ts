@@ -47,7 +47,9 @@ export function retryScheduleMs(destination: ResolvedDestination, jitter: number
   return totalMs;
 }
 
-export interface ResolvedDestination extends Required<Omit<DestinationOptions, 'rateLimit' | 'backoff' | 'timeoutMs'>> {
+export interface ResolvedDestination
+  extends Required<Omit<DestinationOptions, 'rateLimit' | 'backoff' | 'timeoutMs' | 'ordered'>> {
+  readonly ordered: boolean | undefined;
   /** Set only for a listener. `publishTimeoutMs` then does not limit its calls. */
   readonly timeoutMs: number | undefined;
   readonly backoff: DestinationOptions['backoff'];
@@ -125,6 +127,7 @@ export function resolveDestination(
     maxOutageMs: number('maxOutageMs', hasEndpoints ? maxDeferAgeMs : 7 * DAY_MS, 0, 3650 * DAY_MS),
     pauseBaseMs: number('pauseBaseMs', 1000, 1, DAY_MS),
     pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
+    ordered: optionalBoolean(`${whereOf('ordered')}.ordered`, options.ordered),
     externalEndpoints: options.externalEndpoints === true,
     isChosen: {
       publishTimeoutMs: options.publishTimeoutMs !== undefined,
@@ -167,8 +170,13 @@ export function isListener({ transport }: Pick<DestinationOptions, 'transport'>)
 type WhereOf = (...keys: (keyof DestinationOptions)[]) => string;
 type NumberKey = Exclude<
   keyof DestinationOptions,
-  'transport' | 'rateLimit' | 'backoff' | 'externalEndpoints' | 'timeoutMs'
+  'transport' | 'rateLimit' | 'backoff' | 'externalEndpoints' | 'timeoutMs' | 'ordered'
 >;
+
+function optionalBoolean(where: string, value: unknown): boolean | undefined {
+  if (value === undefined || typeof value === 'boolean') return value;
+  throw new ConfigurationError(`${where} must be true or false.`);
+}
 
 function resolveTimeout(where: string, options: DestinationOptions): number | undefined {
   if (options.timeoutMs === undefined) return undefined;

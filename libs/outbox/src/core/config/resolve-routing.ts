@@ -163,7 +163,7 @@ function withListenerForm(
   const origins = new Map(given.map(({ key, where }) => [key, where]));
   return {
     ...resolveDestination(name, merged, undefined, origins),
-    recordsInInbox: isListener(base) && declared.every(({ form }) => form.transaction),
+    ...(isListener(base) && { recordsInInbox: declared.every(({ form }) => form.transaction) }),
     ...(batch && { listenerBatch: { waitMs: batch.waitMs, overlaps: settings.batchesInFlight !== undefined } }),
   };
 }
@@ -268,7 +268,8 @@ function addDefinition(definitions: Map<string, EventDefinition[]>, definition: 
   const versions = definitions.get(definition.type) ?? [];
   const other = versions.find(
     ({ eventClass, version, onDead }) =>
-      eventClass !== definition.eventClass && (version === definition.version || onDead !== definition.onDead),
+      eventClass !== definition.eventClass &&
+      (version === definition.version || (onDead ?? 'block') !== (definition.onDead ?? 'block')),
   );
   if (other !== undefined) {
     throw new ConfigurationError(

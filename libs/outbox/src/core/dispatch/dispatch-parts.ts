@@ -1,11 +1,10 @@
 import type { OutboxHooks } from '../config/module-options.js';
+import type { OnDeadRule } from '../config/order.js';
 import type { ResolvedDestination } from '../config/resolve-destination.js';
-import type { OnDead } from '../event/definition.js';
 import type { Random } from '../support/timing.js';
 import type { DestinationTelemetry } from '../telemetry/destination-telemetry.js';
 import type { MemoryBudget } from './claim/memory-budget.js';
 import type { DispatchLog } from './diagnostics/dispatch-log.js';
-import type { OverlapWatch } from './diagnostics/overlap-watch.js';
 import type { CrashSuspectScheduler } from './publish/crash-suspect-scheduler.js';
 import type { PublishTimeLimiter } from './publish/publish-time-limiter.js';
 import type { DispatchStore } from './store/delivery-store.js';
@@ -19,11 +18,9 @@ export interface DispatchParts {
   readonly timeLimiter: PublishTimeLimiter;
   /** Undefined if the dispatcher has one destination, whose claims already take one isolated delivery at a time. */
   readonly suspectScheduler?: CrashSuspectScheduler | undefined;
-  /** Undefined for a destination that takes batches, or that belongs to WebhooksModule. */
-  readonly overlaps?: OverlapWatch | undefined;
   readonly log: DispatchLog;
   readonly telemetry: DestinationTelemetry;
-  readonly onDead: (type: string | undefined) => OnDead;
+  readonly onDead: OnDeadRule;
   readonly hooks?: OutboxHooks;
   readonly random: Random;
   /** Written into `lease_owner`. */

@@ -1,10 +1,9 @@
 import type { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
-import { capabilitiesOf, WEBHOOK_LISTENERS } from '../config/resolve-destination.js';
+import { onDeadAt } from '../config/order.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { DispatcherPool } from '../database/dispatcher-pool.js';
 import type { OutboxNames } from '../database/table-names.js';
-import type { OnDead } from '../event/definition.js';
 import { detachHooks, type UnfinishedWork } from '../support/background.js';
 import { DeliveryError } from '../support/errors.js';
 import { describeError, logLine } from '../support/log-text.js';
@@ -13,7 +12,6 @@ import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { MemoryBudget } from './claim/memory-budget.js';
 import { DestinationDispatch } from './destination-dispatch.js';
 import { DispatchLog } from './diagnostics/dispatch-log.js';
-import { OverlapWatch } from './diagnostics/overlap-watch.js';
 import { ProgressMeter } from './diagnostics/progress-meter.js';
 import type { DispatchRun } from './dispatch-run.js';
 import { addSummaries, type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
@@ -57,8 +55,6 @@ export class DispatcherEngine {
     });
     this.store = new PostgresDeliveryStore(this.pool, names, options.completion);
     this.receivers = new PostgresReceiverStore(this.pool, names);
-    const onDead = (type: string | undefined): OnDead =>
-      (type === undefined ? undefined : options.routes.definitionOf(type)?.onDead) ?? 'block';
     const hooks = detachHooks(options.hooks ?? {}, unfinished, (line) => logger.warn(line));
     const externalHooks: typeof hooks = {
       ...hooks,
@@ -75,7 +71,6 @@ export class DispatcherEngine {
       const owner = options.dispatcher.instanceName;
       const meter = new ProgressMeter(this.pool, names, destination.name);
       this.meters.push(meter);
-      const isWatched = !capabilitiesOf(destination).batch && !WEBHOOK_LISTENERS.includes(destination.name);
       return new DestinationDispatch({
         destination,
         store: this.store,
@@ -83,12 +78,11 @@ export class DispatcherEngine {
         memory,
         timeLimiter,
         suspectScheduler,
-        overlaps: isWatched ? new OverlapWatch(options.routes, log) : undefined,
         log,
         telemetry: telemetry.ofDestination(destination.name),
         hooks: destination.externalEndpoints ? externalHooks : hooks,
         owner,
-        onDead,
+        onDead: onDeadAt(destination, options.routes),
         random: systemRandom,
         onDelivered: (count) => meter.add(count),
       });

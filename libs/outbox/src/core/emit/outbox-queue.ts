@@ -1,4 +1,5 @@
 import { context } from '@opentelemetry/api';
+import { orderedFor } from '../config/order.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { newEventId, orderingKey } from '../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../event/handlers.js';
@@ -19,7 +20,7 @@ export class OutboxQueue implements EventQueue {
     return this.options.destinations.get(destination)?.transport.attach !== undefined;
   }
 
-  async add({ destination, isOrdered, dedupe, sensitivePaths = [], ...event }: QueuedEvent): Promise<boolean> {
+  async add({ destination, ordered, dedupe, sensitivePaths = [], ...event }: QueuedEvent): Promise<boolean> {
     const id = newEventId();
     const [storedId] = await this.outbox.storePrepared(
       {
@@ -28,7 +29,8 @@ export class OutboxQueue implements EventQueue {
         payloadBytes: Buffer.byteLength(event.payload),
         headers: withMarks(JSON.stringify(traceHeadersOf(context.active()) ?? {}), sensitivePaths),
         version: 1,
-        orderingKey: isOrdered ? orderingKey(event.aggregateType, event.aggregateId) : undefined,
+        orderingKey: ordered ? orderingKey(event.aggregateType, event.aggregateId) : undefined,
+        orderedFor: orderedFor({ ordered }, [destination], this.options.destinations),
         destinations: [destination],
       },
       { dedupe },

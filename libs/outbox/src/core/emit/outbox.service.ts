@@ -23,6 +23,7 @@ import { noteEvent, noteRemoval, watchCall } from '../transaction/diagnostics/wa
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
+import { asCounterConflict } from './counter-conflict.js';
 import type { SilentChangeDetector } from './diagnostics/silent-change-detector.js';
 import { cancelTargetOf, EMIT_OPTION_NAMES, type EmitOptions, prepareEvents, storeOptionsOf } from './prepare-event.js';
 import {
@@ -241,8 +242,9 @@ export class OutboxService {
   private async writeAll(client: EmitClient, emissions: readonly PreparedEmission[]): Promise<string[]> {
     const all = emissions.flatMap(({ events }) => events);
     const hasOptions = emissions.some(({ options }) => options !== undefined);
-    // Keep emits in call order. It decides sequences, which event a dedupe key keeps, and what a cancel finds.
-    if (hasOptions || all.some(({ orderingKey }) => orderingKey !== undefined)) await client.waitForEarlierEmits();
+    // Keep emits in call order. It decides the order of delivery, which event a dedupe key keeps, and what a cancel finds.
+    const hasOrder = all.some(({ orderingKey, orderedFor }) => (orderingKey ?? orderedFor) !== undefined);
+    if (hasOptions || hasOrder) await client.waitForEarlierEmits();
     if (!hasOptions) return this.write(client, all);
     // Several emissions come only from @EmitsEvent, whose transaction or savepoint keeps their statements together.
     const ids: string[][] = [];
@@ -252,7 +254,7 @@ export class OutboxService {
 
   private async write(client: EmitClient, events: readonly StorableEvent[], options?: StoreOptions): Promise<string[]> {
     const { areQueued, firstIds } = await this.store.insert(client, events, options).catch((error) => {
-      throw asNotStored(error, client.runner, this.store.table);
+      throw asCounterConflict(error, events) ?? asNotStored(error, client.runner, this.store.table);
     });
     this.detector?.noteEmitted(client.runner);
     if (firstIds !== undefined) return [...firstIds];

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { inspect, types } from 'node:util';
 import type { RouteOptions } from '../config/module-options.js';
+import { orderedFor } from '../config/order.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import {
   aggregateIdProperty,
@@ -231,10 +232,12 @@ async function prepareEvent(
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = sensitivePaths(event, received);
     warnAboutRenamedSensitiveFields(definition, event, content.payload, marks);
+    const routed = conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers));
     const storable = {
       ...content,
       headers: withMarks(headers, marks, currentOrigin(headers)),
-      destinations: conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers)),
+      destinations: routed,
+      orderedFor: orderedFor(definition, routed, options.destinations),
     };
     await validation;
     await validate?.();

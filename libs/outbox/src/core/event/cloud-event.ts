@@ -1,6 +1,6 @@
 import { fullFormats } from 'ajv-formats/dist/formats.js';
 import { InvalidEventError } from '../support/errors.js';
-import { type EventEnvelope, type EventHeaders, type ReceivedEvent, TRACE_HEADERS } from './envelope.js';
+import { type EventEnvelope, type EventHeaders, keepsOrder, type ReceivedEvent, TRACE_HEADERS } from './envelope.js';
 import { isObject, peekJson } from './json.js';
 
 /** Digits of a padded sequence: CloudEvents asks that `sequence` sorts as text, and 19 hold every bigint. */
@@ -8,7 +8,8 @@ const SEQUENCE_DIGITS = 19;
 
 /**
  * The event as a CloudEvent 1.0. `subject` and the extension `partitionkey` are the aggregate's id; `aggregatetype`,
- * `dataversion` and `outboxheaders` (a JSON object as text) carry the rest.
+ * `dataversion` and `outboxheaders` (a JSON object as text) carry the rest. `sequenced` says whether the event is ordered,
+ * and is left out if the presence of `sequence` says the same.
  *
  * @param source URI reference of the producing application.
  * @throws InvalidCloudEventError
@@ -31,6 +32,7 @@ export function envelopeToCloudEvent(envelope: EventEnvelope, source: string): C
     ...(envelope.sequence === undefined
       ? {}
       : { sequence: envelope.sequence.toString().padStart(SEQUENCE_DIGITS, '0') }),
+    ...(keepsOrder(envelope) !== (envelope.sequence !== undefined) && { sequenced: keepsOrder(envelope) }),
     ...Object.fromEntries(headers.filter(isTrace)),
     ...(others.length === 0 ? {} : { outboxheaders: JSON.stringify(Object.fromEntries(others)) }),
   });
@@ -49,6 +51,8 @@ export function cloudEventToReceivedEvent(event: CloudEvent): ReceivedEvent {
     aggregateType: readText(event, 'aggregatetype'),
     aggregateId: readText(event, 'partitionkey') ?? event.subject,
     sequence: parseSequence(readText(event, 'sequence')),
+    // In binary mode, every attribute is text.
+    ...(event.sequenced != null && { isOrdered: event.sequenced === true || event.sequenced === 'true' }),
     createdAt: event.time ? new Date(event.time) : undefined,
   };
 }

@@ -26,9 +26,10 @@ export interface EventDefinition {
   readonly schema?: StandardSchema | undefined;
   /** Whether the event holds the schema's output. Undefined if the application has not said. */
   readonly parsed?: boolean | undefined;
-  /** Undefined if the application has not chosen, which counts as false. */
+  /** Undefined for the default: in order, but without a sequence. */
   readonly ordered: boolean | undefined;
-  readonly onDead: OnDead;
+  /** Undefined if the destination decides. */
+  readonly onDead: OnDead | undefined;
 }
 
 const DEFINITION = Symbol('nestjs-transactional-outbox:event');
@@ -152,11 +153,14 @@ export interface OutboxEventOptions<Key extends string = string> {
   /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
   readonly upcast?: Upcast;
   /**
-   * Publish the events of one aggregate in commit order, one at a time; default false. If it is unset, the dispatcher warns
-   * when such events run at the same time.
+   * If unset, the events of an aggregate arrive one at a time and in order. `true` also gives each a gapless `sequence`, and
+   * locks the aggregate's counter until the commit. `false` lets them run in parallel and overtake each other.
    */
   readonly ordered?: boolean;
-  /** Whether an ordered dead letter blocks the later events of its aggregate: `block` (default) or `skip`. */
+  /**
+   * Whether a dead letter blocks the later events of its aggregate: `block` or `skip`. If unset, it blocks, except at a
+   * listener with `transaction: false` while `ordered` is unset.
+   */
   readonly onDead?: OnDead;
 }
 
@@ -191,8 +195,9 @@ export function OutboxEvent<E extends object = object>(
     if (!isWholeBetween(version, 1, 2_147_483_647)) {
       throw new ConfigurationError(`${where}: "version" is ${version}; it must be a whole number from 1.`);
     }
-    if (options.onDead !== undefined && options.ordered !== true) {
-      throw new ConfigurationError(`${where}: "onDead" requires "ordered: true".`);
+    const ordered = options.ordered == null ? undefined : Boolean(options.ordered);
+    if (options.onDead !== undefined && ordered === false) {
+      throw new ConfigurationError(`${where}: "onDead" has no effect with "ordered: false". Remove one of them.`);
     }
     if (options.parsed !== undefined && typeof options.parsed !== 'boolean') {
       throw new ConfigurationError(`${where}: "parsed" must be true or false.`);
@@ -214,8 +219,8 @@ export function OutboxEvent<E extends object = object>(
       aggregateType: options.aggregate,
       version,
       upcast: options.upcast,
-      ordered: options.ordered ?? undefined,
-      onDead: options.onDead ?? 'block',
+      ordered,
+      onDead: options.onDead ?? undefined,
     });
   };
 }

@@ -20,8 +20,10 @@ export interface EventEnvelope {
   readonly headers: EventHeaders;
   /** Version of the payload's shape, from 1. */
   readonly version: number;
-  /** Position among the ordered events of this aggregate, from 1 without gaps; undefined for unordered types. */
+  /** Position among the events of this aggregate that have `ordered: true`, from 1 without gaps; undefined for the others. */
   readonly sequence: bigint | undefined;
+  /** True if the event must keep its place among those of its aggregate at this destination. */
+  readonly isOrdered?: boolean;
   /** Database time at which the row was written. */
   readonly createdAt: Date;
 }
@@ -43,11 +45,18 @@ export interface ReceivedEvent {
   readonly version: number;
   readonly aggregateType: string | undefined;
   readonly aggregateId: string | undefined;
-  /** Position among the ordered events of its aggregate, from 1 without gaps. */
+  /** Position among the events of its aggregate that have `ordered: true`, from 1 without gaps. */
   readonly sequence: bigint | undefined;
+  /** Whether the event keeps its place among those of its aggregate. If absent, it does so if it has a `sequence`. */
+  readonly isOrdered?: boolean;
   readonly createdAt: Date | undefined;
   /** Set only for a listener, if a replay, a redrive or a backfill has queued the event. */
   readonly isResent?: boolean;
+}
+
+/** An aggregate alone implies no order: unordered events and those of other producers have one too. */
+export function keepsOrder({ isOrdered, sequence }: Partial<Pick<ReceivedEvent, 'isOrdered' | 'sequence'>>): boolean {
+  return isOrdered ?? sequence !== undefined;
 }
 
 /** A new event id: UUID version 7 (RFC 9562), so that ids of one process sort by the time they were made. */

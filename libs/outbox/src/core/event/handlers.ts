@@ -71,7 +71,8 @@ export interface QueuedEvent {
   readonly type: string;
   readonly aggregateType: string;
   readonly aggregateId: string;
-  readonly isOrdered: boolean;
+  /** As the option of an event class. */
+  readonly ordered: boolean | undefined;
   /** JSON text that PostgreSQL's `jsonb` can hold. */
   readonly payload: string;
   /** Where `payload` has sensitive values. */

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import type { ReceivedEvent } from '../event/envelope.js';
+import { keepsOrder, type ReceivedEvent } from '../event/envelope.js';
 import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
@@ -93,10 +93,20 @@ export interface Position {
 
 /** Undefined for an unordered event. Without an aggregate type, a CloudEvent's `sequence` can mean anything. */
 export function positionOf(event: Partial<ReceivedEvent> | undefined): Position | undefined {
-  if (event?.sequence === undefined || !event.aggregateType || event.aggregateId === undefined) return undefined;
+  if (event?.sequence === undefined) return undefined;
+  const aggregate = aggregateOf(event);
+  return aggregate === undefined ? undefined : { aggregate, sequence: event.sequence };
+}
+
+/** Identifies the aggregate of an event that must wait for the earlier ones. Undefined for any other event. */
+export function orderedAggregateOf(event: Partial<ReceivedEvent> | undefined): string | undefined {
+  return event !== undefined && keepsOrder(event) ? aggregateOf(event) : undefined;
+}
+
+function aggregateOf({ source, aggregateType, aggregateId }: Partial<ReceivedEvent>): string | undefined {
+  if (!aggregateType || aggregateId === undefined) return undefined;
   // Cut off the offset that follows a Debezium record's source. A CloudEvents source is a URI and has no space.
-  const producer = event.source?.split(', ')[0];
-  return { aggregate: JSON.stringify([producer, event.aggregateType, event.aggregateId]), sequence: event.sequence };
+  return JSON.stringify([source?.split(', ')[0], aggregateType, aggregateId]);
 }
 
 /** The fields by which ordered events are compared. */

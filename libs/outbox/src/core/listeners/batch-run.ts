@@ -9,7 +9,7 @@ import { copyHeaders } from '../event/origin.js';
 import { trackCopy } from '../event/values-to-mask.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { runAround, runInEventContext } from '../inbox/handler-context.js';
-import { positionOf } from '../inbox/stale-events.js';
+import { orderedAggregateOf } from '../inbox/stale-events.js';
 import { abandon, hasCommitted } from '../support/abandonment.js';
 import { runIsolated } from '../support/background.js';
 import {
@@ -86,7 +86,7 @@ export class BatchRun {
   private async runAll(batches: Item[][]): Promise<void> {
     for (let batch = batches.shift(); batch !== undefined; batch = batches.shift()) {
       if (this.signal.aborted || this.hasMetOutage) return;
-      const items = batch.filter(({ event }) => !this.failedAggregates.has(aggregateOf(event)));
+      const items = batch.filter(({ event }) => !this.failedAggregates.has(orderedAggregateOf(event)));
       if (items.length > 0) batches.unshift(...(await this.runOne(items)));
     }
   }
@@ -167,7 +167,7 @@ export class BatchRun {
   private blame(item: Item, error: unknown): void {
     item.outcome = { error };
     this.limitNextCall([item], 1);
-    const aggregate = aggregateOf(item.event);
+    const aggregate = orderedAggregateOf(item.event);
     if (aggregate !== undefined) this.failedAggregates.add(aggregate);
   }
 
@@ -211,10 +211,6 @@ function copyOf(event: ReceivedEvent): ReceivedEvent {
   return { ...event, headers: copyHeaders(event.headers), payload: trackCopy(event.payload, copyJson(event.payload)) };
 }
 
-function aggregateOf(event: ReceivedEvent): string | undefined {
-  return positionOf(event)?.aggregate;
-}
-
 /** One event of a batch listener, and what decides which call it shares. */
 interface Plannable {
   readonly event: ReceivedEvent;
@@ -230,7 +226,7 @@ function planBatches<Item extends Plannable>(items: readonly Item[]): Item[][] {
   const openByKey = new Map<unknown, { readonly index: number; readonly batch: Item[]; maxSize: number }>();
   const lastIndexOfAggregate = new Map<string | undefined, number>();
   for (const item of items) {
-    const aggregate = positionOf(item.event)?.aggregate;
+    const aggregate = orderedAggregateOf(item.event);
     const earliest = lastIndexOfAggregate.get(aggregate) ?? 0;
     let open = openByKey.get(item.key);
     if (open === undefined || open.index < earliest || open.batch.length >= Math.min(open.maxSize, item.maxSize)) {

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { BatchDelivery, BatchOutcome, HandlerSlots } from '../event/handlers.js';
-import { positionOf } from '../inbox/stale-events.js';
+import { orderedAggregateOf } from '../inbox/stale-events.js';
 import { markStatedLimit, statedLimitOf } from '../support/abandonment.js';
 import { DeliveryError } from '../support/errors.js';
 import { monotonicMs } from '../support/timing.js';
@@ -126,7 +126,7 @@ export class IsolatingBatchRun {
 function chainsOf(deliveries: readonly BatchDelivery[]): Chain[] {
   const chains = new Map<unknown, Chain>();
   for (const delivery of deliveries) {
-    const key = positionOf(delivery.event)?.aggregate ?? delivery;
+    const key = orderedAggregateOf(delivery.event) ?? delivery;
     chains.set(key, [...(chains.get(key) ?? []), delivery]);
   }
   return [...chains.values()];

@@ -128,7 +128,14 @@ export class PostgresScheduledStore {
   /** Stores the due events through the same code as an emit. */
   private async append(client: SqlClient, rows: readonly SqlRow[]): Promise<Promotion> {
     // The statement names its columns after the fields.
-    const events = rows.map((row) => ({ ...row, orderingKey: row.orderingKey ?? undefined }) as StorableEvent);
+    const events = rows.map(
+      (row) =>
+        ({
+          ...row,
+          orderingKey: row.orderingKey ?? undefined,
+          orderedFor: row.orderedFor ?? undefined,
+        }) as StorableEvent,
+    );
     const transactionClient: TransactionClient = {
       query(build) {
         const { text, values } = build(null);

@@ -1,4 +1,5 @@
 import { milliseconds } from '../database/fragments.sql.js';
+import { literal } from '../database/sql.js';
 import type { OutboxNames } from '../database/table-names.js';
 import { selectTakeover } from '../emit/store/insert-events.sql.js';
 
@@ -37,14 +38,16 @@ export function readNextDueSql(names: OutboxNames): string {
  * Deletes and returns up to $1 due events with about $2 bytes, in order, using the index on the due time. Locks the
  * counters of their aggregates. Never waits for a business transaction, which may hold a counter and then cancel: it
  * skips locked events and counters, and later events of those aggregates. An aggregate whose first event is locked uses
- * none of the batch. No rows: nothing can be taken now.
+ * none of the batch. Ordered events without a counter are moved by one transaction at a time, so that a later batch cannot
+ * commit first. No rows: nothing can be taken now.
  */
 export function takeDueEventsSql(names: OutboxNames): string {
   const first = `select f.id from ${names.scheduled} f where f.ordering_key = s.ordering_key order by f.due_at, f.place limit 1`;
   const counter = `select from ${names.aggregate} a where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid`;
+  const isOnlyMover = `(select pg_try_advisory_xact_lock(hashtextextended(${literal(names.scheduled)}, 0)))`;
   return takeDueEvents(
     names,
-    `case when s.ordering_key is null then true
+    `case when s.ordering_key is null then (cardinality(s.ordered_for) > 0) is not true or ${isOnlyMover}
     when exists (${counter} for update skip locked) or not exists (${counter} offset 0)
     then exists (select from ${names.scheduled} where id = (${first}) for update skip locked) end`,
   );
@@ -69,10 +72,12 @@ function takeDueEvents(names: OutboxNames, condition: string): string {
     where e.ordering_key = l.ordering_key and (e.due_at, e.place) < (l.due_at, l.place) and e.id not in (select id from locked))
 ), taken as (
   delete from ${names.scheduled} where id = any (array(select id from ready where bytes_before < $2))
-  returning id, due_at, place, type, aggregatetype, aggregateid, payload, payload_bytes, headers, version, ordering_key, destinations
+  returning id, due_at, place, type, aggregatetype, aggregateid, payload, payload_bytes, headers, version, ordering_key, destinations,
+    ordered_for
 )
 select id, type, aggregatetype as "aggregateType", aggregateid as "aggregateId", payload::text, payload_bytes as "payloadBytes",
-  headers::text, version, ordering_key::text as "orderingKey", destinations, to_json(due_at) #>> '{}' as "dueAt", place::text
+  headers::text, version, ordering_key::text as "orderingKey", destinations, ordered_for as "orderedFor",
+  to_json(due_at) #>> '{}' as "dueAt", place::text
 from taken order by taken.due_at, taken.place`;
 }
 

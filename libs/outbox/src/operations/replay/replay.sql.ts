@@ -2,7 +2,7 @@ import { DONE, isUnread, PENDING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { emitOrder, insertDeliveries, isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { IS_APPLICATION_EVENT } from '../backfill/backfill.sql.js';
 import { allDestinations, isArchivedDelivery, wasGiven } from '../backfill/backfill-records.sql.js';
@@ -49,17 +49,12 @@ from (select e.type, ${wasGiven(names, 'e', p.destination)} as was_given from ${
 group by type having not bool_and(was_given) order by count desc, type`;
 }
 
-/**
- * The deliveries that a replay makes, oldest first. Within an aggregate the sequence decides, because emit
- * times need not follow commit order. Locks nothing.
- */
+/** The deliveries that a replay makes, in the order of their emits. Locks nothing. */
 export function selectReplayedSql(names: OutboxNames): string {
   return `select e.id as event_id, t.destination, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id,
-  e.sequence is not null as is_ordered
+  ${isOrderedAt('e', 't.destination')} as is_ordered
 ${delivered(names, SELECT_REPLAYED)}
-order by case when e.sequence is null then e.created_at
-    else max(e.created_at) over (partition by e.aggregatetype, e.aggregateid order by e.sequence) end,
-  e.sequence, e.id limit ${SELECT_REPLAYED.placeholders.limit}`;
+order by ${emitOrder('e')} limit ${SELECT_REPLAYED.placeholders.limit}`;
 }
 
 /** Inserts the audit entry of a replay and returns its `id`. Each batch adds to `affected`. */
@@ -68,7 +63,7 @@ export function beginReplaySql(names: OutboxNames): string {
 }
 
 /**
- * Queues events again. Every delivery gets a new id, because ids determine the order in a lane. A kept delivery is reused
+ * Queues events again. Every delivery gets a new id, because ids determine the order of an aggregate. A kept delivery is reused
  * with its fencing token reset, so that the dispatcher that finalized it cannot do so again. Locks the kept and archived
  * deliveries. Must not run while an erasure is open.
  * Returns `queued`, which omits events that were deleted or queued again since they were selected.
@@ -99,9 +94,9 @@ export function queueReplayedSql(names: OutboxNames): string {
   ${insert}
   from asked a order by a.place
   on conflict (event_id, destination) do update
-  set id = default, status = ${PENDING}, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
+  set id = default, ordering_key = excluded.ordering_key, lane = excluded.lane, status = ${PENDING}, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
     created_at = excluded.created_at, done_at = null, lease_owner = null, lease_until = null, lease_version = 0,
-    redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
+    redriven_at = clock_timestamp(), is_checked = false, failed_at = null, receiver = null, is_postponed = false,
     last_error = null, history = ${withRedrive(p.by)}
   where d.status = ${DONE}
   returning 1

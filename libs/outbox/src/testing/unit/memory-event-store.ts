@@ -133,7 +133,10 @@ export class MemoryEventStore implements EventStore, EventErasure {
     return (this.scheduled.get(id)?.dueAtMs ?? 0) > timeMs;
   }
 
-  private append({ orderingKey, payloadBytes: _bytes, ...event }: StorableEvent, deliverAt: Date | undefined): void {
+  private append(
+    { orderingKey, orderedFor: _orderedFor, payloadBytes: _bytes, ...event }: StorableEvent,
+    deliverAt: Date | undefined,
+  ): void {
     const isNumbered = orderingKey !== undefined && deliverAt === undefined;
     const sequence = isNumbered ? (this.sequences.get(aggregateOf(event)) ?? 0n) + 1n : undefined;
     if (sequence !== undefined) this.sequences.set(aggregateOf(event), sequence);

@@ -33,8 +33,8 @@ export interface ReadPart {
 export interface ReadEvent {
   readonly id: string;
   readonly xid: string;
-  /** As `StorableEvent.orderingKey`. */
-  readonly orderingKey: string | undefined;
+  /** The key of its aggregate. The stored event says at which destinations it applies. */
+  readonly orderingKey: string;
 }
 
 /** What the reader stores in one commit. It has either `events` or `messages`, never both. */
@@ -255,9 +255,8 @@ export function addQueued(one: QueuedBySwitch, other: QueuedBySwitch): QueuedByS
   };
 }
 
-function toPlace({ id, aggregatetype, aggregateid, is_ordered }: SqlRow, place: number): object {
-  const key = is_ordered === true ? orderingKey(String(aggregatetype), String(aggregateid)) : undefined;
-  return { place, id, ordering_key: key };
+function toPlace({ id, aggregatetype, aggregateid }: SqlRow, place: number): object {
+  return { place, id, ordering_key: orderingKey(String(aggregatetype), String(aggregateid)) };
 }
 
 const BATCH_SIZE = 2000;

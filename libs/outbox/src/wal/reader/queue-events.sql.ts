@@ -1,6 +1,6 @@
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { insertDeliveries, orderingKeyAt } from '../../core/emit/store/insert-deliveries.sql.js';
 import { isPublished } from '../control/relay-ddl.sql.js';
 
 const SHARED_PARAMETERS = {
@@ -28,14 +28,15 @@ export function queueReadEventsSql(names: OutboxNames): string {
   const insert = insertDeliveries(names, {
     event_id: 'f.id',
     destination: 'd.destination',
-    ordering_key: 'f.ordering_key',
+    ordering_key: orderingKeyAt('f', 'd.destination', 'f.ordering_key'),
     payload_bytes: 'f.payload_bytes',
   });
   return `with input as materialized (
   select place, id, xid, ordering_key
   from json_to_recordset(${p.events}) as t(place int, id uuid, xid xid8, ordering_key bigint)
 ), ${fencedProgress(names)}, found as materialized (
-  select i.place, i.ordering_key, e.id, e.destinations, coalesce(octet_length(e.payload::text), 0) as payload_bytes
+  select i.place, i.ordering_key, e.id, e.sequence, e.destinations, e.ordered_for,
+    coalesce(octet_length(e.payload::text), 0) as payload_bytes
   from input i join ${names.event} e on e.id = i.id
   where exists (select from held)
 ), queued as (

@@ -1,25 +1,25 @@
 import { isRestored, isUnread } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { emitOrder, insertDeliveries, orderingKeyAt } from '../../core/emit/store/insert-deliveries.sql.js';
 
 /** The current snapshot, and a time that is not earlier than any event in it. */
 export const READ_SNAPSHOT_SQL = 'select pg_current_snapshot()::text as snapshot, clock_timestamp()::text as at';
 
 /**
- * Finds the events that may not have been read from the WAL, ordered by sequence. The snapshot $1 limits them to those
+ * Finds the events that may not have been read from the WAL, in the order of their emits. The snapshot $1 limits them to those
  * visible in it. Pass null only while emits are blocked.
  *
  * The first two conditions are implied by the third. They let the BRIN indexes on `wal_xid` and `created_at` skip old
  * events.
  */
 export function findUnreadEventsSql(names: OutboxNames): string {
-  return `select e.id::text, e.aggregatetype, e.aggregateid, e.sequence is not null as is_ordered
+  return `select e.id::text, e.aggregatetype, e.aggregateid
 from ${names.event} e where (
     (e.wal_xid::text::bigint) >= coalesce((select pg_snapshot_xmin(r.horizon)::text::bigint from ${names.relay} r), 0)
     or e.created_at > (select r.horizon_at from ${names.relay} r))
   and ${isUnread(names, 'e')}
   and ($1::pg_snapshot is null or pg_visible_in_snapshot(e.wal_xid, $1::pg_snapshot))
-order by e.sequence nulls first, e.id`;
+order by ${emitOrder('e')}`;
 }
 
 /**
@@ -30,7 +30,7 @@ export function queueUnreadEventsSql(names: OutboxNames): string {
   const insert = insertDeliveries(names, {
     event_id: 'e.id',
     destination: 'd.destination',
-    ordering_key: 'i.ordering_key',
+    ordering_key: orderingKeyAt('e', 'd.destination', 'i.ordering_key'),
     payload_bytes: 'coalesce(octet_length(e.payload::text), 0)',
   });
   return `with queued as (

@@ -190,11 +190,10 @@ export class WalReader {
   private async takeRow(row: Readonly<Record<string, unknown>>): Promise<void> {
     if (row.wal_xid == null || !this.isNext()) return;
     if (this.messages.length > 0) await this.queue();
-    const isOrdered = row.sequence != null;
     this.batch.push({
       id: String(row.id),
       xid: String(row.wal_xid),
-      orderingKey: isOrdered ? orderingKey(String(row.aggregatetype), String(row.aggregateid)) : undefined,
+      orderingKey: orderingKey(String(row.aggregatetype), String(row.aggregateid)),
     });
     this.noteTaken();
   }

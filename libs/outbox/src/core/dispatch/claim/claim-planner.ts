@@ -208,11 +208,12 @@ export class ClaimPlanner {
     const { store, destination, log } = this.parts;
     this.sweepAt = Number.POSITIVE_INFINITY;
     const perReceiver = maxChains === undefined ? destination.batchSize : 1;
+    const isUnordered = destination.ordered === false;
     // If the sweep fails, the next poll repeats it.
-    const hasPostponed = await log
-      .withAvailability('claim', () => store.sweep(destination.name, perReceiver))
+    const hasMore = await log
+      .withAvailability('claim', () => store.sweep(destination.name, perReceiver, { isUnordered }))
       .catch(() => false);
-    if (hasPostponed) this.planSweep();
+    if (hasMore) this.planSweep();
   }
 
   private planSweep(): void {

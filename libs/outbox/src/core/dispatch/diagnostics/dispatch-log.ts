@@ -61,14 +61,6 @@ export class DispatchLog {
     this.logger.warn(`${line}. If the cause is fixed, run \`${command}\` in the application's folder.`);
   }
 
-  /** @param classes those that leave `ordered` unset. A listener's class can differ from the sender's. */
-  eventsOverlap(types: readonly string[], classes: readonly string[]): void {
-    const fields = { ...this.where(), types: [...new Set(types)].join(', ') };
-    this.logger.warn(
-      `${logLine('events of one aggregate run at the same time, and can overtake each other', fields)}. If their order matters, set "ordered: true" in @OutboxEvent of the sender's classes. Order applies only to new events, and a dead letter then holds back the later events of its aggregate. If it does not matter, confirm that with "ordered: false" on ${[...new Set(classes)].join(' and ')}.`,
-    );
-  }
-
   callAbandoned(eventId: string | undefined, error: string): void {
     this.logger.warn(logLine('call abandoned', { ...this.where(), eventId, error }));
   }

@@ -318,7 +318,7 @@ export async function reportReaped(
   // If this refund fails, the followers are refunded with their next outcome.
   if (keys.length > 0)
     await log.withAvailability('claim', () => store.refundFollowers(destination, keys)).catch(() => undefined);
-  const skipped = reaped.filter(({ orderingKey, type }) => orderingKey !== undefined && onDead(type) === 'skip');
+  const skipped = reaped.filter((one) => one.orderingKey !== undefined && onDead(one) === 'skip');
   if (skipped.length > 0) {
     // If this write fails, the aggregates stay blocked, which is safe, and an operator can release them.
     await log.withAvailability('claim', () => store.unblock(skipped.map(({ id }) => id))).catch(() => undefined);

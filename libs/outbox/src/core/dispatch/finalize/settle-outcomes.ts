@@ -1,6 +1,6 @@
 import type { DeliveryReport, FailureReport } from '../../config/module-options.js';
+import type { OnDeadRule } from '../../config/order.js';
 import { hasDefaultSchedule, type ResolvedDestination, retryScheduleMs } from '../../config/resolve-destination.js';
-import type { OnDead } from '../../event/definition.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError, NonRetryableError } from '../../support/errors.js';
 import { describeError, storableText } from '../../support/log-text.js';
@@ -65,7 +65,7 @@ export function failureReport(destination: string, result: Published, text: stri
 
 export interface SettlementRules {
   readonly destination: ResolvedDestination;
-  readonly onDead: (type: string | undefined) => OnDead;
+  readonly onDead: OnDeadRule;
   readonly random: Random;
 }
 
@@ -92,7 +92,7 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
     }
     const error = storableText(endpoint === undefined ? settlement.error : `endpoint ${endpoint}: ${settlement.error}`);
     if (settlement.kind === 'dead') {
-      dead.push({ id, error, endpoint, blocksKey: rules.onDead(delivery.envelope?.type) === 'block' });
+      dead.push({ id, error, endpoint, blocksKey: rules.onDead(delivery.envelope) === 'block' });
       continue;
     }
     rescheduled.push({

@@ -153,7 +153,7 @@ async function call(
   claim: HeldClaim,
   sendables: readonly Sendable[],
 ): Promise<CallResult> {
-  const { destination, telemetry, random, calls, overlaps, suspectScheduler, store, log } = parts;
+  const { destination, telemetry, random, calls, suspectScheduler, store, log } = parts;
   const { transport, name, publishTimeoutMs } = destination;
   const lease = claim.lease.signal;
   const [first] = sendables;
@@ -185,7 +185,6 @@ async function call(
     const events = sendables.map(({ event }) => event);
     const limits = parts.timeLimiter.enter(destination, first.delivery, release?.turns, random);
     if (limits.kind !== 'admitted') return { callOutcomes: sameForAll(events, limits, false) };
-    overlaps?.enter(first.event.envelope);
     const running = telemetry.publishing(sendables, () => callTransport(parts, events, limits, { lease, cutOff }));
     if (!capabilitiesOf(destination).batch) calls.set(id, running);
     let callOutcomes: readonly CallOutcome[] = [];
@@ -194,7 +193,6 @@ async function call(
       return { callOutcomes };
     } finally {
       calls.delete(id);
-      overlaps?.leave(first.event.envelope);
       limits.leave?.(callOutcomes[0]?.outcome);
     }
   } finally {

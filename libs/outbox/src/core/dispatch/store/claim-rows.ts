@@ -124,6 +124,7 @@ function toReapedDelivery(row: TextRow): ReapedDelivery {
     attempts: Number(text(row, 'attempts')),
     orderingKey: row[CLAIM_COLUMNS.orderingKey] ?? undefined,
     type: row[CLAIM_COLUMNS.type] ?? undefined,
+    ...(row[CLAIM_COLUMNS.sequence] != null && { sequence: BigInt(text(row, 'sequence')) }),
   };
 }
 
@@ -168,6 +169,7 @@ function toEnvelope(row: TextRow): EventEnvelope {
   const payload = row[CLAIM_COLUMNS.payload];
   const headers = text(row, 'headers');
   const sequence = row[CLAIM_COLUMNS.sequence];
+  const isOrdered = row[CLAIM_COLUMNS.orderingKey] != null;
   return {
     id: text(row, 'eventId'),
     type: row[CLAIM_COLUMNS.type] ?? '',
@@ -177,6 +179,7 @@ function toEnvelope(row: TextRow): EventEnvelope {
     headers: headers === NO_HEADERS ? {} : (JSON.parse(headers) as EventHeaders),
     version: Number(text(row, 'version')),
     sequence: sequence == null ? undefined : BigInt(sequence),
+    ...((isOrdered || sequence != null) && { isOrdered }),
     createdAt: new Date(Math.floor(Number(text(row, 'createdMs')) + ROUNDING_MS)),
   };
 }

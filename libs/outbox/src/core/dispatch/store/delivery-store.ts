@@ -64,6 +64,7 @@ export interface ReapedDelivery {
   readonly attempts: number;
   readonly orderingKey: string | undefined;
   readonly type: string | undefined;
+  readonly sequence?: bigint;
 }
 
 /** Deliveries that a dispatcher holds under one token and one lease. */
@@ -238,7 +239,10 @@ export interface DispatchStore {
   refundRate(destination: string, ms: number): Promise<void>;
   /**
    * Resumes deliveries that a claim cannot see: the head of an aggregate that a trigger should have resumed, and up to
-   * `perReceiver` postponed deliveries of each receiver that can take them. Returns whether any delivery was postponed.
+   * `perReceiver` postponed deliveries of each receiver that can take them. Returns whether another sweep should
+   * follow soon.
+   *
+   * @param options.isUnordered first takes queued events without a sequence out of their order.
    */
-  sweep(destination: string, perReceiver: number): Promise<boolean>;
+  sweep(destination: string, perReceiver: number, options?: { readonly isUnordered: boolean }): Promise<boolean>;
 }

@@ -56,6 +56,7 @@ function statementsOf(names: OutboxNames, completion: Completion) {
     refundRate: statement('refund-rate', refundRateSql(names)),
     findBusy: statement('find-busy', findBusySql(names)),
     repairWaiting: statement('repair-waiting', waitingSql.repairWaitingSql(names)),
+    unorder: statement('unorder', waitingSql.unorderSql(names)),
     resumeChosen: statement('resume-chosen', waitingSql.resumeChosenSql(names)),
     resumeAll: statement('resume-all', waitingSql.resumeAllSql(names)),
   };
@@ -152,14 +153,17 @@ export class PostgresDeliveryStore implements DispatchStore {
     return fromUs == null ? undefined : Number(fromUs);
   }
 
-  async sweep(destination: string, perReceiver: number): Promise<boolean> {
-    const [, , resumed] = await this.client.execute([
+  async sweep(destination: string, perReceiver: number, { isUnordered = false } = {}): Promise<boolean> {
+    const unorder = isUnordered ? [{ statement: this.sql.unorder, values: [destination] }] : [];
+    const results = await this.client.execute([
+      ...unorder,
       // Another tool may have emptied the tables.
       { statement: this.sql.prepare, values: [destination] },
       { statement: this.sql.repairWaiting, values: [destination] },
       { statement: this.sql.resumeAll, values: waitingSql.RESUME_ALL.values({ destination, perReceiver }) },
     ]);
-    return resumed?.rows[0]?.[0] === 't';
+    const hasOrdered = isUnordered && results[0]?.rows.length === waitingSql.UNORDERED_PER_PASS;
+    return hasOrdered || results.at(-1)?.rows[0]?.[0] === 't';
   }
 
   /** Returns those of the destinations that have a pending delivery, whether it is due or not. */

@@ -62,6 +62,25 @@ function postponed(names: OutboxNames, destination: string): string {
   return `from ${names.delivery} d where d.destination = ${destination} and d.status = ${PENDING} and d.is_postponed`;
 }
 
+/** The assignments that take a delivery out of its aggregate's order. `repairWaitingSql` resumes any that wait behind it. */
+export const UNORDER = 'ordering_key = null, lane = null, holds_key = false, is_waiting = false, has_waiters = false';
+
+export const UNORDERED_PER_PASS = 5000;
+
+/**
+ * Takes the deliveries of destination $1 out of their order, unless they are leased or their event has a sequence. Uses
+ * `…_key`, and skips locked rows. Returns one row for each.
+ */
+export function unorderSql(names: OutboxNames): string {
+  return `update ${names.delivery} set ${UNORDER}
+where id = any (array(select k.id from ${names.delivery} k
+  where k.destination = $1 and k.lane is not null and (k.status = ${PENDING} or k.holds_key)
+    and (k.lease_until is null or k.lease_until < now()) and not k.is_erased
+    and (select e.sequence from ${names.event} e where e.id = k.event_id) is null
+  order by k.ordering_key, k.id limit ${UNORDERED_PER_PASS} for update skip locked))
+returning true`;
+}
+
 const AGGREGATES_PER_PASS = 200;
 
 /**

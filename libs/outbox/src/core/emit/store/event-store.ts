@@ -12,8 +12,10 @@ export interface StorableEvent {
   /** JSON text of an object. */
   readonly headers: string;
   readonly version: number;
-  /** Signed 64-bit decimal for ordered types; undefined for the others. */
+  /** Signed 64-bit decimal for an event that gets a sequence; undefined for the others. */
   readonly orderingKey: string | undefined;
+  /** The destinations at which it keeps its order. Undefined: all if it gets a sequence, and otherwise none. */
+  readonly orderedFor?: readonly string[] | undefined;
   readonly destinations: readonly string[];
 }
 
@@ -45,8 +47,8 @@ export interface StoredEvents {
 
 /**
  * Writes events and their deliveries. Contract: all events of a call are stored by one statement inside the client's
- * transaction, or none is and the call rejects; events of one ordered aggregate get consecutive sequence numbers in the
- * order given.
+ * transaction, or none is and the call rejects; they keep the order given, and the numbered events of an aggregate get
+ * consecutive sequences.
  */
 export interface EventStore {
   /** The qualified name of the event log, if it is in PostgreSQL. */

@@ -5,11 +5,36 @@ import type { OutboxNames } from '../../database/table-names.js';
 interface DeliveryColumns {
   readonly event_id: string;
   readonly destination: string;
-  /** Omitted when no event is ordered. The lane is derived from it. */
-  readonly ordering_key?: string;
+  /** Null for an unordered delivery; see `orderingKeyAt`. The lane is derived from it. */
+  readonly ordering_key: string;
   readonly payload_bytes: string;
   readonly redrives?: string;
   readonly history?: string;
+}
+
+/**
+ * A condition: an event keeps its order at a destination. One that was not among its `destinations` gets it by a backfill.
+ *
+ * @param event the alias of a row with `ordered_for`, `sequence` and `destinations`.
+ */
+export function isOrderedAt(event: string, destination: string): string {
+  return `case when ${event}.ordered_for is null then ${event}.sequence is not null
+    else ${destination} = any (${event}.ordered_for) or ${destination} <> all (${event}.destinations) end`;
+}
+
+/** An expression: the `key` of the event's aggregate if the event keeps its order at the destination, and otherwise null. */
+export function orderingKeyAt(event: string, destination: string, key: string): string {
+  return `case when ${isOrderedAt(event, destination)} then ${key} end`;
+}
+
+/**
+ * The expressions that sort stored events as they were emitted. Among the numbered events of an aggregate the sequence
+ * decides, because their emit times need not follow it.
+ */
+export function emitOrder(event: string): string {
+  return `case when ${event}.sequence is null then ${event}.created_at
+    else max(${event}.created_at) over (partition by ${event}.aggregatetype, ${event}.aggregateid order by ${event}.sequence) end,
+  ${event}.sequence, ${event}.id`;
 }
 
 /** The `insert … select` that starts every statement that adds to the queue. The caller appends its `from` clause. */

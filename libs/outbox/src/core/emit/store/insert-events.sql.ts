@@ -1,7 +1,7 @@
 import { POLL, WAL } from '../../database/fragments.sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
 import { ALL_EMITTED, type EmittedInput, IS_SAME_TRANSACTION, unlessDuplicate } from './emitted-input.sql.js';
-import { insertDeliveries } from './insert-deliveries.sql.js';
+import { insertDeliveries, orderingKeyAt } from './insert-deliveries.sql.js';
 
 /** The column of the log that has the emitting transaction's id if the relay writes the event's deliveries. */
 const RELAYED_XID = 'wal_xid';
@@ -32,59 +32,64 @@ const SELECT_RESULT =
   'select count(*)::int as stored, (select takeover from relay) as takeover, pg_backend_pid() as backend_pid';
 
 /**
- * Writes unordered events and a delivery for each destination, except what the relay has taken over. Locks no existing
+ * Writes events without a sequence, and a delivery for each destination, except what the relay has taken over. Locks no existing
  * row.
  *
  * Returns one row. `stored`: how many events were written, either all or none.
  */
-export function insertUnorderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+export function insertEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   const isRelayed = "(select takeover = 'deliveries' from relay)";
   const insert = insertDeliveries(names, {
     event_id: 'i.id',
     destination: 'd.destination',
+    ordering_key: orderingKeyAt('i', 'd.destination', 'i.ordering_key'),
     payload_bytes: 'i.payload_bytes',
   });
   return `with ${relayAndInput(names, emitted, 'true')}, stored as (
-  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
-  select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations,
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ordered_for, ${RELAYED_XID})
+  select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations, i.ordered_for,
     case when ${isRelayed} then pg_current_xact_id() end
-  from input i
+  from input i order by i.place
 ), queued as (
   ${insert}
-  from input i cross join lateral unnest(i.destinations) as d(destination)
+  from (select *, null as sequence from input) i cross join lateral unnest(i.destinations) as d(destination)
   where not ${isRelayed}
+  order by i.place
 )
 ${SELECT_RESULT}${emitted.columns} from input`;
 }
 
 /**
- * As insertUnorderedEventsSql, for one event. It has no list to take apart, so it is cheaper to plan and to run.
+ * As insertEventsSql, for one event. It has no list to take apart, so it is cheaper to plan and to run.
  * $2 is the transaction's id, as in emitted-input.sql.ts. The other parameters are the event's columns.
  */
 export function insertOneEventSql(names: OutboxNames): string {
   const insert = insertDeliveries(names, {
     event_id: '$1::uuid',
-    destination: 'unnest($9::text[])',
+    destination: 'd.destination',
+    ordering_key: orderingKeyAt('e', 'd.destination', '$12::bigint'),
     payload_bytes: '$10::int',
   });
   return `with relay as materialized (
   select takeover, ${IS_SAME_TRANSACTION} is true as stores
   from (${selectTakeover(names)}) mode
 ), stored as (
-  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ${RELAYED_XID})
-  select $1::uuid, $3::text, $4::text, $5::text, $6::jsonb, $7::jsonb, $8::int, $9::text[],
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ordered_for, ${RELAYED_XID})
+  select $1::uuid, $3::text, $4::text, $5::text, $6::jsonb, $7::jsonb, $8::int, $9::text[], $11::text[],
     case when takeover = 'deliveries' then pg_current_xact_id() end
   from relay where stores
 ), queued as (
   ${insert}
-  from relay where stores and takeover <> 'deliveries'
+  from relay, (select $9::text[] as destinations, $11::text[] as ordered_for, null as sequence) e,
+    unnest(e.destinations) as d(destination)
+  where stores and takeover <> 'deliveries'
 )
 select stores::int as stored, takeover, pg_backend_pid() as backend_pid from relay`;
 }
 
 /**
- * Like insertUnorderedEventsSql, for a list that contains ordered events. Upserts the counter row of each ordered
- * aggregate, in key order, and holds it to the end of the transaction: a second writer of the aggregate waits here, so
+ * Like insertEventsSql, for a list that contains numbered events. Upserts the counter row of each of their
+ * aggregates, in key order, and holds it to the end of the transaction: a second writer of the aggregate waits here, so
  * sequence numbers and delivery ids follow the order of commit. `adds`, on an aggregate's last event in the list, is
  * the counter's increment, and `behind` is the number of its later events in the list. The deliveries join the counters
  * on purpose: their ids must not be drawn before the counter is locked. Nor may the takeover be read before
@@ -93,12 +98,12 @@ select stores::int as stored, takeover, pg_backend_pid() as backend_pid from rel
  *
  * Stores nothing if the takeover is `events`.
  */
-export function insertOrderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
+export function insertNumberedEventsSql(names: OutboxNames, emitted = ALL_EMITTED): string {
   const isRelayed = "(select takeover = 'deliveries' from settled)";
   const insert = insertDeliveries(names, {
     event_id: 'n.id',
     destination: 'd.destination',
-    ordering_key: 'n.ordering_key',
+    ordering_key: orderingKeyAt('n', 'd.destination', 'n.ordering_key'),
     payload_bytes: 'n.payload_bytes',
   });
   return `with ${relayAndInput(names, emitted, UNLESS_TAKEN_OVER)}, counted as materialized (
@@ -116,9 +121,10 @@ export function insertOrderedEventsSql(names: OutboxNames, emitted = ALL_EMITTED
   left join counted c on i.ordering_key is not null and c.aggregatetype = i.aggregatetype and c.aggregateid = i.aggregateid
   order by i.place
 ), stored as (
-  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, sequence, destinations, ${RELAYED_XID})
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, sequence, destinations,
+    ordered_for, ${RELAYED_XID})
   select n.id, n.aggregatetype, n.aggregateid, n.type, n.payload, n.headers, n.version, n.sequence, n.destinations,
-    case when ${isRelayed} then pg_current_xact_id() end
+    n.ordered_for, case when ${isRelayed} then pg_current_xact_id() end
   from numbered n
 ), queued as (
   ${insert}
@@ -131,8 +137,9 @@ ${SELECT_RESULT}${emitted.columns} from input`;
 
 /**
  * Stores events (emitted-input.sql.ts, $1 to $4) that are due at $5, or else in $6 ms, under the cancel key $7.
- * Creates missing counters of ordered aggregates and locks no existing one: a dispatcher can skip a locked counter, but
+ * Creates missing counters of numbered events and locks no existing one: a dispatcher can skip a locked counter, but
  * would have to wait for an uncommitted one. A relay that has taken over events is the only writer of counters.
+ * Only an event that is to be numbered keeps its `ordering_key`.
  * Returns one row; `stored` is 0 for a duplicate or in another transaction.
  */
 export function scheduleEventsSql(names: OutboxNames): string {
@@ -147,9 +154,10 @@ export function scheduleEventsSql(names: OutboxNames): string {
   on conflict do nothing
 ), stored as (
   insert into ${names.scheduled} (id, due_at, cancel_key, dedupe_digest, aggregatetype, aggregateid, type, payload,
-    payload_bytes, headers, version, ordering_key, destinations)
+    payload_bytes, headers, version, ordering_key, destinations, ordered_for)
   select i.id, ${dueAt}, $7::text, $3,
-    i.aggregatetype, i.aggregateid, i.type, i.payload, i.payload_bytes, i.headers, i.version, i.ordering_key, i.destinations
+    i.aggregatetype, i.aggregateid, i.type, i.payload, i.payload_bytes, i.headers, i.version,
+    case when i.behind is not null then i.ordering_key end, i.destinations, i.ordered_for
   from input i order by i.place
 )
 select count(*)::int as stored, pg_backend_pid() as backend_pid${emitted.columns} from input`;

@@ -2,6 +2,7 @@ import { byteaText } from '../../database/pg-native.js';
 import type { SqlRow } from '../../database/sql.js';
 import { type ApplicationStatement, statementOf } from '../../database/statement.js';
 import type { OutboxNames } from '../../database/table-names.js';
+import { orderingKey } from '../../event/envelope.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { suggestedCommand } from '../../support/log-text.js';
 import type { PgResult } from '../../transaction/connection/pg-client.js';
@@ -14,7 +15,7 @@ import type { Takeover } from './event-relay.js';
 import type { CancelTarget, EventStore, StorableEvent, StoredEvents, StoreOptions } from './event-store.js';
 import * as sql from './insert-events.sql.js';
 
-type Statements = Readonly<Record<'unordered' | 'ordered', ApplicationStatement>>;
+type Statements = Readonly<Record<'unnumbered' | 'numbered', ApplicationStatement>>;
 
 type Values = (transactionId: string | null) => unknown[];
 
@@ -39,8 +40,8 @@ export class PostgresEventStore implements EventStore {
     this.table = names.event;
     const statement = (text: string): ApplicationStatement => statementOf('outbox_emit', text, options);
     const statements = (emitted: EmittedInput): Statements => ({
-      unordered: statement(sql.insertUnorderedEventsSql(names, emitted)),
-      ordered: statement(sql.insertOrderedEventsSql(names, emitted)),
+      unnumbered: statement(sql.insertEventsSql(names, emitted)),
+      numbered: statement(sql.insertNumberedEventsSql(names, emitted)),
     });
     this.plain = statements(ALL_EMITTED);
     this.deduplicating = statements(unlessDuplicate(names));
@@ -63,7 +64,7 @@ export class PostgresEventStore implements EventStore {
     const row = await queryRow(client, statement, values);
     const stored = outcomeOf(row, events.length);
     if (stored !== undefined) return stored;
-    return takeoverOf(row) === 'events' && events.some(isOrdered) ? this.refuseOrdered(client) : throwEnded();
+    return takeoverOf(row) === 'events' && events.some(isNumbered) ? this.refuseOrdered(client) : throwEnded();
   }
 
   async cancel(client: TransactionClient, { id, key }: CancelTarget): Promise<boolean> {
@@ -93,10 +94,10 @@ export class PostgresEventStore implements EventStore {
 
   private insertFor(events: readonly StorableEvent[], { dedupe, schedule }: StoreOptions): Insert {
     if (schedule !== undefined) return { statement: this.scheduling };
-    const { ordered, unordered } = dedupe === undefined ? this.plain : this.deduplicating;
-    if (events.some(isOrdered)) return { statement: ordered };
+    const { numbered, unnumbered } = dedupe === undefined ? this.plain : this.deduplicating;
+    if (events.some(isNumbered)) return { statement: numbered };
     const only = events.length === 1 ? events[0] : undefined;
-    if (dedupe !== undefined || only === undefined) return { statement: unordered };
+    if (dedupe !== undefined || only === undefined) return { statement: unnumbered };
     return { statement: this.single, values: (transactionId) => valuesOfOne(only, transactionId) };
   }
 }
@@ -112,7 +113,8 @@ async function queryRow(
 
 function valuesOfOne(event: StorableEvent, transactionId: string | null): unknown[] {
   const { id, aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes } = event;
-  return [id, transactionId, aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes];
+  const content = [aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes];
+  return [id, transactionId, ...content, event.orderedFor, keyOf(event)];
 }
 
 /** The parameters from $3 on. */
@@ -135,8 +137,8 @@ function takeoverOf(row: SqlRow): Takeover | undefined {
   return row.takeover as Takeover | undefined; // selectTakeover returns no other value
 }
 
-function isOrdered({ orderingKey }: StorableEvent): boolean {
-  return orderingKey !== undefined;
+function isNumbered(event: StorableEvent): boolean {
+  return event.orderingKey !== undefined;
 }
 
 function walOnlyError({ schema }: OutboxNames): ConfigurationError {
@@ -152,7 +154,7 @@ function throwEnded(): never {
 
 /**
  * Serializes the events as parameter $1 of insert-events.sql.ts, without parsing payload and headers again. The counter
- * increments of ordered aggregates are computed here, which is cheaper than in SQL.
+ * increments of numbered events are computed here, which is cheaper than in SQL.
  */
 export function toEventRows(events: readonly StorableEvent[]): string {
   const totals = new Map<string, number>();
@@ -167,11 +169,7 @@ export function toEventRows(events: readonly StorableEvent[]): string {
     const number = (seen.get(aggregate) ?? 0) + 1;
     seen.set(aggregate, number);
     const behind = total - number;
-    return rowOf(
-      event,
-      place,
-      `,"ordering_key":"${event.orderingKey}","behind":${behind}${behind === 0 ? `,"adds":${total}` : ''}`,
-    );
+    return rowOf(event, place, `,"behind":${behind}${behind === 0 ? `,"adds":${total}` : ''}`);
   });
   return `[${rows.join(',')}]`;
 }
@@ -186,8 +184,16 @@ function rowOf(event: StorableEvent, place: number, order: string): string {
     version: event.version,
     payload_bytes: event.payloadBytes,
     destinations: event.destinations,
+    ordered_for: event.orderedFor,
+    ordering_key: keyOf(event),
   });
   return `${head.slice(0, -1)},"headers":${event.headers},"payload":${event.payload}${order}}`;
+}
+
+function keyOf(event: StorableEvent): string | undefined {
+  return (
+    event.orderingKey ?? (event.orderedFor?.length ? orderingKey(event.aggregateType, event.aggregateId) : undefined)
+  );
 }
 
 function aggregateOf(event: StorableEvent): string {

@@ -9,7 +9,7 @@ import { traceThrough } from '../../telemetry/inbox-telemetry.js';
 import type { ApplyEvent } from '../apply-event.js';
 import { receivedPaths, toUnavailableError } from '../failure.js';
 import { placeholderOf, toProcessedEntry } from '../inbox-message.js';
-import { positionOf } from '../stale-events.js';
+import { orderedAggregateOf } from '../stale-events.js';
 
 /** The length of the outbox's columns for a type and an aggregate. */
 const MAX_CHARACTERS = 255;
@@ -79,7 +79,7 @@ export function fromStoredPayload({ stablePath, ...stored }: StoredPayload): Rec
 /** @throws InboxRefusedError (400) for an event that could never be recorded. */
 function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number): QueuedEvent {
   const { contentDigest } = toProcessedEntry({ consumer, event });
-  const position = positionOf(event);
+  const aggregate = orderedAggregateOf(event);
   // With the content in the digest, a reused id is stored, and becomes a dead letter instead of vanishing as a duplicate.
   const digest = createHash('sha256')
     .update(JSON.stringify([consumer, event.id]))
@@ -91,8 +91,8 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
     destination: consumer,
     type: fit(`${aggregateTypeOf(consumer)}.${event.type}`),
     aggregateType: aggregateTypeOf(consumer),
-    aggregateId: fit(position?.aggregate ?? event.id),
-    isOrdered: position !== undefined,
+    aggregateId: fit(aggregate ?? event.id),
+    ordered: aggregate === undefined ? false : event.sequence !== undefined || undefined,
     payload: toPayloadText({ ...event, ...reference, sequence: event.sequence?.toString() }),
     dedupe: { digest, windowMs },
   };
