@@ -17,6 +17,8 @@ export interface DestinationFigures {
   readonly endpointsReason: string | undefined;
   /** The entry of `reasons` that says that no dispatcher has the destination, and how to retire it. */
   readonly unconfiguredReason: string | undefined;
+  /** The entry of `reasons` that says what holds back later events. */
+  readonly blockedReason: string | undefined;
   readonly lastError: string | undefined;
   readonly oldestUndeliveredMs: number | undefined;
   readonly pending: number;
@@ -83,6 +85,7 @@ export class DashboardFigures {
       reasons: health?.reasons ?? [],
       endpointsReason: health?.reasons.find((_, index) => health.conditions?.[index] === 'endpoints'),
       unconfiguredReason: health?.reasons.find((_, index) => health.conditions?.[index] === 'unconfigured'),
+      blockedReason: health?.reasons.find((_, index) => health.conditions?.[index] === 'blocked'),
       lastError: health?.lastError,
       oldestUndeliveredMs: backlog?.oldestUndeliveredMs,
       pending,

@@ -46,7 +46,11 @@ const SCENARIOS: readonly Scenario[] = [
   { what: '200,000 delivered events in the log', backlog: fill(200_000, IN_LOG_ONLY), isQueueTiny: true },
   { what: '200,000 delivered events that are kept in the queue', backlog: fill(200_000, KEPT) },
   { what: 'a backlog of 100,000 unordered events', backlog: fill(100_000, UNORDERED) },
-  { what: 'a backlog of 100,000 events of 1,000 aggregates', backlog: fill(100_000, ordered(1000, 'false'), 1000) },
+  {
+    // The first claim of an aggregate reads its backlog, and marks it. default-order/one-at-a-time.spec.ts tests that.
+    what: 'a backlog of 100,000 events of 1,000 aggregates that have been claimed before',
+    backlog: `${fill(100_000, ordered(1000, 'false'), 1000)}; update outbox_delivery set is_checked = true where id <= 2000`,
+  },
   { what: '20,000 events blocked by an earlier event', backlog: fill(20_000, ordered(1, 'sequence = 1'), 1) },
   {
     what: '20,000 retrying aggregates with a follower each',

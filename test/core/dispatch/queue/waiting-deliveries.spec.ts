@@ -4,6 +4,7 @@ import { setAsideSql } from '../../../../libs/outbox/src/core/dispatch/store/set
 import { byHand } from '../../../support/by-hand.js';
 import { eventually } from '../../../support/eventually.js';
 import {
+  claimRequest,
   eventIdsOf,
   finalization,
   idsOf,
@@ -65,7 +66,7 @@ describe('deliveries behind a dead letter', () => {
     await queue.database.query('update outbox_delivery set holds_key = false, lease_version = 1 where id = 1');
     const later = await mustClaim(store);
     await queue.module.get(DeadLetterService).redrive({ ids: ['1'] }, byHand);
-    expect(await tryClaim(store)).toBeUndefined();
+    expect((await store.claim(claimRequest())).kind).not.toBe('claimed');
     await store.finalize(later, finalization({ delivered: idsOf(later) }));
     expect(eventIdsOf(await mustClaim(store))).toEqual([events[0]]);
   });

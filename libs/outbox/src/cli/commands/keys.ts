@@ -12,7 +12,7 @@ import { Failure, formatTime, pluralize, table } from '../terminal.js';
 export function addKeys(cli: CommandContext): void {
   const group = cli.program.command('keys').description('manage aggregates that are blocked by a failed event');
   withLimit(withFilter(addCommand(cli, group, 'blocked', 'list them, oldest first', blocked), BLOCKED_KEY_FILTER));
-  const description = 'skip blocking dead letters and deliver later events';
+  const description = 'let later events pass a dead letter, or a deferred event of one aggregate';
   withSelection(addCommand(cli, group, 'release', description, release), BLOCKED_KEY_FILTER);
 }
 
@@ -33,19 +33,19 @@ async function release({
   requireSelection(filter, options.all);
   const services = await session.outbox();
   await requireKnownDestination(filter.destination, session);
-  const dead = await services.blockedKeys.listReleasable(filter);
-  if (dead.length === 0) {
+  const held = await services.blockedKeys.listReleasable(filter);
+  if (held.length === 0) {
     const retrying = await services.blockedKeys.findRetrying(filter);
     const advice = retrying === undefined ? '' : `\n${adviseOnRetrying(retrying, change.reason, options)}`;
     throw new Failure(`no aggregate blocked by a dead letter matches. Nothing was changed.${advice}`);
   }
-  const followers = dead.reduce((sum, key) => sum + key.followers, 0);
-  const summary = `Release ${pluralize(dead.length, 'aggregate')}: ${pluralize(followers, 'event')} will be delivered ahead of earlier dead letters.`;
+  const followers = held.reduce((sum, key) => sum + key.followers, 0);
+  const summary = `Release ${pluralize(held.length, 'aggregate')}: ${pluralize(followers, 'event')} will be delivered ahead of earlier ${held.some(({ heldBy }) => heldBy.isDeferred) ? 'events' : 'dead letters'}.`;
   const filters = options.all
-    ? [...new Set(dead.map(({ destination }) => destination))].map((destination) => ({ destination }))
+    ? [...new Set(held.map(({ destination }) => destination))].map((destination) => ({ destination }))
     : [filter];
-  const confirmedIds = dead.map(({ heldBy }) => heldBy.id);
-  return runConfirmed({ summary, data: { selected: dead.length, followers } }, options, terminal, async () => {
+  const confirmedIds = held.map(({ heldBy }) => heldBy.id);
+  return runConfirmed({ summary, data: { selected: held.length, followers } }, options, terminal, async () => {
     let released = 0;
     for (const each of filters) released += await services.blockedKeys.release(each, change, { confirmedIds });
     await explainHolds({ session, options, terminal }, filter);
@@ -53,13 +53,20 @@ async function release({
   });
 }
 
-function adviseOnRetrying({ destination, heldBy }: BlockedKey, reason: string, connection: ConnectionOptions): string {
-  return [
+function adviseOnRetrying(
+  { destination, aggregateType, aggregateId, heldBy }: BlockedKey,
+  reason: string,
+  connection: ConnectionOptions,
+): string {
+  const flags = { destination, 'aggregate-type': aggregateType, 'aggregate-id': aggregateId, reason };
+  const passing = `It is deferred. To keep it, and let later events pass it:\n  ${commandLine(['keys', 'release'], flags, connection)}`;
+  const advice = [
     `An aggregate waits for event ${heldBy.eventId}, which is still retried. Retry it now, or discard it so that later events continue:`,
     ...['retry', 'discard'].map((verb) =>
       commandLine(['events', verb, heldBy.eventId], { destination, reason }, connection),
     ),
   ].join('\n  ');
+  return heldBy.isDeferred ? `${advice}\n${passing}` : advice;
 }
 
 function blockedKeyTable(keys: readonly BlockedKey[]): string {
@@ -68,7 +75,13 @@ function blockedKeyTable(keys: readonly BlockedKey[]): string {
     ['aggregate', ({ aggregateType, aggregateId }) => `${aggregateType ?? '?'} ${aggregateId ?? '?'}`],
     ['waiting', ({ followers }) => followers],
     ['blocked by', ({ heldBy }) => `${heldBy.id} ${heldBy.type ?? ''}`],
-    ['state', ({ heldBy }) => (heldBy.state === 'dead' ? 'dead' : `next attempt ${formatTime(heldBy.availableAt)}`)],
+    [
+      'state',
+      ({ heldBy }) =>
+        heldBy.state === 'dead'
+          ? 'dead'
+          : `${heldBy.isDeferred ? 'deferred until' : 'next attempt'} ${formatTime(heldBy.availableAt)}`,
+    ],
     ['error', ({ heldBy }) => heldBy.error],
   ]);
 }

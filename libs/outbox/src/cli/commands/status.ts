@@ -156,6 +156,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   const endpoints = reasons[conditions.indexOf('endpoints')];
   const unconfigured = reasons[conditions.indexOf('unconfigured')];
   const stopped = reasons[conditions.indexOf('stopped')];
+  const blocked = reasons[conditions.indexOf('blocked')];
   const database = reasons[conditions.indexOf('database')];
   const remarks: string[] = database === undefined ? [] : [forSameTables(database, connection)];
   if (pause)
@@ -166,6 +167,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   }
   if (refusedEvent) remarks.push(`${destination}: ${describeRefusedEvent(refusedEvent)}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
+  if (blocked) remarks.push(`${destination}: ${forSameTables(blocked, connection)}`);
   if (unconfigured) remarks.push(`${destination}: ${forSameTables(unconfigured, connection)}`);
   else if (stopped) remarks.push(`${destination}: ${stopped}`);
   if (endpoints)

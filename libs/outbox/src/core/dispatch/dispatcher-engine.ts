@@ -67,7 +67,7 @@ export class DispatcherEngine {
     const timeLimiter = new PublishTimeLimiter();
     const suspectScheduler = local.length > 1 ? new CrashSuspectScheduler() : undefined;
     this.dispatches = local.map((destination) => {
-      const log = new DispatchLog(logger, destination.name);
+      const log = new DispatchLog(logger, destination.name, names.schema);
       const owner = options.dispatcher.instanceName;
       const meter = new ProgressMeter(this.pool, names, destination.name);
       this.meters.push(meter);

@@ -25,7 +25,9 @@ export class BlockedKeyController extends ApiController {
     };
     const count = await this.services.blockedKeys.release(key, this.operator.changeOf(request, fields));
     if (count === 0)
-      throw new ConflictException('The aggregate is no longer blocked by a dead letter. Refresh the page.');
+      throw new ConflictException(
+        'The aggregate is no longer blocked by a dead letter or a deferred event. Refresh the page.',
+      );
     this.replies.json(response, { count });
   }
 }

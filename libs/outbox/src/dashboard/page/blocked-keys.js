@@ -20,7 +20,7 @@ export class BlockedKeys {
       this.element.replaceChildren(
         nothing(
           'No aggregate is blocked',
-          'An aggregate appears here when one of its ordered events fails and blocks the later ones.',
+          'An aggregate appears here when one of its events fails and blocks the later ones.',
         ),
       );
       return;
@@ -53,7 +53,7 @@ export class BlockedKeys {
         count(followers),
         isDead ? `dead letter ${heldBy.id}` : `retry at ${moment(heldBy.availableAt)}`,
         el('div', { class: 'error-text' }, heldBy.error ?? ''),
-        isDead && key.aggregateId !== undefined
+        (isDead || heldBy.isDeferred) && key.aggregateId !== undefined
           ? button('Release', {
               'aria-label': `Release ${aggregateType} ${aggregateId}`,
               onclick: () => this.#release(key),
@@ -77,7 +77,9 @@ export class BlockedKeys {
             el('strong', {}, several(followers, 'event')),
             ` of ${aggregateType} ${aggregateId} will be delivered to ${destination}, in order.`,
           ),
-          `Dead letter ${heldBy.id} is kept. If you redrive it later, it arrives out of order. To preserve the order, redrive or discard it instead.`,
+          heldBy.isDeferred
+            ? `The deferred event ${heldBy.eventId} is still retried, and arrives out of order.`
+            : `Dead letter ${heldBy.id} is kept. If you redrive it later, it arrives out of order. To preserve the order, redrive or discard it instead.`,
         ],
       }),
       perform: async (change) => {

@@ -42,9 +42,9 @@ export function countDead(destinations) {
 
 /** Why a destination is in its state, and what to do. */
 export function because(destination) {
-  const { status, endpointsReason, unconfiguredReason, lastError } = destination;
+  const { status, endpointsReason, unconfiguredReason, blockedReason, blockedKey, lastError } = destination;
   const text = cause(destination);
-  const added = [endpointsReason, unconfiguredReason].filter(
+  const added = [endpointsReason, unconfiguredReason, blockedKey ? undefined : blockedReason].filter(
     (reason) => reason !== undefined && !text.includes(reason),
   );
   const showsError = lastError !== undefined && status !== 'unreachable' && status !== 'undecided';

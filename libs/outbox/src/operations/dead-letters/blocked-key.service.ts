@@ -24,6 +24,8 @@ export interface BlockedKey {
     readonly type: string | undefined;
     /** `dead` needs an operator; `waiting` will be retried. */
     readonly state: 'dead' | 'waiting';
+    /** Whether its handler or receiver has asked for a later attempt. */
+    readonly isDeferred: boolean;
     readonly availableAt: Date;
     readonly error: string | undefined;
   };
@@ -58,7 +60,7 @@ export class BlockedKeyService {
 
   /** @internal All aggregates that `release` would change. */
   listReleasable(filter: BlockedKeyFilter): Promise<readonly BlockedKey[]> {
-    return this.read(filter, { status: DEAD });
+    return this.read(filter, { isReleasable: true });
   }
 
   /** @internal The oldest aggregate whose first event is still retried, even if it is due or in flight. */
@@ -73,7 +75,8 @@ export class BlockedKeyService {
 
   /**
    * Lets later events pass a dead letter, in order. The dead letter is kept, and arrives out of order if it is
-   * redriven. To preserve the order, redrive or discard it with `DeadLetterService` instead.
+   * redriven. To preserve the order, redrive or discard it with `DeadLetterService` instead. If the filter has an
+   * `aggregateId`, they also pass a deferred event, which is then retried outside the order.
    *
    * @param filter conditions, or an entry of `list()`.
    * @returns the number of released aggregates.
@@ -93,14 +96,18 @@ export class BlockedKeyService {
     return count;
   }
 
-  private async read(
-    filter: BlockedKeyFilter,
-    options: { readonly status?: number; readonly needsFollowers?: boolean; readonly limit?: number },
-  ): Promise<readonly BlockedKey[]> {
-    const { status, needsFollowers, limit } = options;
-    const values = LIST_BLOCKED.values(filter, { status, needsFollowers, limit });
+  private async read(filter: BlockedKeyFilter, options: ReadOptions): Promise<readonly BlockedKey[]> {
+    const { status, needsFollowers, isReleasable, limit } = options;
+    const values = LIST_BLOCKED.values(filter, { status, needsFollowers, isReleasable, limit });
     return (await queryRows<BlockedKeyRow>(this.client, listBlockedKeysSql(this.names), values)).map(toBlockedKey);
   }
+}
+
+interface ReadOptions {
+  readonly status?: number;
+  readonly needsFollowers?: boolean;
+  readonly isReleasable?: boolean;
+  readonly limit?: number;
 }
 
 function isListed(filter: BlockedKeyFilter): filter is BlockedKey {

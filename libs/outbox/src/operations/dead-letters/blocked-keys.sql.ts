@@ -1,6 +1,7 @@
 import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
+import { IS_DEFERRED, ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
+import { UNORDER } from '../../core/dispatch/store/waiting-deliveries.sql.js';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
@@ -8,11 +9,15 @@ import { filterParameters } from '../filter-parameters.js';
 export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, {
   status: 'int',
   needsFollowers: 'boolean',
+  isReleasable: 'boolean',
   limit: 'bigint',
 });
 export const RELEASE = filterParameters(BLOCKED_KEY_FILTER, { ...AUDIT_TYPES, confirmedIds: 'bigint[]' });
 
 const SELECTED = `d.holds_key and ${LIST_BLOCKED.matches()}`;
+
+/** Most deferrals end by themselves, so one is passed only if the filter names its aggregate. */
+const IS_RELEASABLE = `(d.status = ${DEAD} or (${IS_DEFERRED} and ${LIST_BLOCKED.placeholders.aggregateId} is not null))`;
 
 /**
  * The deliveries that block an aggregate, oldest first. A postponed delivery is only waiting for its turn, like any pending
@@ -22,11 +27,12 @@ export function listBlockedKeysSql(names: OutboxNames): string {
   const p = LIST_BLOCKED.placeholders;
   return `select d.destination, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, d.id::text, d.event_id, e.type,
   case d.status when ${DEAD} then 'dead' else 'waiting' end as state, d.available_at, d.last_error as error,
+  (${IS_DEFERRED}) is true as is_deferred,
   (select count(*) ${ofAggregate(names, 'd.ordering_key', 'd.destination')}
       and k.status = ${PENDING} and k.id > d.id)::int as followers
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}
-  and coalesce(d.status = ${p.status},
+  and coalesce(d.status = ${p.status}, case when ${p.isReleasable} then ${IS_RELEASABLE} is true end,
     d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and d.available_at > clock_timestamp()))
   and (${p.needsFollowers} is not true or exists (
     select ${ofAggregate(names, 'd.ordering_key', 'd.destination')} and k.status = ${PENDING} and k.id > d.id))
@@ -34,16 +40,19 @@ order by d.id limit ${p.limit}`;
 }
 
 /**
- * Lets the followers of the selected dead letters pass; they stay dead. `confirmedIds` is null, or has the ids that an
- * operator has confirmed. Locks those rows. One row for each destination.
+ * Lets the followers of the selected deliveries pass. A dead letter stays dead, and a deferred event becomes unordered.
+ * `confirmedIds` is null, or has the ids that an operator has confirmed. Locks those rows. One row for each destination.
  */
 export function releaseBlockedKeysSql(names: OutboxNames): string {
   const p = RELEASE.placeholders;
-  return `with ${operationId(names)}, changed as (
-  update ${names.delivery} d set holds_key = false
-  where d.status = ${DEAD} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds})) and d.id = any (array(
-    select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id where d.status = ${DEAD} and ${SELECTED}))
-  returning d.destination
+  const release = (assignments: string, condition: string): string => `update ${names.delivery} d set ${assignments}
+  where ${condition} and d.id = any (array(select id from selected)) returning d.destination`;
+  return `with ${operationId(names)}, selected as materialized (
+  select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
+  where ${SELECTED} and ${IS_RELEASABLE} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds}))
+), dead as (${release('holds_key = false', `d.status = ${DEAD}`)}
+), deferred as (${release(UNORDER, IS_DEFERRED)}
+), changed as (select destination from dead union all select destination from deferred
 ), ${recordOperation(names, 'release', p)}
 select destination, count(*)::int as count from changed group by destination`;
 }

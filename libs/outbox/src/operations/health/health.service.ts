@@ -1,6 +1,7 @@
 import type { DataSourceClient } from '../../core/database/application-clients.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { heldBackAdvice } from '../../core/dispatch/diagnostics/held-back.js';
 import { type FirstTickAge, readTicks } from '../../core/dispatch/schedule/cron-package.js';
 import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
@@ -33,7 +34,8 @@ export type HealthStatus = 'up' | 'degraded' | 'down';
  * `undecided`: refusals such as 503, which spend no attempts.
  * `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
  * failing endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
- * scheduled, overdue or dead for a destination that no running dispatcher has.
+ * scheduled, overdue or dead for a destination that no running dispatcher has. `blocked`: events wait behind a dead letter,
+ * or lag behind a deferred event.
  */
 export type DestinationCondition =
   | 'database'
@@ -46,6 +48,7 @@ export type DestinationCondition =
   | 'endpoints'
   | 'lagging'
   | 'dead letters'
+  | 'blocked'
   | 'expired leases';
 
 /** The health of one destination. */
@@ -77,7 +80,13 @@ const PROGRESS_DELAY_MS = 2000;
 /** At default settings, the fifth attempt comes three minutes after the first. */
 const KEEPS_FAILING_AFTER = 5;
 /** The conditions that `externalEndpoints` leaves out. */
-const CAUSED_BY_ENDPOINTS: readonly DestinationCondition[] = ['failing', 'endpoints', 'lagging', 'dead letters'];
+const CAUSED_BY_ENDPOINTS: readonly DestinationCondition[] = [
+  'failing',
+  'endpoints',
+  'lagging',
+  'dead letters',
+  'blocked',
+];
 
 export interface AssessedHealth extends DestinationHealth {
   readonly conditions: readonly DestinationCondition[];
@@ -121,6 +130,8 @@ export function assessDestination(
   if (signs.failingEndpoints.count > 0) found.set('endpoints', endpointsReason(signs.failingEndpoints));
   if (isLagging) found.set('lagging', `the oldest event has waited for ${durationInWords(oldestMs ?? 0)}`);
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
+  if (signs.holder === 'dead letter' || (signs.holder !== undefined && isLagging))
+    found.set('blocked', heldBackAdvice(signs.holder, destination, signs.schema));
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
   if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
   const status = isStalled || worstOf(obstacles) === 'down' ? 'down' : found.size > 0 ? 'degraded' : 'up';

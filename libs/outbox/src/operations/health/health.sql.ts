@@ -10,7 +10,7 @@ import {
   POLL,
 } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
-import { headOf, IS_READY } from '../../core/dispatch/store/delivery-expressions.sql.js';
+import { headOf, IS_DEFERRED, IS_READY, ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
 
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;
@@ -23,7 +23,7 @@ const MOST_EXAMINED = 100;
 
 /**
  * The `VitalSigns` of the destinations $1 and of those that dispatchers have served. Reads only the ends of the indexes
- * `…_unordered`, `…_lane`, `…_ready`, `…_key`, `…_dead` and `…_by_receiver`. Locks nothing.
+ * `…_unordered`, `…_lane`, `…_ready`, `…_key`, `…_holding`, `…_dead` and `…_by_receiver`. Locks nothing.
  *
  * In a long queue, a retrying event in the middle of an index may be older than the reported oldest. Nothing is due
  * while a destination waits for its rate limit.
@@ -56,6 +56,7 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as i
   s.expired_leases, s.is_in_flight, s.most_attempts, s.failed_attempts, s.event_error,
   ${ownFault(names)} as own_fault,
   ${refusedEvent(names)} as refused_event,
+  ${holder(names)} as holder,
   (extract(epoch from clock_timestamp() - t.failed_at) * 1000)::float8 as failure_ms,
   (extract(epoch from clock_timestamp() - t.progressed_at) * 1000)::float8 as progress_ms,
   (extract(epoch from clock_timestamp() - least(s.created_at, o.created_at)) * 1000)::float8 as oldest_ms,
@@ -138,6 +139,16 @@ function refusedEvent(names: OutboxNames): string {
     where f.failed_at < now() - interval '1 minute' and f.last_error is not null
       and starts_with(f.last_error, f.history -> -1 ->> 'error') is not true
     order by f.id limit 1)`;
+}
+
+/** An expression: the `Holder` behind which events of destination `n` wait, or null. Reads the start of `…_holding`. */
+function holder(names: OutboxNames): string {
+  return `(select min(case d.status when ${DEAD} then 'dead letter' else 'deferred event' end)
+    from (select h.id, h.status, h.ordering_key, h.last_error from ${names.delivery} h
+      where h.destination = n.destination and h.holds_key order by h.lane, h.ordering_key limit ${MOST_DEAD_COUNTED}) d
+    where (d.status = ${DEAD} or ${IS_DEFERRED})
+      and (select k.id ${ofAggregate(names, 'd.ordering_key', 'n.destination')} and k.id > d.id
+        order by k.ordering_key, k.id limit 1) is not null)`;
 }
 
 /** For each of the destinations $1, whether events wait because of the sender's own fault. Locks nothing. */

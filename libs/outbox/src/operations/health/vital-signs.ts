@@ -1,5 +1,6 @@
 import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import type { Holder } from '../../core/dispatch/diagnostics/held-back.js';
 import { readAccess, scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
 import { listUnconfigured } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
@@ -34,6 +35,8 @@ export interface VitalSigns {
   /** The newest error among the sampled deliveries. */
   readonly eventError: string | undefined;
   readonly refusedEvent?: { readonly eventId: string; readonly failingMs: number; readonly error: string };
+  /** What holds back later events of an aggregate. A dead letter takes precedence. */
+  readonly holder?: Holder | undefined;
   /** Failed attempts since the last delivery; a lower bound. */
   readonly failedAttempts: number;
   /** The number of expired leases among the sampled deliveries; a lower bound. */

@@ -7,6 +7,7 @@ import { monotonicMs } from '../../support/timing.js';
 import type { CallFailure } from '../retry/retry-rule.js';
 import type { Claim, ClaimedDelivery, Rescheduled, WaitingRetries } from '../store/delivery-store.js';
 import type { Receiver } from '../store/receiver-store.js';
+import { type Holder, heldBackAdvice } from './held-back.js';
 
 /** Later attempts share a throttle, which bounds the lines of a schedule with many quick attempts. */
 const SEPARATELY_LOGGED_ATTEMPTS = 12;
@@ -18,12 +19,14 @@ export class DispatchLog {
   private isPausedByOperator = false;
   private hasExplainedBlock = false;
   private readonly retries = new LogThrottle();
+  private readonly holders = new LogThrottle();
   private respondedAt = Number.NEGATIVE_INFINITY;
   private failedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly logger: Logger,
     private readonly destination: string,
+    private readonly quotedSchema?: string,
   ) {}
 
   /**
@@ -84,6 +87,13 @@ export class DispatchLog {
 
   dead(eventId: string | undefined, attempts: number, error: string, envelope?: ClaimedDelivery['envelope']): void {
     this.logger.error(logLine('dead letter', { ...this.where(), eventId, attempts, error, ...aggregateOf(envelope) }));
+  }
+
+  holdsBack(holder: Holder, eventId: string | undefined, envelope?: ClaimedDelivery['envelope']): void {
+    const admitted = this.holders.admit(holder);
+    if (admitted === undefined) return;
+    const line = logLine('aggregate blocked', { ...this.where(), eventId, ...aggregateOf(envelope), ...admitted });
+    this.logger.warn(`${line}: ${heldBackAdvice(holder, this.destination, this.quotedSchema)}.`);
   }
 
   unreachable(error: string, pauseMs: number): void {

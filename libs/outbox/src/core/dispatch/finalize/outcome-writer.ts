@@ -212,6 +212,7 @@ export class OutcomeWriter {
     if (leaseLost > 0) this.parts.log.leaseLost(claim, leaseLost, held.lease.blockedMs());
     this.parts.telemetry.leaseLost(leaseLost);
     reportOutcomes(this.parts, stored);
+    logHolders(this.parts, stored);
     this.onWritten(summarize(group, stored.outcomes, leaseLost));
   }
 }
@@ -246,6 +247,20 @@ function logRetries(
   for (const delivery of deliveries) {
     const retry = retries.get(delivery.id);
     if (retry !== undefined && !retry.refundAttempt) log.retryScheduled(delivery, retry);
+  }
+}
+
+/** A deferral is normal, and is logged only if the claim had a later event of its aggregate. */
+function logHolders({ log }: DispatchParts, { results, outcomes }: Group): void {
+  const blocking = new Set(outcomes.dead.flatMap(({ id, blocksKey }) => (blocksKey ? id : [])));
+  const released = new Set(outcomes.released);
+  const waiting = new Set(results.flatMap(({ delivery }) => (released.has(delivery.id) ? delivery.orderingKey : [])));
+  for (const { delivery, outcome } of results) {
+    const { id, orderingKey, envelope } = delivery;
+    if (orderingKey === undefined) continue;
+    if (blocking.has(id)) log.holdsBack('dead letter', envelope?.id ?? delivery.eventId, envelope);
+    else if (outcome.kind === 'defer' && waiting.has(orderingKey))
+      log.holdsBack('deferred event', envelope?.id, envelope);
   }
 }
 
@@ -318,7 +333,9 @@ export async function reportReaped(
   // If this refund fails, the followers are refunded with their next outcome.
   if (keys.length > 0)
     await log.withAvailability('claim', () => store.refundFollowers(destination, keys)).catch(() => undefined);
-  const skipped = reaped.filter((one) => one.orderingKey !== undefined && onDead(one) === 'skip');
+  const ordered = reaped.filter(({ orderingKey }) => orderingKey !== undefined);
+  for (const one of ordered) if (onDead(one) === 'block') log.holdsBack('dead letter', one.eventId);
+  const skipped = ordered.filter((one) => onDead(one) === 'skip');
   if (skipped.length > 0) {
     // If this write fails, the aggregates stay blocked, which is safe, and an operator can release them.
     await log.withAvailability('claim', () => store.unblock(skipped.map(({ id }) => id))).catch(() => undefined);

@@ -7,6 +7,9 @@ export const IS_UNORDERED = `d.status = ${PENDING} and d.lane is null`;
 /** The predicate of the index `…_ready` (destination, available_at, id), for the alias `d`. */
 export const IS_READY = `d.status = ${PENDING} and d.ordering_key is not null and not d.is_waiting`;
 
+/** The last outcome of the pending delivery `d` was a deferral. */
+export const IS_DEFERRED = `d.status = ${PENDING} and d.last_error ~ '^(endpoint [^ ]*: )?deferred: '`;
+
 /**
  * The `from` and `where` clauses for the deliveries `k` that hold an aggregate: pending ones and blocking dead letters.
  * The key is a range so that `order by k.ordering_key, k.id` can use only `…_key`, whatever the statistics say.
