@@ -24,9 +24,9 @@ const EVENT = `import { AggregateId, OutboxEvent } from 'nestjs-transactional-ou
 
 /**
  * Name an event after what happened, in the past tense.
- * Set \`ordered: true\` if the events of one person must arrive in order.
+ * The events of one person arrive in order.
  */
-@OutboxEvent('greeting.sent', { aggregate: 'person', ordered: false })
+@OutboxEvent('greeting.sent', { aggregate: 'person' })
 export class GreetingSent {
   @AggregateId()
   name!: string;
