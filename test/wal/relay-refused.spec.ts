@@ -86,11 +86,12 @@ describe('the database role of an application with the WAL relay', () => {
     return startOutboxApp({ database, dataSource, outbox: { migrate: 'verify', ...outbox } });
   };
 
-  it('can emit and dispatch by polling with the privileges that were granted before the relay existed', async () => {
+  it('can emit and dispatch by polling without privileges on the tables of the relay', async () => {
     await database.query(
       `grant select, insert, update, delete on outbox_event, outbox_delivery, outbox_aggregate, outbox_destination,
          outbox_lane, outbox_schema_version to ${role}`,
     );
+    await database.query(`grant insert on outbox_delivery_archive to ${role}`);
     await database.query(`grant usage on sequence outbox_delivery_id_seq, outbox_delivery_token to ${role}`);
     app = await start({});
     await emit(app);

@@ -4,7 +4,7 @@ import { maskText } from '../../../libs/outbox/src/core/event/sensitive.js';
 import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 import { Contact } from './people.js';
 
-@OutboxEvent('patient.examined', { aggregate: 'patient' })
+@OutboxEvent('patient.examined', { aggregate: 'patient', ordered: false })
 class PatientExamined {
   @AggregateId()
   patientId = 'p';
