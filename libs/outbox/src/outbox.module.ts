@@ -120,7 +120,7 @@ function operatingProviders(
         options: ResolvedOptions,
         emitted: LocalNotifier<string>,
         partitions: PartitionService,
-      ) => createOutboxOperations({ ...observedOutbox(source, names, options), emitted }, partitions),
+      ) => createOutboxOperations({ ...observedOutbox(source, names, options), emitted, routing: options }, partitions),
       inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],
     },
     ...Object.entries(OPERATOR_SERVICES)

@@ -3,11 +3,13 @@ import {
   type BackfillFilter,
   type BackfillOptions,
   BackfillService,
+  type DestinationOptions,
   type OutboxRootOptions,
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport, type MemoryTransportOptions } from 'nestjs-transactional-outbox/memory';
 import { onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { OrderChanged } from '../../core/dispatch/default-order/order-app.js';
 import { byHand } from '../../support/by-hand.js';
 import { noted, OrderNoted, OrderStep, SkippableStep, startOutboxApp } from '../../support/outbox-app.js';
 
@@ -19,14 +21,16 @@ export const note = () => noted(randomUUID());
 export const notes = (count: number) => Array.from({ length: count }, note);
 
 /** An application whose destination `late` is routed only the events of `emitLive`, and `memory` all events. */
-export async function startLate(options: MemoryTransportOptions & { outbox?: OutboxRootOptions } = {}) {
+export async function startLate(
+  options: MemoryTransportOptions & { outbox?: OutboxRootOptions; late?: Partial<DestinationOptions> } = {},
+) {
   const [memory, late] = [new MemoryTransport(), new MemoryTransport({ respond: options.respond })];
-  const events = [OrderNoted, OrderStep, SkippableStep];
+  const events = [OrderNoted, OrderStep, SkippableStep, OrderChanged];
   const live = new Set<unknown>();
   const app = await startOutboxApp({
     memory,
     outbox: {
-      destinations: { memory: { transport: memory }, late: { transport: late } },
+      destinations: { memory: { transport: memory }, late: { transport: late, ...options.late } },
       routes: [
         { events, to: ['memory'] },
         { events, to: ['late'], when: (event) => live.has(JSON.stringify(event)) },

@@ -248,7 +248,13 @@ function outboxServices(
   const emitted = new LocalNotifier<string>((error) => log(describeError(error)));
   emitted.subscribe((destination) => announced.add(destination));
   return {
-    ...createOutboxOperations({ dataSource, names, destinations: [...(options?.destinations.keys() ?? [])], emitted }),
+    ...createOutboxOperations({
+      dataSource,
+      names,
+      destinations: [...(options?.destinations.keys() ?? [])],
+      emitted,
+      routing: options,
+    }),
     database: new DatabaseInspection(dataSource),
     vitalSigns: (destinations) => readVitalSigns(client, names, destinations),
     recovery: new TableRecovery(dataSource, outboxTables(names)),

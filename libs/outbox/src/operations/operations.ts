@@ -1,4 +1,5 @@
 import type { DataSource } from 'typeorm';
+import type { Routing } from '../core/config/resolve-routing.js';
 import { DataSourceClient, SeparateConnectionClient } from '../core/database/application-clients.js';
 import { MaintenanceLock } from '../core/database/maintenance-lock.js';
 import type { SqlClient } from '../core/database/sql.js';
@@ -8,6 +9,7 @@ import { PostgresRelayControl } from '../wal/control/postgres-relay-control.js';
 import { RelayService } from '../wal/relay.service.js';
 import { OperationLogService } from './audit/operation-log.service.js';
 import { BackfillService } from './backfill/backfill.service.js';
+import { optOutsOf } from './backfill/backfill-order.sql.js';
 import { LogScanClient } from './backfill/log-scan-client.js';
 import { BlockedKeyService } from './dead-letters/blocked-key.service.js';
 import { DeadLetterService, PostgresDeadLetterStore } from './dead-letters/dead-letter.service.js';
@@ -58,6 +60,8 @@ export interface ObservedOutbox {
 interface OperatedOutbox extends ObservedOutbox {
   /** Raised with the name of a destination that has new work. */
   readonly emitted: LocalNotifier<string>;
+  /** Undefined for a CLI without a configuration. */
+  readonly routing: Pick<Routing, 'destinations'> | undefined;
 }
 
 /**
@@ -67,7 +71,7 @@ interface OperatedOutbox extends ObservedOutbox {
  * @param partitions passed by the module, so that retention uses an overridden provider.
  */
 export function createOutboxOperations(
-  { dataSource, names, destinations, emitted, dispatches, schedule }: OperatedOutbox,
+  { dataSource, names, destinations, emitted, routing, dispatches, schedule }: OperatedOutbox,
   partitions: PartitionService = createPartitionService(dataSource, names),
 ): OutboxOperations {
   const client = new DataSourceClient(dataSource);
@@ -79,8 +83,13 @@ export function createOutboxOperations(
   const retentionLock = new MaintenanceLock(dataSource, retentionLockName);
   // A backfill starts with the oldest events, which retention could otherwise delete while they are being queued.
   const writer = new BetweenErasuresClient(dataSource, names, [retentionLockName]);
+  const optOuts = optOutsOf(routing?.destinations);
   return {
-    backfills: new BackfillService({ names, reader: new LogScanClient(dataSource), writer }, destinations, emitted),
+    backfills: new BackfillService(
+      { names, reader: new LogScanClient(dataSource), writer, optOuts },
+      destinations,
+      emitted,
+    ),
     backlog: new BacklogService(client, names),
     blockedKeys: new BlockedKeyService(client, names, emitted),
     deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
@@ -95,7 +104,7 @@ export function createOutboxOperations(
     operations: new OperationLogService(client, names),
     partitions,
     relay: new RelayService(relay, emitted),
-    replays: new ReplayService(client, names, new BetweenErasuresClient(dataSource, names), emitted),
+    replays: new ReplayService(client, names, new BetweenErasuresClient(dataSource, names), emitted, optOuts),
     retention: new RetentionService(
       client,
       names,

@@ -2,6 +2,7 @@ import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { newEventIdAt, orderingKey } from '../../core/event/envelope.js';
 import { monotonicMs, waitFor, wallClockMs } from '../../core/support/timing.js';
+import type { BetweenErasuresClient } from '../erasure/postgres-event-erasure.js';
 import { queryRows } from '../query-rows.js';
 import { RetentionHold } from '../retention/retention-hold.js';
 import * as sql from './backfill.sql.js';
@@ -15,20 +16,26 @@ const MOST_PASSES = 3;
 const PAUSE_BETWEEN_PASSES_MS = 500;
 /** An event that commits after a page was read is looked for among the ids from this long before. */
 const RECENT_MS = 60_000;
+const EMITTERS_END_WITHIN_MS = 5000;
+const CHECK_EMITTERS_EVERY_MS = 20;
 
 export type Selection = Parameters<typeof sql.PREVIEW_BACKFILL.values>[0];
 
 export interface BackfillStore {
   readonly names: OutboxNames;
   readonly reader: SqlClient;
-  /** Runs a statement while no erasure, retention batch or other backfill is open. */
-  readonly writer: SqlClient;
+  /** Runs a transaction while no erasure, retention batch or other backfill is open. */
+  readonly writer: Pick<BetweenErasuresClient, 'transaction'>;
+  /** See `optOutsOf`. */
+  readonly optOuts: string;
 }
 
 interface RunSettings {
   readonly selection: Selection;
   /** The aggregate types of the selected ordered events. */
   readonly orderedTypes: readonly string[];
+  /** Whether one of those events has no sequence. */
+  readonly hasUnnumbered: boolean;
   /** The id of the audit entry. */
   readonly operation: number;
   /** Zero for no limit. */
@@ -42,10 +49,16 @@ interface OrderedEvent {
   readonly id: string;
   readonly aggregateType: string;
   readonly aggregateId: string;
-  readonly sequence: string;
+  readonly sequence: string | undefined;
+  /** The emit time by which it is sorted. */
+  readonly at: string;
   /** The aggregate's last sequence when the page was read. */
   readonly counter: string;
   readonly state: 'ready' | 'given' | 'overtaken' | 'unread';
+}
+
+interface PlacedEvent extends OrderedEvent {
+  readonly deliveryId: string | undefined;
 }
 
 /** What lets a batch find out whether the destination was given newer events after its page was read. */
@@ -104,6 +117,7 @@ export class BackfillRun {
     this.heldKey = undefined;
     for (let last: OrderedEvent | undefined; !signal.aborted; ) {
       const mark = await this.markPage();
+      const isPageComplete = await this.waitForEmitters();
       const page = await this.readOrdered(last);
       const wanted = page.filter(({ state }) => (allowOutOfOrder ? state !== 'given' : state === 'ready'));
       if (!allowOutOfOrder) {
@@ -112,10 +126,45 @@ export class BackfillRun {
       }
       // An event that committed after the count can have a further type.
       await this.hold.add(wanted.map(({ aggregateType }) => aggregateType));
-      for await (const batch of this.paced(wanted)) await this.queueOrdered(batch, mark);
+      const placed = await this.place(wanted, { isPageComplete });
+      this.result.unsettled += wanted.length - placed.length;
+      for await (const batch of this.paced(placed)) await this.queueOrdered(batch, mark);
       if (page.length < ORDERED_PAGE) return;
       last = page.at(-1);
+      const lastWanted = wanted.at(-1);
+      if (lastWanted !== undefined && lastWanted.id !== placed.at(-1)?.id) this.heldKey = keyOf(lastWanted);
     }
+  }
+
+  /**
+   * Gives the events their places in the queue. A newer event that is in front of them has then committed, so a batch finds it.
+   * An open transaction does not show its aggregates. If one does not end, only aggregates that a counter guards get places.
+   */
+  private async place(
+    events: readonly OrderedEvent[],
+    { isPageComplete }: { readonly isPageComplete: boolean },
+  ): Promise<PlacedEvent[]> {
+    const { reader, names } = this.store;
+    const count = this.settings.allowOutOfOrder ? 0 : events.length;
+    const ids = (await reader.query(sql.reserveIdsSql(names), [count])).rows[0]?.ids as string[]; // a text[]
+    const placed = events.map((event, index) => ({ ...event, deliveryId: ids[index] }));
+    if (count === 0 || (isPageComplete && (await this.waitForEmitters()))) return placed;
+    const unguarded = new Set(events.filter(({ sequence }) => sequence === undefined).map(keyOf));
+    return placed.filter((event) => !unguarded.has(keyOf(event)));
+  }
+
+  /** Whether all transactions that have emitted so far are known to have ended. Waits only if an event needs that. */
+  private async waitForEmitters(): Promise<boolean> {
+    const { reader, names } = this.store;
+    const { hasUnnumbered, allowOutOfOrder, signal } = this.settings;
+    const giveUpAtMs = monotonicMs() + EMITTERS_END_WITHIN_MS;
+    let open: string[] | undefined;
+    while (hasUnnumbered && !allowOutOfOrder && !signal.aborted && monotonicMs() < giveUpAtMs) {
+      open = (await reader.query(sql.FIND_EMITTERS_SQL, [names.event, open])).rows[0]?.transactions as string[]; // a text[]
+      if (open.length === 0) return true;
+      await waitFor(CHECK_EMITTERS_EVERY_MS, signal);
+    }
+    return false;
   }
 
   private async markPage(): Promise<PageMark> {
@@ -132,22 +181,31 @@ export class BackfillRun {
       afterId: after?.id,
       afterType: after?.aggregateType,
       afterAggregate: after?.aggregateId,
+      afterTime: after?.at,
       afterSequence: after?.sequence,
     });
     return queryRows(this.store.reader, sql.readOrderedSql(this.store.names), values);
   }
 
-  private async queueOrdered(batch: readonly OrderedEvent[], mark: PageMark): Promise<void> {
-    const events = batch
-      .map((event) => ({ ...event, key: orderingKey(event.aggregateType, event.aggregateId) }))
-      .filter(({ key }) => key !== this.heldKey);
+  private async queueOrdered(batch: readonly PlacedEvent[], mark: PageMark): Promise<void> {
+    const events = batch.map((event) => ({ ...event, key: keyOf(event) })).filter(({ key }) => key !== this.heldKey);
     const guarded = new Map(
-      events.map(({ key, aggregateType: type, aggregateId: id, counter }) => [key, { key, type, id, counter }]),
+      events
+        .toReversed()
+        .map(({ key, aggregateType: type, aggregateId: id, counter, sequence, at }) => [
+          key,
+          { key, type, id, counter, sequence, at },
+        ]),
     );
     const orderingKeys = events.map(({ key }) => key);
     const unsettled = await this.queueBatch(
       events.map(({ id }) => id),
-      { ...mark, orderingKeys, aggregates: JSON.stringify(this.settings.allowOutOfOrder ? [] : [...guarded.values()]) },
+      {
+        ...mark,
+        orderingKeys,
+        deliveryIds: events.map(({ deliveryId }) => deliveryId),
+        aggregates: JSON.stringify(this.settings.allowOutOfOrder ? [] : [...guarded.values()]),
+      },
     );
     const skippedKeys = orderingKeys.filter((key) => unsettled.has(key));
     this.result.unsettled += batch.length - events.length + skippedKeys.length;
@@ -158,18 +216,25 @@ export class BackfillRun {
   /** @returns the ordering keys of the aggregates that got nothing. */
   private async queueBatch(
     eventIds: readonly string[],
-    order?: PageMark & { readonly orderingKeys: readonly string[]; readonly aggregates: string },
+    order?: PageMark & Readonly<Record<'orderingKeys' | 'deliveryIds' | 'aggregates', unknown>>,
   ): Promise<ReadonlySet<string>> {
     const { selection, operation, onBatch } = this.settings;
     await this.hold.renew();
-    const unordered = { orderingKeys: [], aggregates: '[]', recentId: null, queuedByOthers: null };
+    const unordered = { orderingKeys: [], deliveryIds: [], aggregates: '[]', recentId: null, queuedByOthers: null };
     const values = sql.QUEUE_BACKFILLED.values({
       destination: selection.destination,
       operation,
       eventIds,
+      optOuts: selection.optOuts,
       ...(order ?? unordered),
     });
-    const [row] = (await this.store.writer.query(sql.queueBackfilledSql(this.store.names), values)).rows;
+    const {
+      rows: [row],
+    } = await this.store.writer.transaction(async (client) => {
+      // Otherwise a newer event could commit and be delivered between the snapshot of the batch and its commit.
+      if (order !== undefined) await client.query(sql.EXCLUDE_CLAIMS_SQL, [selection.destination, order.orderingKeys]);
+      return client.query(sql.queueBackfilledSql(this.store.names), values);
+    });
     this.result.queued += Number(row?.queued);
     onBatch(this.result.queued);
     return new Set(row?.unsettled as string[]); // a text[]
@@ -187,4 +252,8 @@ export class BackfillRun {
       if (perSecond > 0) this.nextBatchAtMs = monotonicMs() + (batch.length / perSecond) * 1000;
     }
   }
+}
+
+function keyOf({ aggregateType, aggregateId }: OrderedEvent): string {
+  return orderingKey(aggregateType, aggregateId);
 }

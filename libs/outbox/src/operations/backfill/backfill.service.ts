@@ -41,6 +41,7 @@ export interface BackfillPreview {
 
 interface PreviewRow extends Omit<BackfillPreview, 'types' | 'outOfOrderExamples'> {
   readonly orderedTypes: readonly string[];
+  readonly hasUnnumbered: boolean;
   readonly discarded: number;
   /** A JSON object. */
   readonly byType: string;
@@ -81,7 +82,7 @@ export interface BackfillResult {
   readonly queued: number;
   /** Ordered events that were left out, because the destination already has a newer one of their aggregate. */
   readonly outOfOrder: number;
-  /** Ordered events that were left out, because their aggregate kept changing. Repeat the backfill for them. */
+  /** Ordered events that were left out, because their aggregate kept changing or a transaction stayed open. Repeat the backfill for them. */
   readonly unsettled: number;
 }
 
@@ -105,7 +106,14 @@ export class BackfillService {
    */
   async preview(filter: BackfillFilter): Promise<BackfillPreview> {
     const checked = await this.check('preview', filter);
-    const { byType, examples, discarded, orderedTypes: _, ...counts } = await this.count(selectionOf(checked));
+    const {
+      byType,
+      examples,
+      discarded,
+      orderedTypes: _,
+      hasUnnumbered: __,
+      ...counts
+    } = await this.count(this.selectionOf(checked));
     const countOf = new Map<string, number>(Object.entries(JSON.parse(byType)));
     const types = [...new Set(checked.types)].map((type) => ({ type, count: countOf.get(type) ?? 0 }));
     return {
@@ -120,14 +128,14 @@ export class BackfillService {
   async countOlder({ destination, types, emittedAfter }: BackfillFilter): Promise<number> {
     if (emittedAfter === undefined) return 0;
     const { reader, names } = this.store;
-    const values = sql.PREVIEW_BACKFILL.values(selectionOf({ destination, types, emittedBefore: emittedAfter }));
+    const values = sql.COUNT_LACKING.values(this.selectionOf({ destination, types, emittedBefore: emittedAfter }));
     return Number((await reader.query(sql.countLackingSql(names), values)).rows[0]?.count);
   }
 
   /** @internal What a replay of the `discarded` events of a preview must select; undefined if there is none. */
   async findDiscarded(filter: BackfillFilter): Promise<DiscardedEvents | undefined> {
     const { reader, names } = this.store;
-    const values = sql.PREVIEW_BACKFILL.values(selectionOf(filter));
+    const values = sql.PREVIEW_BACKFILL.values(this.selectionOf(filter));
     return (await queryRows<DiscardedEvents>(reader, sql.findDiscardedSql(names), values))[0];
   }
 
@@ -144,7 +152,7 @@ export class BackfillService {
     if (typeof allowOutOfOrder !== 'boolean') throw refusal('backfill', 'needs "allowOutOfOrder" as true or false');
     const checked = await this.check('backfill', filter);
     const selection = await this.untilNow(checked);
-    const { count, outOfOrder, orderedTypes } = await this.count(selection);
+    const { count, outOfOrder, orderedTypes, hasUnnumbered } = await this.count(selection);
     const total = allowOutOfOrder ? count : count - outOfOrder;
     if (total === 0) return { queued: 0, outOfOrder, unsettled: 0 };
 
@@ -158,6 +166,7 @@ export class BackfillService {
     const run = new BackfillRun(this.store, {
       selection,
       orderedTypes,
+      hasUnnumbered,
       operation,
       perSecond,
       allowOutOfOrder,
@@ -178,7 +187,11 @@ export class BackfillService {
   private async untilNow(filter: BackfillFilter): Promise<Selection> {
     const now = String((await this.store.reader.query(sql.READ_CLOCK_SQL, [])).rows[0]?.now);
     const hasEnded = filter.emittedBefore !== undefined && filter.emittedBefore <= new Date(now);
-    return { ...selectionOf(filter), ...(!hasEnded && { emittedBefore: now }) };
+    return { ...this.selectionOf(filter), ...(!hasEnded && { emittedBefore: now }) };
+  }
+
+  private selectionOf({ destination, types, emittedAfter, emittedBefore }: BackfillFilter): Selection {
+    return { destination, types, emittedAfter, emittedBefore, optOuts: this.store.optOuts };
   }
 
   private async check(action: string, given: BackfillFilter): Promise<BackfillFilter> {
@@ -200,10 +213,6 @@ export function refuseWebhookDestination(destination: string): void {
   throw new ConfigurationError(
     `"${destination}" belongs to WebhooksModule and cannot be backfilled: customers would receive past events that they never subscribed to. Nothing was changed.`,
   );
-}
-
-function selectionOf({ destination, types, emittedAfter, emittedBefore }: BackfillFilter): Selection {
-  return { destination, types, emittedAfter, emittedBefore };
 }
 
 function refusal(action: string, problem: string): Error {

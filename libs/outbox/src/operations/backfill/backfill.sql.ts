@@ -1,7 +1,8 @@
 import { isUnread } from '../../core/database/fragments.sql.js';
-import { namedParameters } from '../../core/database/sql.js';
+import { literal, namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { emitOrder, emitTime, insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { keepsOrderAt } from './backfill-order.sql.js';
 import { BACKFILLED, isArchivedDelivery, wasBackfilled, wasGiven } from './backfill-records.sql.js';
 
 const WEBHOOK_MESSAGES = 'customer-webhooks';
@@ -26,14 +27,17 @@ const SELECTION = {
   emittedAfter: 'timestamptz',
   emittedBefore: 'timestamptz',
 } as const;
-const PAGE = { ...SELECTION, limit: 'int', afterId: 'uuid' } as const;
+const ORDERED_SELECTION = { ...SELECTION, optOuts: 'jsonb' } as const;
+const PAGE = { ...ORDERED_SELECTION, limit: 'int', afterId: 'uuid' } as const;
 
-export const PREVIEW_BACKFILL = namedParameters(SELECTION);
+export const COUNT_LACKING = namedParameters(SELECTION);
+export const PREVIEW_BACKFILL = namedParameters(ORDERED_SELECTION);
 export const READ_UNORDERED = namedParameters(PAGE);
 export const READ_ORDERED = namedParameters({
   ...PAGE,
   afterType: 'text',
   afterAggregate: 'text',
+  afterTime: 'timestamptz',
   afterSequence: 'bigint',
 });
 export const QUEUE_BACKFILLED = namedParameters({
@@ -41,8 +45,11 @@ export const QUEUE_BACKFILLED = namedParameters({
   operation: 'int',
   eventIds: 'uuid[]',
   orderingKeys: 'bigint[]',
-  /** JSON: the `key`, `type`, `id` and `counter` of each aggregate whose order must be kept. */
+  /** Reserved ids; an event without one gets a new id. */
+  deliveryIds: 'bigint[]',
+  /** JSON: the `key`, `type`, `id` and `counter` of each aggregate whose order must be kept, and its first event's `sequence` and `at`. */
   aggregates: 'json',
+  optOuts: 'jsonb',
   recentId: 'uuid',
   queuedByOthers: 'bigint',
 });
@@ -52,7 +59,7 @@ const MOST_EXAMPLES = 5;
 const MOST_IDS = 200;
 
 /** A condition on `e`: it has one of the types, and is in the period. */
-function isMatching(p: typeof PREVIEW_BACKFILL.placeholders): string {
+function isMatching(p: typeof COUNT_LACKING.placeholders): string {
   return `e.type = any (${p.types})
     and (${p.emittedAfter} is null or e.created_at >= ${p.emittedAfter})
     and (${p.emittedBefore} is null or e.created_at < ${p.emittedBefore})
@@ -60,7 +67,7 @@ function isMatching(p: typeof PREVIEW_BACKFILL.placeholders): string {
 }
 
 /** A condition on `e`. Events that an earlier backfill has queued still match. */
-function isSelected(p: typeof PREVIEW_BACKFILL.placeholders): string {
+function isSelected(p: typeof COUNT_LACKING.placeholders): string {
   return `${isMatching(p)} and ${p.destination} <> all (e.destinations)`;
 }
 
@@ -70,19 +77,31 @@ function discardedFor(names: OutboxNames, destination: string): string {
     where a.destination = ${destination} and a.outcome = 'discarded' and ${isArchivedDelivery('a')})`;
 }
 
+type OrderParameters = Readonly<Record<'destination' | 'optOuts', string>>;
+
+function isOrdered(event: string, p: OrderParameters): string {
+  return keepsOrderAt(event, p.destination, p.optOuts);
+}
+
 /**
- * The query `newest`: for each aggregate in the query `selected`, the `sequence` of the newest event that the destination was
- * given, of any type. It reads the log, and needs `enable_nestloop = off` to do that only once whatever the statistics say.
+ * The query `newest`: for each aggregate in the query `selected`, the highest `sequence` and the latest emit times among the
+ * events of any type that the destination was given in order. It reads the log, and needs `enable_nestloop = off` to do that only
+ * once whatever the statistics say.
  */
-function newestGiven(names: OutboxNames, destination: string): string {
+function newestGiven(names: OutboxNames, p: OrderParameters): string {
   return `newest as materialized (
-  select s.aggregatetype, s.aggregateid,
-    max(n.sequence) filter (where case when n.sequence > s.first then ${wasGiven(names, 'n', destination)} end) as sequence
-  from (select aggregatetype, aggregateid, min(sequence) as first from selected where sequence is not null group by 1, 2) s
+  select s.aggregatetype, s.aggregateid, max(n.sequence) as sequence, max(n.created_at) as at,
+    max(n.created_at) filter (where n.sequence is null) as unnumbered_at
+  from (select aggregatetype, aggregateid, min(sequence) as first, min(created_at) as first_at from selected where is_ordered group by 1, 2) s
   join ${names.event} n on n.aggregatetype = s.aggregatetype and n.aggregateid = s.aggregateid
+  where case when (n.sequence > s.first or n.created_at > s.first_at) and ${isOrdered('n', p)} then ${wasGiven(names, 'n', p.destination)} end
   group by 1, 2
 )`;
 }
+
+/** A condition on `e` and its row `n` of `newest`. The sequence decides between numbered events, and otherwise the emit time. */
+const IS_OVERTAKEN =
+  '(e.sequence < n.sequence or e.created_at < case when e.sequence is null then n.at else n.unnumbered_at end)';
 
 /**
  * One row: the `BackfillPreview`, with its counts by type and its aggregates as JSON, and the aggregate types of the selected
@@ -91,20 +110,22 @@ function newestGiven(names: OutboxNames, destination: string): string {
 export function previewBackfillSql(names: OutboxNames): string {
   const p = PREVIEW_BACKFILL.placeholders;
   return `with lacking as materialized (
-  select e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at, x.event_id is not null as is_discarded
+  select e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at, x.event_id is not null as is_discarded,
+    ${isOrdered('e', p)} as is_ordered
   from ${names.event} e left join ${discardedFor(names, p.destination)} x on x.event_id = e.id
   where ${isMatching(p)} and (x.event_id is not null or not ${wasGiven(names, 'e', p.destination)})
 ), selected as not materialized (
-  select type, aggregatetype, aggregateid, sequence, created_at from lacking where not is_discarded
-), ${newestGiven(names, p.destination)}, overtaken as materialized (
-  select aggregatetype, aggregateid, count(*) as count from selected s join newest n using (aggregatetype, aggregateid)
-  where s.sequence < n.sequence group by 1, 2
+  select type, aggregatetype, aggregateid, sequence, created_at, is_ordered from lacking where not is_discarded
+), ${newestGiven(names, p)}, overtaken as materialized (
+  select aggregatetype, aggregateid, count(*) as count from selected e join newest n using (aggregatetype, aggregateid)
+  where e.is_ordered and ${IS_OVERTAKEN} group by 1, 2
 )
 select coalesce(sum(count), 0)::float8 as count, min(oldest) as oldest, max(newest) as newest,
   (select min(created_at) from ${names.event}) as log_starts_at,
   (select coalesce(sum(count), 0) from overtaken)::float8 as out_of_order,
   (select count(*) from lacking where is_discarded)::float8 as discarded,
-  array(select distinct aggregatetype::text from selected where sequence is not null) as ordered_types,
+  array(select distinct aggregatetype::text from selected where is_ordered) as ordered_types,
+  exists (select from selected where is_ordered and sequence is null) as has_unnumbered,
   coalesce(json_object_agg(type, count), '{}')::text as by_type,
   (select json_agg(json_build_object('aggregateType', aggregatetype, 'aggregateId', aggregateid))
     from (select aggregatetype, aggregateid from overtaken order by 1, 2 limit ${MOST_EXAMPLES}) examples)::text as examples
@@ -113,7 +134,7 @@ from (select type, count(*) as count, min(created_at) as oldest, max(created_at)
 
 /** One row: the `count` of the matching events that the destination never had. Reads the log and locks nothing. */
 export function countLackingSql(names: OutboxNames): string {
-  const p = PREVIEW_BACKFILL.placeholders;
+  const p = COUNT_LACKING.placeholders;
   return `select count(*)::float8 as count from ${names.event} e
 where ${isMatching(p)} and not ${wasGiven(names, 'e', p.destination)}`;
 }
@@ -126,10 +147,10 @@ where ${isMatching(p)} and not ${wasGiven(names, 'e', p.destination)}`;
 export function findDiscardedSql(names: OutboxNames): string {
   const p = PREVIEW_BACKFILL.placeholders;
   return `with discarded as materialized (
-  select e.id, e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at
+  select e.id, e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at, ${isOrdered('e', p)} as is_ordered
   from ${names.event} e join ${discardedFor(names, p.destination)} x on x.event_id = e.id where ${isMatching(p)}
 ), summary as materialized (
-  select count(*)::float8 as count, count(sequence) > 0 as has_ordered,
+  select count(*)::float8 as count, bool_or(is_ordered) as has_ordered,
     case when min(type) = max(type) then min(type) end as type,
     date_trunc('milliseconds', min(created_at)) as emitted_after,
     date_trunc('milliseconds', max(created_at)) + interval '1 millisecond' as emitted_before
@@ -138,7 +159,7 @@ export function findDiscardedSql(names: OutboxNames): string {
 select exists (select from ${names.archive} a join discarded d on d.id = a.event_id
     where a.destination = ${p.destination} and a.history @? '$[*].redrivenBy') as were_sent_again,
   s.count, s.has_ordered, s.type, s.emitted_after, s.emitted_before,
-  array(select id::text from discarded order by aggregatetype, aggregateid, sequence, id limit ${MOST_IDS}) as first_ids,
+  array(select id::text from discarded e order by aggregatetype, aggregateid, ${emitOrder('e')} limit ${MOST_IDS}) as first_ids,
   s.count = (select count(*) from ${names.event} e
     where e.created_at >= s.emitted_after and e.created_at < s.emitted_before and e.type = coalesce(s.type, e.type)
       and (e.type = any (${p.types}) or ${wasGiven(names, 'e', p.destination)})) as fills_period
@@ -177,50 +198,72 @@ export function countQueuedByOthersSql(names: OutboxNames): string {
 export function readUnorderedSql(names: OutboxNames): string {
   const p = READ_UNORDERED.placeholders;
   return `select e.id from ${names.event} e
-where ${isSelected(p)} and e.sequence is null and (${p.afterId} is null or e.id > ${p.afterId})
+where ${isSelected(p)} and not ${isOrdered('e', p)} and (${p.afterId} is null or e.id > ${p.afterId})
   and not ${wasBackfilled(names, 'e', p.destination)}
 order by e.id limit ${p.limit}`;
 }
 
 /**
- * The next page of selected ordered events, by aggregate and sequence: neither ids nor emit times need follow the sequence.
+ * The next page of selected ordered events, by aggregate and in the order of their emits, which ids need not follow.
  * No index has that order, so each page reads the log twice. Locks nothing; zero rows mean the end.
  *
  * An event is `unread` while the WAL relay may still queue an earlier one of its aggregate.
  */
 export function readOrderedSql(names: OutboxNames): string {
   const p = READ_ORDERED.placeholders;
-  const order = 'e.aggregatetype collate "C", e.aggregateid collate "C", e.sequence, e.id';
+  const aggregate = 'e.aggregatetype collate "C", e.aggregateid collate "C"';
+  const order = `${aggregate}, e.at, coalesce(e.sequence, 0), e.id`;
+  const after = `${p.afterType}, ${p.afterAggregate}`;
   return `with selected as materialized (
-  select e.id, e.aggregatetype, e.aggregateid, e.sequence, e.wal_xid, e.created_at from ${names.event} e
-  where ${isSelected(p)} and e.sequence is not null
-    and (${p.afterId} is null or (${order}) > (${p.afterType}, ${p.afterAggregate}, ${p.afterSequence}, ${p.afterId}))
+  select *, true as is_ordered from (
+    select e.id, e.aggregatetype, e.aggregateid, e.sequence, e.wal_xid, e.created_at, ${emitTime('e')} as at from ${names.event} e
+    where ${isSelected(p)} and ${isOrdered('e', p)} and (${p.afterId} is null or (${aggregate}) >= (${after}))) e
+  where ${p.afterId} is null or (${order}) > (${after}, ${p.afterTime}, coalesce(${p.afterSequence}, 0), ${p.afterId})
   order by ${order} limit ${p.limit}
-), ${newestGiven(names, p.destination)}
-select e.id, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, e.sequence::text,
+), ${newestGiven(names, p)}
+select e.id, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, e.sequence::text, to_json(e.at) #>> '{}' as at,
   coalesce((select c.sequence from ${names.aggregate} c
     where c.aggregatetype = e.aggregatetype and c.aggregateid = e.aggregateid), 0)::text as counter,
-  case when ${wasBackfilled(names, 'e', p.destination)} then 'given' when e.sequence < n.sequence then 'overtaken'
+  case when ${wasBackfilled(names, 'e', p.destination)} then 'given' when ${IS_OVERTAKEN} then 'overtaken'
     when ${isUnread(names, 'e')} then 'unread' else 'ready' end as state
 from selected e left join newest n using (aggregatetype, aggregateid)
 order by ${order}`;
 }
+
+function nextDeliveryId(names: OutboxNames): string {
+  return `nextval((select pg_get_serial_sequence(${literal(names.delivery)}, 'id')::regclass))`;
+}
+
+/** One row: $1 ascending `ids` for deliveries. Whatever is queued afterwards is behind them. Locks nothing. */
+export function reserveIdsSql(names: OutboxNames): string {
+  return `select array(select ${nextDeliveryId(names)}::text from generate_series(1, $1::int)) as ids`;
+}
+
+/** One row: the open `transactions` that have written to the log $1. If $2 is not null, only those among $2. Locks nothing. */
+export const FIND_EMITTERS_SQL = `select array(select virtualtransaction from pg_locks
+  where database = (select oid from pg_database where datname = current_database()) and relation = to_regclass($1)
+    and mode = 'RowExclusiveLock' and ($2::text[] is null or virtualtransaction = any ($2))) as transactions`;
+
+/** Takes the lock of a claim (migration 8) for each of the ordering keys $2 at destination $1. Claims skip them until the commit. */
+export const EXCLUDE_CLAIMS_SQL =
+  'select pg_advisory_xact_lock(hashtextextended($1, key)) from unnest($2::bigint[]) as key';
 
 /**
  * Queues events for a destination in the given order, and records that in the same statement. Skips those that were deleted or
  * backfilled since they were read. Must not run beside an erasure, retention or another batch.
  *
  * One of the `aggregates` is unsettled, and gets nothing, unless it is certain that the destination was given no newer event
- * since its page was read: no transaction is emitting for it, every event beyond its `counter` is found after `recentId` and
- * went elsewhere, and no other backfill has written. The counters are locked until the commit, and locked ones are skipped.
+ * since its page was read: no transaction holds its counter, every event beyond its `counter` is found after `recentId`, no
+ * newer one from there on was routed to the destination, and no other backfill has written. The counters are locked until the
+ * commit, and locked ones are skipped. An event that has no counter and commits meanwhile is behind the reserved ids.
  *
  * Returns one row: the number `queued`, and the keys of the `unsettled` aggregates.
  */
 export function queueBackfilledSql(names: OutboxNames): string {
   const p = QUEUE_BACKFILLED.placeholders;
   const counter = `select c.sequence from ${names.aggregate} c where c.aggregatetype = g.type and c.aggregateid = g.id`;
-  const deliveryIds = `pg_get_serial_sequence('${names.delivery.replaceAll("'", "''")}', 'id')`;
   const insert = insertDeliveries(names, {
+    id: `coalesce(a.delivery_id, ${nextDeliveryId(names)})`,
     event_id: 'a.event_id',
     destination: p.destination,
     ordering_key: 'a.ordering_key',
@@ -229,19 +272,20 @@ export function queueBackfilledSql(names: OutboxNames): string {
   });
   return `with aggregates as materialized (
   select g.*, coalesce((${counter} for share skip locked), case when (${counter}) is null then 0 end) as latest
-  from json_to_recordset(${p.aggregates}) as g(key bigint, type text, id text, counter bigint)
+  from json_to_recordset(${p.aggregates}) as g(key bigint, type text, id text, counter bigint, sequence bigint, at timestamptz)
 ), recent as materialized (
-  select n.aggregatetype, n.aggregateid, n.sequence from ${names.event} n
-  where n.id >= ${p.recentId} and n.sequence is not null and ${p.destination} <> all (n.destinations)
-    and n.aggregateid = any (array(select id from aggregates where latest > counter))
+  select n.aggregatetype, n.aggregateid, n.sequence, n.created_at,
+    ${p.destination} = any (n.destinations) and ${isOrdered('n', p)} as was_given
+  from ${names.event} n where n.id >= ${p.recentId} and (n.aggregateid in (select id from aggregates)) is true
 ), unsettled as materialized (
-  select g.key from aggregates g
-  where ${queuedByOthers(names, p.destination, p.operation)} <> ${p.queuedByOthers}
-    or case when g.latest = g.counter then false else g.latest - g.counter is distinct from (
-      select count(*) from recent r where r.aggregatetype = g.type and r.aggregateid = g.id and r.sequence > g.counter) end
+  select g.key from aggregates g left join recent r on r.aggregatetype = g.type and r.aggregateid = g.id
+  group by g.key, g.latest, g.counter
+  having ${queuedByOthers(names, p.destination, p.operation)} <> ${p.queuedByOthers}
+    or (g.latest is distinct from g.counter and g.latest - g.counter is distinct from count(*) filter (where r.sequence > g.counter))
+    or bool_or(r.was_given and coalesce(r.sequence > g.sequence, r.created_at > g.at))
 ), asked as materialized (
   select a.*, e.payload_bytes, e.created_at
-  from unnest(${p.eventIds}, ${p.orderingKeys}) with ordinality as a(event_id, ordering_key, place)
+  from unnest(${p.eventIds}, ${p.orderingKeys}, ${p.deliveryIds}) with ordinality as a(event_id, ordering_key, delivery_id, place)
   cross join lateral (select coalesce(octet_length(e.payload::text), 0) as payload_bytes, e.created_at from ${names.event} e
     where e.id = a.event_id and not ${wasBackfilled(names, 'e', p.destination)} limit 1) e
   where a.ordering_key is null or a.ordering_key not in (select key from unsettled)
@@ -252,7 +296,7 @@ export function queueBackfilledSql(names: OutboxNames): string {
   returning 1
 ), recorded as (
   insert into ${names.archive} (id, event_id, destination, attempts, done_at, outcome)
-  select nextval((select ${deliveryIds}::regclass)), event_id, ${p.destination}, ${BACKFILLED}, created_at, 'discarded' from asked
+  select ${nextDeliveryId(names)}, event_id, ${p.destination}, ${BACKFILLED}, created_at, 'discarded' from asked
 ), counted as (
   update ${names.operation} set affected = affected + (select count(*) from queued) where id = ${p.operation}
 )

@@ -242,10 +242,14 @@ export class BetweenErasuresClient implements SqlClient {
   ) {}
 
   query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
+    return this.transaction((client) => client.query(text, values));
+  }
+
+  transaction<Result>(work: (client: SqlClient) => Promise<Result>): Promise<Result> {
     return inLibraryTransaction(this.dataSource, async (client) => {
       for (const lock of [erasureLockOf(this.names), ...this.otherLocks])
         await client.query(queries.EXCLUSIVE_LOCK_SQL, [lock]);
-      return client.query(text, values);
+      return work(client);
     });
   }
 }

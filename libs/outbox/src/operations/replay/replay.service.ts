@@ -83,6 +83,8 @@ export class ReplayService {
     private readonly betweenErasures: SqlClient,
     /** Raised with the name of a destination that has new work. */
     private readonly emitted: LocalNotifier<string>,
+    /** See `optOutsOf`. */
+    private readonly optOuts: string,
   ) {}
 
   /**
@@ -116,7 +118,7 @@ export class ReplayService {
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
     const includeDiscarded = checked.includeDiscarded === true;
-    const values = sql.SELECT_REPLAYED.values(checked, { includeDiscarded, limit: atMost + 1 });
+    const values = sql.SELECT_REPLAYED.values(checked, { includeDiscarded, limit: atMost + 1, optOuts: this.optOuts });
     const selected = await queryRows<ReplayedDelivery>(this.client, sql.selectReplayedSql(this.names), values);
     if (selected.length > atMost) {
       throw new ConfigurationError(

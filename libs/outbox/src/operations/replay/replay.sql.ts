@@ -2,15 +2,20 @@ import { DONE, isUnread, PENDING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
-import { emitOrder, insertDeliveries, isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
+import { emitOrder, insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { IS_APPLICATION_EVENT } from '../backfill/backfill.sql.js';
+import { keepsOrderAt } from '../backfill/backfill-order.sql.js';
 import { allDestinations, isArchivedDelivery, wasGiven } from '../backfill/backfill-records.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const PREVIEW_REPLAY = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean' });
 export const COUNT_NEVER_HAD = filterParameters(REPLAY_FILTER, {});
-export const SELECT_REPLAYED = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean', limit: 'bigint' });
+export const SELECT_REPLAYED = filterParameters(REPLAY_FILTER, {
+  includeDiscarded: 'boolean',
+  limit: 'bigint',
+  optOuts: 'jsonb',
+});
 export const QUEUE_REPLAYED = namedParameters({
   eventIds: 'uuid[]',
   destinations: 'text[]',
@@ -52,7 +57,7 @@ group by type having not bool_and(was_given) order by count desc, type`;
 /** The deliveries that a replay makes, in the order of their emits. Locks nothing. */
 export function selectReplayedSql(names: OutboxNames): string {
   return `select e.id as event_id, t.destination, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id,
-  ${isOrderedAt('e', 't.destination')} as is_ordered
+  ${keepsOrderAt('e', 't.destination', SELECT_REPLAYED.placeholders.optOuts)} as is_ordered
 ${delivered(names, SELECT_REPLAYED)}
 order by ${emitOrder('e')} limit ${SELECT_REPLAYED.placeholders.limit}`;
 }

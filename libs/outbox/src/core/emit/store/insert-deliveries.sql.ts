@@ -3,6 +3,7 @@ import type { OutboxNames } from '../../database/table-names.js';
 
 /** The SQL expression for each column of a new delivery. */
 interface DeliveryColumns {
+  readonly id?: string;
   readonly event_id: string;
   readonly destination: string;
   /** Null for an unordered delivery; see `orderingKeyAt`. The lane is derived from it. */
@@ -12,14 +13,18 @@ interface DeliveryColumns {
   readonly history?: string;
 }
 
+/** A condition: the class of the stored event keeps order, with or without a sequence. */
+export function isOrderedEvent(event: string): string {
+  return `(${event}.sequence is not null or ${event}.ordered_for is not null)`;
+}
+
 /**
- * A condition: an event keeps its order at a destination. One that was not among its `destinations` gets it by a backfill.
+ * A condition: an event keeps its order at one of its `destinations`.
  *
- * @param event the alias of a row with `ordered_for`, `sequence` and `destinations`.
+ * @param event the alias of a row with `ordered_for` and `sequence`.
  */
 export function isOrderedAt(event: string, destination: string): string {
-  return `case when ${event}.ordered_for is null then ${event}.sequence is not null
-    else ${destination} = any (${event}.ordered_for) or ${destination} <> all (${event}.destinations) end`;
+  return `coalesce(${destination} = any (${event}.ordered_for), ${event}.sequence is not null)`;
 }
 
 /** An expression: the `key` of the event's aggregate if the event keeps its order at the destination, and otherwise null. */
@@ -27,14 +32,15 @@ export function orderingKeyAt(event: string, destination: string, key: string): 
   return `case when ${isOrderedAt(event, destination)} then ${key} end`;
 }
 
-/**
- * The expressions that sort stored events as they were emitted. Among the numbered events of an aggregate the sequence
- * decides, because their emit times need not follow it.
- */
-export function emitOrder(event: string): string {
+/** An expression: the emit time, raised where necessary so that it follows the sequence of the aggregate's numbered events. */
+export function emitTime(event: string): string {
   return `case when ${event}.sequence is null then ${event}.created_at
-    else max(${event}.created_at) over (partition by ${event}.aggregatetype, ${event}.aggregateid order by ${event}.sequence) end,
-  ${event}.sequence, ${event}.id`;
+    else max(${event}.created_at) over (partition by ${event}.aggregatetype, ${event}.aggregateid order by ${event}.sequence) end`;
+}
+
+/** The expressions that sort stored events as they were emitted. */
+export function emitOrder(event: string): string {
+  return `${emitTime(event)}, ${event}.sequence, ${event}.id`;
 }
 
 /** The `insert … select` that starts every statement that adds to the queue. The caller appends its `from` clause. */
@@ -44,6 +50,6 @@ export function insertDeliveries(names: OutboxNames, columns: DeliveryColumns, a
     ...(column === 'ordering_key' ? [{ column: 'lane', value: `${value} & ${LANES - 1}` }] : []),
   ]);
   const table = alias === undefined ? names.delivery : `${names.delivery} as ${alias}`;
-  return `insert into ${table} (${values.map(({ column }) => column).join(', ')})
+  return `insert into ${table} (${values.map(({ column }) => column).join(', ')})${columns.id ? ' overriding system value' : ''}
   select ${values.map(({ value }) => value).join(', ')}`;
 }
