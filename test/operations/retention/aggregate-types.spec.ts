@@ -34,8 +34,11 @@ class PhoneEvent {
   note: string;
 }
 
-@OutboxEvent('phone.verified', { aggregate: 'phone' })
+@OutboxEvent('phone.verified', { aggregate: 'phone', ordered: false })
 class Verified extends PhoneEvent {}
+
+@OutboxEvent('phone.changed', { aggregate: 'phone', onDead: 'skip' })
+class Changed extends PhoneEvent {}
 
 @OutboxEvent('phone.created', { aggregate: 'phone', ordered: true, onDead: 'skip' })
 class Created extends PhoneEvent {}
@@ -43,7 +46,7 @@ class Created extends PhoneEvent {}
 @OutboxEvent('phone.removed', { aggregate: 'phone', ordered: true })
 class Removed extends PhoneEvent {}
 
-const events = [Verified, Created, Removed];
+const events = [Verified, Changed, Created, Removed];
 const HOUR_MS = 3_600_000;
 const LOCK_WAITS = "select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
 const phoneFor = (deliveredForMs: number) => ({ phone: { deliveredForMs } });
@@ -187,6 +190,29 @@ describe('the ordered events of an aggregate type with a retention period', () =
       expect([await app.count('outbox_event'), await app.count('outbox_delivery_archive')]).toEqual([0, 0]);
     },
   );
+
+  it('stay behind an earlier one that stays, whether or not they have a sequence', async () => {
+    const app = await start();
+    app.outcomes.set('dead', 'dead');
+    await app.emit(Changed, 'a', 'before');
+    await app.emit(Changed, 'a', 'dead');
+    await app.emit(Removed, 'a', 'numbered');
+    await app.emit(Changed, 'a', 'unnumbered');
+    await app.dispatcher.drain();
+    await app.enforce();
+    expect(await app.notes()).toEqual(['dead', 'numbered', 'unnumbered']);
+  });
+
+  it('without a sequence stay after an interrupted backfill', async () => {
+    const app = await start();
+    for (const note of ['first', 'second']) await app.emit(Changed, 'a', note);
+    const stop = new AbortController();
+    const options = { perSecond: 1, signal: stop.signal, onProgress: () => stop.abort() };
+    await app.module.get(BackfillService).backfill({ destination: 'late', types: ['phone.changed'] }, byHand, options);
+    await app.dispatcher.drain();
+    await app.enforce();
+    expect(await app.notes()).toEqual(['first', 'second']);
+  });
 
   it('go by their sequence, even if the later one has the lower id and the run fails halfway', async () => {
     const app = await start();
@@ -399,6 +425,9 @@ describe('the ordered events of an aggregate type with a retention period', () =
     await app.database.query(`insert into outbox_event (id, aggregatetype, aggregateid, type, sequence, destinations)
       select gen_random_uuid(), 'phone', 'long', 'phone.created', n, '{memory}'
       from generate_series(1, ${2 * PLACES_PER_SCAN + 20}) n where n <> ${PLACES_PER_SCAN + 10}`);
+    await app.database.query(
+      "update outbox_event set created_at = now() - interval '1 day' + sequence * interval '1 ms'",
+    );
     expect(await app.enforce({ batchSize: 7000 })).toMatchObject({ events: PLACES_PER_SCAN + 9 });
     expect(await app.database.query('select min(sequence)::int from outbox_event')).toEqual([
       { min: PLACES_PER_SCAN + 10 },

@@ -1,6 +1,7 @@
 import { APPLICATION_CANCEL, CANCELED_AGGREGATE_ID, DONE, isUnread } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { isOrderedEvent } from '../../core/emit/store/insert-deliveries.sql.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { UNTRACED } from '../../core/event/origin.js';
 import { MARKS_HEADER, ORIGIN_MARK } from '../../core/event/sensitive.js';
@@ -58,7 +59,7 @@ export function findLeftToRetentionSql(names: OutboxNames, { readsRelay } = { re
   const isListed = `e.id = any ($1::uuid[]) and e.aggregatetype = any ($2::text[]) and not ${IS_WEBHOOK_MESSAGE}`;
   return `select ${columns} from ${names.scheduled} e where ${isListed}
 union all select ${columns} from ${names.event} e where ${isListed}
-  and (e.sequence is not null or exists (select from ${names.delivery} d where d.event_id = e.id and d.status <> ${DONE})
+  and (${isOrderedEvent('e')} or exists (select from ${names.delivery} d where d.event_id = e.id and d.status <> ${DONE})
     ${readsRelay ? `or ${isUnread(names, 'e')}` : ''})
 order by aggregatetype, aggregateid`;
 }

@@ -1,11 +1,12 @@
 import { DONE, isUnread, milliseconds } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { isOrderedEvent } from '../../core/emit/store/insert-deliveries.sql.js';
 import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
 import { READ_TABLE_STATES_SQL } from '../recovery/recovery.sql.js';
 import { heldTypesSql } from './retention-hold.sql.js';
 
-// An event's "place" is the ASCII text `<chain> <sequence> <id>`, which sorts alike here and in JavaScript. The ordered events
+// An event's "place" is the ASCII text `<chain> <emit time><sequence> <id>`, which sorts alike here and in JavaScript. The ordered events
 // of one aggregate share a chain, and any other event is a chain of its own. `periods` maps aggregate types to milliseconds.
 
 /** The events that one statement reads. */
@@ -38,15 +39,16 @@ function expiryOf({ periods, startedAt }: Record<'periods' | 'startedAt', string
  * Reads the next older page of the log by primary key, and locks no row.
  *
  * One row: `last_id`, which is null after the last page, and the `places` beyond `afterPlace` of the events that have reached
- * their age. That includes their predecessors, because `created_at` is set under the lock of the aggregate's counter.
+ * their age. That includes their predecessors, because `created_at` follows the order of the emits.
  */
 export function readPageSql(names: OutboxNames): string {
   const p = READ_PAGE.placeholders;
   const aggregate = 'to_hex(hashtextextended(e.aggregateid, hashtextextended(e.aggregatetype, 0)))';
+  const position = `to_char(e.created_at at time zone 'UTC', 'YYYYMMDDHH24MISSUS') || lpad(coalesce(e.sequence, 0)::text, 19, '0')`;
   return `with page as materialized (
   select e.id, row_number() over (order by e.id desc) as number,
     case when e.created_at < ${expiryOf(p)} and not ${IS_WEBHOOK_MESSAGE}
-      then coalesce(${aggregate} || ' ' || lpad(e.sequence::text, 19, '0'), e.id || ' 0') || ' ' || e.id end as place
+      then case when ${isOrderedEvent('e')} then ${aggregate} || ' ' || ${position} else e.id || ' 0' end || ' ' || e.id end as place
   from ${names.event} e where e.id < ${p.beforeId} order by e.id desc limit ${PAGE_SIZE}
 )
 select (select id from page where number = ${PAGE_SIZE}) as last_id,
@@ -78,7 +80,7 @@ export function prunePlacesSql(names: OutboxNames): string {
   select a.*, a.chain <> ${p.heldChain} and coalesce((
     select true from ${names.event} e
     where e.id = a.id and not ${isUnread(names, 'e')}
-      and (e.sequence is null or e.aggregatetype <> all (array(${heldTypesSql(names)})))
+      and (not ${isOrderedEvent('e')} or e.aggregatetype <> all (array(${heldTypesSql(names)})))
       and (select true from ${names.delivery} d
         where d.event_id = e.id and (d.status <> ${DONE} or d.done_at >= ${expiry}) limit 1) is null
       and (select true from ${names.archive} r where r.event_id = e.id and r.done_at >= ${expiry} limit 1) is null

@@ -53,7 +53,7 @@ interface PrunedBatch extends RemovedEvents {
 
 /**
  * Deletes the expired events of aggregate types that have their own retention period. The ordered events of an aggregate go
- * in the order of their sequence, so it never leaves one without the later ones, even if a run is interrupted.
+ * in the order of their emits, so it never leaves one without the later ones, even if a run is interrupted.
  *
  * No index has the aggregate type, so a run first reads the whole log in pages, and then deletes in batches. The scan must
  * not see an event and miss its predecessor. Ages therefore count from the start of the run, which excludes the successors of
