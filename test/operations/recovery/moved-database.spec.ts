@@ -6,10 +6,18 @@ import { resolveSchema, resolveTables } from '../../../libs/outbox/src/core/conf
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { mustPartitionStaySql } from '../../../libs/outbox/src/operations/partitions/partitions.sql.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
+import { changed, OrderChanged } from '../../core/dispatch/default-order/order-app.js';
 import { captureLog } from '../../support/capture-log.js';
 import { connectTestDatabase, createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
-import { emitSteps, Order, type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../../support/outbox-app.js';
+import {
+  emitSteps,
+  Order,
+  type OutboxApp,
+  type OutboxAppOptions,
+  startOutboxApp,
+  step,
+} from '../../support/outbox-app.js';
 import { skipLoudly } from '../../support/skip-loudly.js';
 import { hasQueued, isReading, relayRow, startWalApp } from '../../support/wal-app.js';
 import { clientProgramsOf, dumpInto, PATIENT, stepsOf, tablesOf, untilDelivered } from './tools.js';
@@ -107,27 +115,42 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
       },
     );
 
-    it('an application that was not restarted reports the outdated sequences, and `outbox repair` restores the order', async () => {
-      await queueFive();
-      const app = await start(green);
-      await createSubscription();
-      await emitSteps(app, 'a', 6, 7, 8, 9, 10);
-      expect(await healthOf(app)).toMatchObject({ status: 'down', database: expect.stringContaining('outbox repair') });
+    it.each([
+      ['with', step],
+      ['without', changed],
+    ])(
+      'an application that was not restarted reports the outdated sequences, and `outbox repair` restores the order of events %s a sequence',
+      async (_, eventOf) => {
+        const emit = ({ outbox }: OutboxApp, aggregate: string, ...steps: number[]) =>
+          outbox.transaction(() => outbox.emit(steps.map((number) => eventOf(aggregate, number))));
+        const before = await start(blue, { events: [OrderChanged] });
+        await blue.query("select setval(pg_get_serial_sequence('outbox_delivery', 'id'), 100)");
+        await emit(before, 'a', 1, 2, 3, 4, 5);
+        await stop(before);
+        await copySchema();
+        const app = await start(green, { events: [OrderChanged] });
+        await createSubscription();
+        await emit(app, 'a', 6, 7, 8, 9, 10);
+        expect(await healthOf(app)).toMatchObject({
+          status: 'down',
+          database: expect.stringContaining('outbox repair'),
+        });
 
-      // These emits fail, and take the sequence past the old rows.
-      for (let id = 6; id <= 10; id += 1) await expect(emitSteps(app, 'b', 0)).rejects.toThrow(/23505/);
-      await emitSteps(app, 'a', 11);
-      const doctor = await cli(green, 'doctor');
-      expect(doctor).toMatchObject({
-        code: 1,
-        out: expect.stringMatching(/in front of older ones of their aggregate: 5/),
-      });
+        // Further emits take the sequence past the old rows.
+        await green.query("select setval(pg_get_serial_sequence('outbox_delivery', 'id'), 105)");
+        await emit(app, 'a', 11);
+        const doctor = await cli(green, 'doctor');
+        expect(doctor).toMatchObject({
+          code: 1,
+          out: expect.stringMatching(/in front of older ones of their aggregate: 5/),
+        });
 
-      expect(JSON.parse((await cli(green, 'repair', '--yes', '--json')).out)).toMatchObject({ reordered: 6 });
-      expect((await cli(green, 'doctor')).out).toContain('ordered events are queued in their order');
-      await untilDelivered(app, 11);
-      expect(stepsOf(app)).toEqual([...ONE_TO_TEN, 11]);
-    });
+        expect(JSON.parse((await cli(green, 'repair', '--yes', '--json')).out)).toMatchObject({ reordered: 6 });
+        expect((await cli(green, 'doctor')).out).toContain('ordered events are queued in their order');
+        await untilDelivered(app, 11);
+        expect(stepsOf(app)).toEqual([...ONE_TO_TEN, 11]);
+      },
+    );
 
     it('events that the WAL relay had not read are reported, then delivered, and the relay resumes', async () => {
       await stop(await start(blue, {}, startWalApp));
@@ -170,6 +193,27 @@ describe('a database that moves to another server', { timeout: 180_000 }, () => 
           and not exists (select from pg_index where indrelid = c.oid and indisprimary)`);
       expect(withoutKey).toEqual([]);
     });
+  });
+
+  it('a dump and restore keeps the commit order of queued events, and of new ones', async () => {
+    const before = await start(blue, { events: [OrderChanged] });
+    const commitSecondFirst = ({ dataSource, outbox }: OutboxApp, first: number) =>
+      dataSource.transaction(async (outer) => {
+        await outbox.emit(outer, changed('a', first + 1));
+        await dataSource.transaction((inner) => outbox.emit(inner, changed('a', first)));
+      });
+    await commitSecondFirst(before, 1);
+    await commitSecondFirst(before, 3);
+    // The rows are dumped in their physical order, which then differs from that of their ids.
+    await blue.query('create index reversed on outbox_delivery (id desc); cluster outbox_delivery using reversed');
+    await stop(before);
+    await dumpInto(programs, blue, green);
+
+    const app = await start(green, { events: [OrderChanged] });
+    await commitSecondFirst(app, 5);
+    expect((await cli(green, 'doctor')).out).toContain('ordered events are queued in their order');
+    await untilDelivered(app, 6);
+    expect(stepsOf(app)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
   describe('with the WAL relay', () => {

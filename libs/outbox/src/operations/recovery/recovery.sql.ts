@@ -106,7 +106,8 @@ const HOLDS_AGGREGATE = `d.lane is not null and (d.status = ${PENDING} or d.hold
 
 /**
  * Finds deliveries that would be claimed too early, because an older delivery of their aggregate has a higher id.
- * "Older" means both by queue time and by event sequence, so that neither a replay nor a clock change counts.
+ * "Older" means both by queue time and by event sequence, so that neither a replay nor a clock change counts. Without a
+ * sequence, the event id decides, and the queue times must be 100 ms apart: concurrent inserts can swap them.
  */
 function overtaking(names: OutboxNames): string {
   return `select first.destination, first.ordering_key, first.created_at
@@ -115,10 +116,10 @@ function overtaking(names: OutboxNames): string {
       min(d.created_at) over (partition by d.destination, d.ordering_key order by d.id desc) as oldest_behind
     from ${names.delivery} d where ${HOLDS_AGGREGATE}) first
   where first.oldest_behind < first.created_at and exists (
-    select from ${names.delivery} d join ${names.event} e on e.id = d.event_id
+    select from ${names.delivery} d join ${names.event} e on e.id = d.event_id join ${names.event} f on f.id = first.event_id
     where d.destination = first.destination and d.ordering_key = first.ordering_key and ${HOLDS_AGGREGATE}
       and d.id > first.id and d.created_at < first.created_at
-      and e.sequence < (select sequence from ${names.event} where id = first.event_id))`;
+      and coalesce(e.sequence < f.sequence, e.id < f.id and d.created_at < first.created_at - interval '100 ms'))`;
 }
 
 /** A condition on a delivery `d`: the archive has its id, so it can be neither archived nor discarded. */
