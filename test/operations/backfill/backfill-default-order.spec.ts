@@ -116,7 +116,8 @@ describe('a backfill of events whose class leaves `ordered` unset', () => {
     await app.emit(changed('a', 1));
     const open = await begin(app);
     await app.outbox.emit(open.manager, app.asLive(changed('a', 2)));
-    watchChecks(app, () => open.isTransactionActive && open.commitTransaction());
+    let checks = 0;
+    watchChecks(app, () => ++checks === 3 && open.commitTransaction());
     expect(await app.backfill(CHANGES)).toEqual({ queued: 0, outOfOrder: 1, unsettled: 0 });
   });
 
