@@ -63,13 +63,17 @@ export class InProcessHandlers implements EventHandlers {
     return this.createdSlots;
   }
 
+  listenersOf(consumer: string): readonly Listener[] {
+    return this.prepare().get(consumer)?.listeners ?? [];
+  }
+
   typesOf(consumer: string): ReadonlySet<string> | undefined {
     const listeners = this.prepare().get(consumer)?.listeners;
     return listeners && new Set(listeners.flatMap(({ handler }) => [...(handler.types ?? [])]));
   }
 
   takesBatches(consumer: string): boolean {
-    return this.prepare().get(consumer)?.listeners[0]?.form.batch !== undefined;
+    return this.listenersOf(consumer)[0]?.form.batch !== undefined;
   }
 
   handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'> {

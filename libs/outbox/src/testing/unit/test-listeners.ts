@@ -1,8 +1,10 @@
 import { type EmitOptions, perEventOptionsOf } from '../../core/emit/prepare-event.js';
+import { definitionOf } from '../../core/event/definition.js';
 import { newEventId, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/handlers.js';
 import { fromStoredEvent } from '../../core/inbox/routes/background-event.js';
 import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
+import type { Listener } from '../../core/listeners/listener.js';
 import { runDetached } from '../../core/support/background.js';
 import { ConfigurationError, InboxConflictError, InboxRefusedError } from '../../core/support/errors.js';
 import type { EmittedEvent } from '../test-store.js';
@@ -150,6 +152,7 @@ export class TestListeners {
       ...envelope,
       id: id ?? envelope.id,
       source: '/nestjs-transactional-outbox',
+      ...(!isRecorded(event) && { isOrdered: definitionOf(event).ordered !== false }),
     }));
   }
 
@@ -157,7 +160,8 @@ export class TestListeners {
     const byConsumer = new Map<string, { readonly inbox: InProcessHandlers; readonly own: ReceivedEvent[] }>();
     for (const event of events) {
       for (const { inbox, consumer } of this.listenersOf(event.type)) {
-        byConsumer.set(consumer, { inbox, own: [...(byConsumer.get(consumer)?.own ?? []), event] });
+        const dispatched = asDispatchedTo(inbox.listenersOf(consumer), event);
+        byConsumer.set(consumer, { inbox, own: [...(byConsumer.get(consumer)?.own ?? []), dispatched] });
       }
     }
     const outcomes: Record<string, Outcome[]> = {};
@@ -176,6 +180,19 @@ export class TestListeners {
       `No @OnOutboxEvent method handles "${type}". Add the listener to the providers of the testing module.`,
     );
   }
+}
+
+/** Sets `isOrdered` as a claim does. A recorded event has no class, so that of the listener stands in. */
+function asDispatchedTo(
+  listeners: readonly Listener[],
+  { isOrdered: byClass, ...event }: ReceivedEvent,
+): ReceivedEvent {
+  const isNumbered = event.sequence !== undefined;
+  const known = listeners.flatMap(({ handler }) => handler.knownClasses ?? []).find(({ type }) => type === event.type);
+  const isOrdered =
+    (byClass ?? (isNumbered || known?.ordered !== false)) &&
+    listeners.every(({ form }) => form.settings.ordered !== false);
+  return isOrdered || isNumbered ? { ...event, isOrdered } : event;
 }
 
 async function oneByOne(
