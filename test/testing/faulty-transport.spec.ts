@@ -34,15 +34,18 @@ describe('FaultyTransport', () => {
     },
   );
 
-  it('holds back the events of an aggregate behind a failed one, without using up faults on them', async () => {
-    const [one, two, three] = sampleSteps(3);
-    const other = sampleEvent();
-    if (one === undefined || two === undefined || three === undefined) throw new Error('three steps');
-    faulty.answerNext(1, { kind: 'retry', error: 'no' });
-    faulty.loseAcknowledgements(1);
-    expect(await kinds(one, two, three, other)).toEqual(['retry', 'held', 'held', 'retry']);
-    expect(idsOf(faulty.inner)).toEqual([idOf(other)]);
-  });
+  it.each([{ isNumbered: true }, { isNumbered: false }])(
+    'holds back the events of an aggregate behind a failed one, without using up faults on them: %j',
+    async (form) => {
+      const [one, two, three] = sampleSteps(3, form);
+      const other = sampleEvent();
+      if (one === undefined || two === undefined || three === undefined) throw new Error('three steps');
+      faulty.answerNext(1, { kind: 'retry', error: 'no' });
+      faulty.loseAcknowledgements(1);
+      expect(await kinds(one, two, three, other)).toEqual(['retry', 'held', 'held', 'retry']);
+      expect(idsOf(faulty.inner)).toEqual([idOf(other)]);
+    },
+  );
 
   it('forwards an event and loses its acknowledgement, so that it arrives twice', async () => {
     const event = sampleEvent();

@@ -53,7 +53,7 @@ export function byId(events: readonly HeldEvent[]): HeldEvent[] {
     .sort((one, other) => (one.id < other.id ? -1 : 1));
 }
 
-/** An event like those that the dispatcher hands over; unordered unless a `sequence` is given. */
+/** An event like those that the dispatcher hands over; unordered unless `isOrdered` or a `sequence` is given. */
 export function sampleEvent(
   envelope: Partial<OutgoingEvent['envelope']> = {},
   more: Partial<Omit<OutgoingEvent, 'envelope'>> = {},
@@ -78,7 +78,10 @@ export function sampleEvent(
   };
 }
 
-/** Ordered events of one aggregate. */
-export function sampleSteps(count: number, aggregateId: string = newEventId()): OutgoingEvent[] {
-  return Array.from({ length: count }, (_, index) => sampleEvent({ aggregateId, sequence: BigInt(index + 1) }));
+/** Ordered events of one aggregate, as from a class with `ordered: true` or, unless `isNumbered`, without that option. */
+export function sampleSteps(count: number, { isNumbered = true } = {}): OutgoingEvent[] {
+  const aggregateId = newEventId();
+  return Array.from({ length: count }, (_, index) =>
+    sampleEvent({ aggregateId, isOrdered: true, sequence: isNumbered ? BigInt(index + 1) : undefined }),
+  );
 }

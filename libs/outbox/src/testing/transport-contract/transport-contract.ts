@@ -52,6 +52,7 @@ export function transportContract(under: TransportUnderTest): readonly ContractC
           sampleEvent({ payload: { filler: 'x'.repeat(50_000) } }),
           sampleEvent({ headers: { traceparent: TRACE_PARENT, tenant: 'Müller & Söhne', 'x-flag': '%41 "quoted"' } }),
           ...sampleSteps(1),
+          ...sampleSteps(1, { isNumbered: false }),
         ];
         const outcomes = await publish(transport, events);
         assert.deepEqual(
@@ -132,7 +133,7 @@ function keepsOrder(under: TransportUnderTest, withTransport: WithTransport): Co
   return {
     title: 'declared: within a call the events of an aggregate are taken in the order given',
     run: withTransport(async (transport) => {
-      const [one, other] = [sampleSteps(20), sampleSteps(20)];
+      const [one, other] = [sampleSteps(20), sampleSteps(20, { isNumbered: false })];
       const mixed = one.flatMap((event, index) => [event, other[index] as OutgoingEvent]);
       assert.deepEqual(
         kindsOf(await publish(transport, mixed)),
@@ -234,11 +235,13 @@ function holds(
   return {
     title: 'declared: a rejected event holds only the later events of its aggregate',
     run: withTransport(async (transport) => {
-      const [first, second, third] = sampleSteps(3) as [OutgoingEvent, OutgoingEvent, OutgoingEvent];
-      const other = sampleEvent();
-      const outcomes = await publish(transport, [first, spoil(second), other, third]);
-      assert.deepEqual(kindsOf(outcomes), ['delivered', 'dead', 'delivered', 'held']);
-      assert.deepEqual(byId(await under.take(2)), byId([first, other].map(asHeld)));
+      for (const isNumbered of [true, false]) {
+        const [first, second, third] = sampleSteps(3, { isNumbered }) as [OutgoingEvent, OutgoingEvent, OutgoingEvent];
+        const other = sampleEvent();
+        const kinds = kindsOf(await publish(transport, [first, spoil(second), other, third]));
+        assert.deepEqual({ isNumbered, kinds }, { isNumbered, kinds: ['delivered', 'dead', 'delivered', 'held'] });
+        assert.deepEqual(byId(await under.take(2)), byId([first, other].map(asHeld)));
+      }
     }),
   };
 }
