@@ -91,6 +91,21 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     expect((await consumer?.parked.list()) ?? []).toEqual([]);
   });
 
+  it('events without a sequence keep their order', async () => {
+    const page = await openPage();
+    const transport = closedAfterTest(page.transport);
+    for (const payload of stepsOf('a')) {
+      await publish(
+        { transport },
+        { type: 'order.step', aggregateId: 'a', sequence: undefined, isOrdered: true, payload },
+      );
+    }
+    const work = vi.fn().mockImplementationOnce(outOfStock).mockImplementationOnce(outOfStock);
+    const { applied } = await startNewConsumer(page, work);
+    await expect.poll(() => applied).toHaveLength(STEPS.length);
+    expect(applied).toEqual(stepsOf('a'));
+  });
+
   it('a sender that keeps its exchange reaches an old and a new consumer on their own queues', async () => {
     const page = await openPage({ keepsExchange: true });
     const other = await openRabbitmq();
