@@ -62,6 +62,7 @@ describe('compared with the CloudEvents SDK', () => {
       aggregateType: fc.string(),
       aggregateId: fc.string({ minLength: 1 }),
       sequence: fc.option(fc.bigInt({ min: 0n, max: 2n ** 63n }), { nil: undefined }),
+      isOrdered: fc.option(fc.boolean(), { nil: undefined }),
       createdAt: fc.date({ min: new Date(0), max: new Date('9999-01-01'), noInvalidDate: true }),
       headers: fc.dictionary(fc.constantFrom('traceparent', 'tracestate', 'tenant'), fc.string()),
       payload: fc.dictionary(fc.string(), fc.jsonValue({ maxDepth: 1 })),

@@ -10,6 +10,7 @@ import { loadExample } from '../../docs/load-example.js';
 import type { BrokerServer } from '../../support/broker-server.js';
 import { eventually } from '../../support/eventually.js';
 import { mayLackRedisServer, startRedisServer } from '../../support/redis-server.js';
+import { STEPS, sendSteps } from '../shared/step-sender.js';
 
 const NOWHERE = `redis://127.0.0.1:${await findFreePort()}`;
 
@@ -54,6 +55,14 @@ describe.skipIf(mayLackRedisServer)('BullmqTransport', () => {
     },
     async () => (await take()).map(({ data }) => structuredEvent(JSON.stringify(data))),
   );
+
+  it('adds the events of an aggregate in order by default, also when the first publish fails', async () => {
+    await sendSteps(open());
+    const done: string[] = [];
+    const worker = new Worker('orders', async ({ data }) => done.push(data.data.step), { connection: client });
+    onTestFinished(() => worker.close());
+    await eventually(() => expect(done).toEqual(STEPS));
+  });
 
   it('with the documented options, a retry after the job has completed does not run it again', async () => {
     vi.stubEnv('REDIS_URL', server.url);

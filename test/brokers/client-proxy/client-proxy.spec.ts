@@ -19,6 +19,7 @@ import { itKeepsTheContract } from '../../core/transport/contract.js';
 import { Arrivals, structuredEvent } from '../../core/transport/held-events.js';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
+import { STEPS, sendSteps } from '../shared/step-sender.js';
 
 const arrivals = new Arrivals<HeldEvent>();
 const custom = new Arrivals<object>();
@@ -71,6 +72,11 @@ describe('ClientProxyTransport', () => {
     },
     (count) => arrivals.take(count),
   );
+
+  it('sends the events of an aggregate in order by default, also when the first publish fails', async () => {
+    await sendSteps(new ClientProxyTransport({ client: tcp(port) }));
+    expect(await arrivals.take(STEPS.length)).toMatchObject(STEPS.map((step) => ({ payload: { step } })));
+  });
 
   it('with "send", an event is delivered when its handler replies, but not when the handler fails', async () => {
     const transport = new ClientProxyTransport({ client: tcp(port), method: 'send' });

@@ -18,6 +18,12 @@ describe('the digest of an event equals the one that a release has stored', () =
     fc.assert(fc.property(fc.jsonValue({ stringUnit: 'binary' }), expectReleasedDigest), { seed: SEED, numRuns: 1000 });
   });
 
+  it('whether or not the event is ordered', () => {
+    const event = { id: 'e1', type: 'paid', payload: 1, isOrdered: true };
+    const { contentDigest } = toProcessedEntry({ consumer: 'billing', event });
+    expect(contentDigest.toString('hex')).toBe(hash('sha256', canonicalize({ type: 'paid', payload: 1 })));
+  });
+
   it.each<[string, unknown]>([
     ['no payload', undefined],
     ['names that JavaScript treats specially', JSON.parse('{"10":1,"9":2,"":3,"__proto__":4,"toJSON":5}')],

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { closedAfterTest, PATIENT } from '../../../brokers/shared/server-harness.js';
 import { gate } from '../../../support/gate.js';
 import { startTcpProxy } from '../../../support/tcp-proxy.js';
-import { JETSTREAM, RABBITMQ, REDIS } from './brokers.js';
+import { JETSTREAM, RABBITMQ, REDIS, withoutSequences } from './brokers.js';
 import { openLedger, publish } from './ledger.js';
 
 const STEPS = ['a:1', 'a:2', 'a:3', 'a:4', 'a:5'];
 
-for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
+for (const broker of [RABBITMQ, REDIS, JETSTREAM].flatMap((one) => [one, withoutSequences(one)])) {
   describe.skipIf(broker.mayLack)(`the active consumer of ${broker.name}`, () => {
     it.each(['closes', 'is cut off'])('hands its unfinished events over in order when it %s', async (end) => {
       const [queue, ledger] = [await broker.open(), await openLedger()];

@@ -39,6 +39,26 @@ export interface Broker {
   open(): Promise<Queue>;
 }
 
+/** The same broker with events whose class leaves `ordered` unset: they keep their order, and have no sequence. */
+export function withoutSequences(broker: Broker): Broker {
+  return {
+    ...broker,
+    name: `${broker.name} without sequences`,
+    async open() {
+      const queue = await broker.open();
+      const publish: Transport['publish'] = (batch, signal) =>
+        queue.transport.publish(
+          batch.map(({ envelope: { sequence, ...envelope }, ...event }) => ({
+            ...event,
+            envelope: { ...envelope, sequence: undefined, ...(sequence !== undefined && { isOrdered: true }) },
+          })),
+          signal,
+        );
+      return { ...queue, transport: { capabilities: queue.transport.capabilities, publish } };
+    },
+  };
+}
+
 export const RABBITMQ: Broker = {
   name: 'RabbitMQ',
   mayLack: rabbitmq.mayLack,

@@ -7,10 +7,12 @@ import {
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
-import { JETSTREAM, RABBITMQ, REDIS } from './brokers.js';
+import { JETSTREAM, RABBITMQ, REDIS, withoutSequences } from './brokers.js';
 import { openLedger, publish } from './ledger.js';
 
-for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
+const BROKERS = [RABBITMQ, REDIS, JETSTREAM];
+
+for (const broker of [...BROKERS, ...BROKERS.map(withoutSequences)]) {
   describe.skipIf(broker.mayLack)(`ordered events over ${broker.name}, one consumer`, () => {
     it('take effect in order when guards and handlers take uneven times', async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];
@@ -43,6 +45,21 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
       },
     );
 
+    it('are not blocked by a parked event of their aggregate, and a redrive applies the parked event after them', async () => {
+      const [queue, ledger] = [await broker.open(), await openLedger()];
+      await publish(queue, 'a:1', 'a:2');
+      const service = await ledger.start(queue.consumer(), {
+        work: (step, { number }) => step === 'a:1' && number === 1 && Promise.reject(new NonRetryableError('no')),
+      });
+      await expect.poll(ledger.effects, PATIENT).toEqual(['a:2']);
+      await service.get(ParkedMessageService).redrive();
+      expect(await ledger.effects()).toEqual(['a:2', 'a:1']);
+    });
+  });
+}
+
+for (const broker of BROKERS) {
+  describe.skipIf(broker.mayLack)(`numbered events over ${broker.name}, one consumer`, () => {
     it('keep the order that a custom source reports', async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];
       await publish(queue, 'a1', 'a2', 'a3', 'b1');
@@ -79,17 +96,6 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
       });
       await expect.poll(ledger.effects, PATIENT).toHaveLength(3);
       expect(await ledger.effects()).toEqual(['a:1', 'a:2', 'a:3']);
-    });
-
-    it('are not blocked by a parked event of their aggregate, and a redrive applies the parked event after them', async () => {
-      const [queue, ledger] = [await broker.open(), await openLedger()];
-      await publish(queue, 'a:1', 'a:2');
-      const service = await ledger.start(queue.consumer(), {
-        work: (step, { number }) => step === 'a:1' && number === 1 && Promise.reject(new NonRetryableError('no')),
-      });
-      await expect.poll(ledger.effects, PATIENT).toEqual(['a:2']);
-      await service.get(ParkedMessageService).redrive();
-      expect(await ledger.effects()).toEqual(['a:2', 'a:1']);
     });
   });
 }
