@@ -15,7 +15,7 @@ import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { DataSource, EntityManager } from 'typeorm';
 import type { Setup } from './listener-app.js';
 
-@OutboxEvent('entry.posted', { aggregate: 'account', ordered: true })
+@OutboxEvent('entry.posted', { aggregate: 'account' })
 export class Posted {
   @AggregateId()
   @IsString()

@@ -18,7 +18,7 @@ import { EntityManager } from 'typeorm';
 import { afterEach, beforeEach } from 'vitest';
 import { createMigratedDatabase, NO_RETRY, type TestDatabase } from '../../support/database.js';
 
-@OutboxEvent('item.sold', { aggregate: 'item' })
+@OutboxEvent('item.sold', { aggregate: 'item', ordered: false })
 export class ItemSold {
   @AggregateId()
   sku!: string;
