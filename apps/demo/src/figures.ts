@@ -106,12 +106,16 @@ export async function countLost(orders: Database, shipping: Database): Promise<n
   );
 }
 
+/** An order has each of these events at most once, and only in this order. */
+const LIFE_OF_AN_ORDER: readonly string[] = ['order.placed', 'order.paid', 'order.cancelled'];
+
 export function countOutOfOrder(shipping: Database): Promise<number> {
   return shipping.count(
     `select count(*) from (
-       select sequence, max(sequence) over (
+       select step, max(step) over (
          partition by consumer, aggregate_id order by id rows between unbounded preceding and 1 preceding
-       ) as furthest from receipts
-     ) arrivals where sequence < furthest`,
+       ) as furthest from receipts, array_position($1::text[], type) as step
+     ) arrivals where step < furthest`,
+    [LIFE_OF_AN_ORDER],
   );
 }

@@ -8,7 +8,8 @@ import { StandInMailer } from './orders/stand-in-mailer.js';
 export class StatusListener {
   constructor(private readonly mailer: StandInMailer) {}
 
-  @OnOutboxEvent('status', OrderPaid, OrderCancelled, { transaction: false, timeoutMs: 60_000 })
+  /** With `ordered: false`, a mail that fails does not delay the next one. */
+  @OnOutboxEvent('status', OrderPaid, OrderCancelled, { transaction: false, timeoutMs: 60_000, ordered: false })
   notify(
     event: OrderPaid | OrderCancelled,
     @InboxAttempt() { idempotencyKey, signal }: ListenerAttempt,

@@ -84,15 +84,15 @@ describe('orders and shipping as separate processes', () => {
     );
     expect(
       await shippingDatabase.query(
-        'select consumer, type, sequence from receipts where aggregate_id = $1 order by consumer desc, id',
+        'select consumer, type from receipts where aggregate_id = $1 order by consumer desc, id',
         [orderId],
       ),
     ).toEqual([
-      { consumer: 'shipping', type: 'order.placed', sequence: '1' },
-      { consumer: 'shipping', type: 'order.paid', sequence: '2' },
-      { consumer: 'shipping', type: 'order.cancelled', sequence: '3' },
-      { consumer: 'inventory', type: 'order.placed', sequence: '1' },
-      { consumer: 'inventory', type: 'order.cancelled', sequence: '3' },
+      { consumer: 'shipping', type: 'order.placed' },
+      { consumer: 'shipping', type: 'order.paid' },
+      { consumer: 'shipping', type: 'order.cancelled' },
+      { consumer: 'inventory', type: 'order.placed' },
+      { consumer: 'inventory', type: 'order.cancelled' },
     ]);
   });
 

@@ -8,7 +8,7 @@ export class ConfirmationListener {
   constructor(private readonly mailer: StandInMailer) {}
 
   /** A mail cannot be rolled back, so this runs at least once. The key lets the mail service drop a repetition. */
-  @OnOutboxEvent('confirmation', OrderPlaced, { transaction: false, timeoutMs: 60_000 })
+  @OnOutboxEvent('confirmation', OrderPlaced, { transaction: false, timeoutMs: 60_000, ordered: false })
   confirm(order: OrderPlaced, @InboxAttempt() { idempotencyKey, signal }: ListenerAttempt): Promise<void> {
     return this.mailer.send({ subject: `Order ${order.orderId} is confirmed`, idempotencyKey, signal });
   }

@@ -1,8 +1,8 @@
 import { IsInt, IsNotEmpty, IsOptional, IsString, IsUUID, Max, MaxLength, Min } from 'class-validator';
 import { AggregateId, OutboxEvent } from 'nestjs-transactional-outbox';
 
-/** A customer ordered. */
-@OutboxEvent('order.placed', { aggregate: 'order', ordered: true })
+/** A customer ordered. Each destination gets the events of one order in the order in which they happened. */
+@OutboxEvent('order.placed', { aggregate: 'order' })
 export class OrderPlaced {
   @AggregateId()
   @IsUUID()
@@ -27,7 +27,7 @@ export class OrderPlaced {
 }
 
 /** The customer paid the whole amount. */
-@OutboxEvent('order.paid', { aggregate: 'order', ordered: true })
+@OutboxEvent('order.paid', { aggregate: 'order' })
 export class OrderPaid {
   @AggregateId()
   @IsUUID()
@@ -39,7 +39,7 @@ export class OrderPaid {
 }
 
 /** The order will not be carried out. */
-@OutboxEvent('order.cancelled', { aggregate: 'order', ordered: true })
+@OutboxEvent('order.cancelled', { aggregate: 'order' })
 export class OrderCancelled {
   @AggregateId()
   @IsUUID()
