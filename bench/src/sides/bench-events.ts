@@ -5,7 +5,7 @@ import { AggregateId, OutboxEvent } from 'nestjs-transactional-outbox';
 export const FILLER = 'x'.repeat(240);
 
 /** An event whose order does not matter. */
-@OutboxEvent('bench.noted', { aggregate: 'bench' })
+@OutboxEvent('bench.noted', { aggregate: 'bench', ordered: false })
 export class BenchNoted {
   @AggregateId() @IsString() benchId!: string;
   @IsInt() number!: number;
