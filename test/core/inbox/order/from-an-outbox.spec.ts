@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
 import { OPT_OUTS, STEPS, sendSteps } from '../../../brokers/shared/step-sender.js';
+import { gate } from '../../../support/gate.js';
 import { JETSTREAM, KAFKA, RABBITMQ, REDIS, SQS_FIFO } from './brokers.js';
 import { openLedger } from './ledger.js';
 
@@ -13,9 +14,11 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM, SQS_FIFO, KAFKA]) {
     WITH_SERVER_START,
     async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];
-      const work = vi.fn().mockRejectedValueOnce(new Error('failed'));
+      // The first call fails only when the later events could overtake it.
+      const sent = gate();
+      const work = vi.fn().mockImplementationOnce(() => sent.opened.then(() => Promise.reject(new Error('failed'))));
       await ledger.start(queue.consumer(), { work });
-      await sendSteps(queue.transport);
+      await sendSteps(queue.transport).finally(sent.open);
       await expect.poll(ledger.effects, PATIENT).toHaveLength(STEPS.length);
       expect(await ledger.effects()).toEqual(STEPS);
       expect(work.mock.calls.map(([step]) => step)).toEqual(['a1', ...STEPS]);
