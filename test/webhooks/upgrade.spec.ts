@@ -8,6 +8,7 @@ import {
   EventLogService,
   OutboxModule,
   OutboxService,
+  outboxSchemaSql,
 } from 'nestjs-transactional-outbox';
 import { drain } from 'nestjs-transactional-outbox/testing';
 import {
@@ -31,7 +32,8 @@ import { events, InvoicePaid, KEY } from './webhook-app.js';
 let database: TestDatabase;
 beforeEach(async () => {
   database = await createTestDatabase();
-  for (const name of ['outbox', 'inbox', 'webhooks'] as const) await database.query(releasedScript('4a6c54e3', name));
+  await database.query(outboxSchemaSql());
+  for (const name of ['inbox', 'webhooks'] as const) await database.query(releasedScript('4a6c54e3', name));
   return () => database.drop();
 });
 
