@@ -62,11 +62,11 @@ describe('moving from another outbox', () => {
 
       const events = await delivered();
       expect(
-        events.map(({ envelope: { type, sequence, headers } }) => [type, sequence, headers['moved-from']]),
+        events.map(({ envelope: { type, isOrdered, headers } }) => [type, isOrdered, headers['moved-from']]),
       ).toEqual([
-        ['order.placed', 1n, '2'],
-        ['order.paid', 2n, '3'],
-        ['order.cancelled', 3n, '4'],
+        ['order.placed', true, '2'],
+        ['order.paid', true, '3'],
+        ['order.cancelled', true, '4'],
       ]);
       expect(events[0]?.envelope.payload).toEqual({ orderId, sku: 'pen', quantity: 2, amountCents: 500 });
       expect(await app.database.query('select 1 from outbox where sent_at is null')).toEqual([]);
@@ -107,12 +107,12 @@ describe('moving from another outbox', () => {
       expect([await moveMessages(app.outbox), await moveMessages(app.outbox)]).toEqual([2, 0]);
 
       const events = await delivered();
-      expect(events.map(({ envelope: { type, sequence, headers } }) => ({ type, sequence, ...headers }))).toMatchObject(
-        [
-          { type: 'order.placed', sequence: 1n, tenant: 'north', 'moved-from': 'm1' },
-          { type: 'order.paid', sequence: 2n, tenant: 'north', 'moved-from': 'm2' },
-        ],
-      );
+      expect(
+        events.map(({ envelope: { type, isOrdered, headers } }) => ({ type, isOrdered, ...headers })),
+      ).toMatchObject([
+        { type: 'order.placed', isOrdered: true, tenant: 'north', 'moved-from': 'm1' },
+        { type: 'order.paid', isOrdered: true, tenant: 'north', 'moved-from': 'm2' },
+      ]);
       expect(await app.database.query('select 1 from nest_outbox.messages')).toEqual([]);
     });
 
