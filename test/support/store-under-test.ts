@@ -27,14 +27,24 @@ export interface DeliveryStore {
   ): Promise<{ readonly missed: number; readonly answer: ClaimAnswer }>;
   /** Unblocks the aggregates of these dead letters. */
   unblock(ids: readonly string[]): Promise<void>;
+  /** With `isUnordered`, takes the deliveries without a sequence or a valid lease out of their order. */
+  sweep(destination: string, perReceiver: number, options?: { readonly isUnordered: boolean }): Promise<boolean>;
 }
 
 /** A delivery to be written: ordered within `aggregate` when that is given. */
 export interface Emitted {
   readonly destination?: string;
   readonly aggregate?: string;
+  /** Whether an event with an `aggregate` gets a sequence; default true. */
+  readonly isNumbered?: boolean;
   /** Payload bytes; default 10. */
   readonly bytes?: number;
+}
+
+/** Deliveries that have their ids, but are not visible yet. */
+export interface PendingCommit {
+  readonly ids: readonly string[];
+  commit(): Promise<void>;
 }
 
 /** A snapshot of a delivery row, with times in ms of the store's clock. */
@@ -67,6 +77,8 @@ export interface StoreUnderTest {
   readonly deadLetters: DeadLetterStore;
   /** Writes deliveries as a committed transaction would, and returns their ascending ids. */
   emit(...events: readonly Emitted[]): Promise<string[]>;
+  /** Like `emit`, but stops in the last moment of the commit. The events get no sequence. */
+  beginCommit(...events: readonly Emitted[]): Promise<PendingCommit>;
   /** Time of the store's clock, in ms since 1970. */
   now(): number;
   /** Advances the store's clock. */
