@@ -9,6 +9,8 @@ export interface DueDeliveries {
   readonly taken: readonly InMemoryDelivery[];
   /** When the last head became available, in µs since 1970; undefined unless some had to be left. */
   readonly lastUs: number | undefined;
+  /** Whether a due head was left because a later delivery of its aggregate is leased. */
+  readonly isContended: boolean;
 }
 
 /** What a claim takes now: the oldest due heads with their followers. Changes no delivery. */
@@ -19,13 +21,13 @@ export function selectDue(queue: InMemoryQueue, request: WindowRequest, allowanc
     one.status === 'pending' && hasEnded(one.leaseUntil, now) && (one.availableAt <= now || !one.holdsKey);
   const isPlain = (one: InMemoryDelivery): boolean => isFree(one) && !isSuspect(one, request) && !isSpent(one, request);
   const chains = chainsByHead(queue, request.destination);
-  const due = [...chains]
+  const candidates = [...chains]
     .filter(([head, chain]) => isFree(head) && chain.some((one) => one.availableAt <= now))
-    .filter(([head, chain]) => head.redrives === 0 || chain.every((one) => hasEnded(one.leaseUntil, now)))
     .map(([head]) => head)
     .filter((head) => head.availableAt * 1000 >= fromUs)
     .filter((head) => request.mayIsolate || !isSuspect(head, request))
     .sort((one, other) => one.availableAt - other.availableAt || byId(one, other));
+  const due = candidates.filter((head) => mayLead(queue, chains.get(head) ?? []));
   const limit = Math.min(batchSize, maxChains ?? batchSize);
   const seen = perKind(due, (kind) => kind.slice(0, limit));
   const [isolated] = seen.filter((one) => isSuspect(one, request)).sort(byId);
@@ -43,7 +45,24 @@ export function selectDue(queue: InMemoryQueue, request: WindowRequest, allowanc
     if (kind.length < limit && ofKind.length === kind.length) return [];
     return ofKind.length === 0 ? kind.slice(0, 1) : ofKind.slice(-1);
   });
-  return { taken: taken.sort(byId), lastUs: reached && reached.availableAt * 1000 };
+  const isContended = due.length < candidates.length;
+  return { taken: taken.sort(byId), lastUs: reached && reached.availableAt * 1000, isContended };
+}
+
+/** No delivery of the aggregate is leased. As in PostgreSQL, the search ends at a checked one that was never claimed. */
+function mayLead(queue: InMemoryQueue, chain: readonly InMemoryDelivery[]): boolean {
+  const isLeased = ({ leaseUntil }: InMemoryDelivery): boolean => !hasEnded(leaseUntil, queue.clock());
+  const found = chain.find((one) => isLeased(one) || (queue.checked.has(one.id) && one.token === 0));
+  return found === undefined || !isLeased(found);
+}
+
+/** Marks the delivery behind each chain that a claim takes. */
+export function checkNext(queue: InMemoryQueue, destination: string, taken: readonly InMemoryDelivery[]): void {
+  if (!taken.some(isOrdered)) return;
+  for (const [head, chain] of chainsByHead(queue, destination)) {
+    const next = taken.includes(head) ? chain.find((one) => !taken.includes(one)) : undefined;
+    if (next?.token === 0) queue.checked.add(next.id);
+  }
 }
 
 /** Time until something that waits is due. */
@@ -94,7 +113,7 @@ export function reap(delivery: InMemoryDelivery): void {
   delivery.lastError = REAPED_ERROR;
 }
 
-function hasEnded(leaseUntil: number | undefined, now: number): boolean {
+export function hasEnded(leaseUntil: number | undefined, now: number): boolean {
   return leaseUntil === undefined || leaseUntil < now;
 }
 

@@ -9,9 +9,19 @@ import type {
   ReapedDelivery,
   WindowRequest,
 } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
+import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import type { DeliveryStore } from '../store-under-test.js';
 import { passBreaker } from './in-memory-breaker-store.js';
-import { chainsByHead, isSpent, isSuspect, nextDueMs, reap, selectDue } from './in-memory-claim.js';
+import {
+  chainsByHead,
+  checkNext,
+  hasEnded,
+  isSpent,
+  isSuspect,
+  nextDueMs,
+  reap,
+  selectDue,
+} from './in-memory-claim.js';
 import { writeOutcomes } from './in-memory-finalize.js';
 import type { InMemoryDelivery, InMemoryQueue } from './in-memory-queue.js';
 
@@ -28,15 +38,22 @@ export class InMemoryDeliveryStore implements DeliveryStore {
 
   async claim(request: WindowRequest): Promise<ClaimAnswer> {
     const { queue } = this;
+    const breaker = { ...queue.destinations.get(request.destination) };
     const passage = passBreaker(queue, request.destination, request.leaseMs);
     if (passage.kind !== 'open') return passage;
-    const { taken, lastUs } = selectDue(queue, request, passage.isProbe ? 1 : Number.POSITIVE_INFINITY);
+    const { taken, lastUs, isContended } = selectDue(queue, request, passage.isProbe ? 1 : Number.POSITIVE_INFINITY);
     const isFailing = queue.destinations.get(request.destination)?.failingSince !== undefined || undefined;
     const state = { isProbe: passage.isProbe, isFailing };
+    if (taken.length === 0 && isContended) {
+      // It does not use up the probe.
+      Object.assign(queue.destinations.get(request.destination) ?? {}, breaker);
+      return { kind: 'contended', madeProgress: false };
+    }
     if (taken.length === 0) {
       return { kind: 'nothing', ...state, nextDueMs: nextDueMs(queue, request.destination) };
     }
 
+    checkNext(queue, request.destination, taken);
     const leaseUntil = queue.clock() + request.leaseMs;
     const token = queue.nextToken();
     const deliveries: ClaimedDelivery[] = [];
@@ -150,6 +167,16 @@ export class InMemoryDeliveryStore implements DeliveryStore {
       .filter((one) => one.availableAt > this.queue.clock());
   }
 
+  /** It sets nothing aside, and so has nothing to resume. */
+  async sweep(destination: string, _perReceiver: number, { isUnordered = false } = {}): Promise<boolean> {
+    if (!isUnordered) return false;
+    for (const one of [...chainsByHead(this.queue, destination).values()].flat()) {
+      if (one.envelope.sequence !== undefined || !hasEnded(one.leaseUntil, this.queue.clock())) continue;
+      Object.assign(one, { orderingKey: undefined, holdsKey: false });
+    }
+    return false;
+  }
+
   async unblock(ids: readonly string[]): Promise<void> {
     for (const id of ids) {
       const delivery = this.queue.deliveries.get(id);
@@ -163,7 +190,7 @@ function earliestRetry({ failedAt, attempts }: InMemoryDelivery, attemptTimesMs:
 }
 
 function toClaimed(delivery: InMemoryDelivery, now: number): ClaimedDelivery {
-  const { id, attempts, redrives, orderingKey, envelope, createdAt, payloadBytes, expiries, isIsolated } = delivery;
+  const { id, attempts, redrives, orderingKey, createdAt, payloadBytes, expiries, isIsolated } = delivery;
   return {
     id,
     attempts,
@@ -176,12 +203,20 @@ function toClaimed(delivery: InMemoryDelivery, now: number): ClaimedDelivery {
     failedAtMs: delivery.failedAt,
     receiver: undefined,
     redriveAgeMs: delivery.redrivenAt === undefined ? undefined : now - delivery.redrivenAt,
-    envelope,
+    envelope: asClaimed(delivery),
     problem: undefined,
   };
 }
 
+/** The delivery's key decides about `isOrdered`, because a sweep can have removed it. */
+function asClaimed({ envelope, orderingKey }: InMemoryDelivery): EventEnvelope {
+  const { isOrdered: _, ...stored } = envelope;
+  const isOrdered = orderingKey !== undefined;
+  return isOrdered || stored.sequence !== undefined ? { ...stored, isOrdered } : stored;
+}
+
 function toReaped(delivery: InMemoryDelivery): ReapedDelivery {
   const { id, attempts, orderingKey, envelope } = delivery;
-  return { id, eventId: envelope.id, attempts, orderingKey, type: envelope.type };
+  const { type, sequence } = envelope;
+  return { id, eventId: envelope.id, attempts, orderingKey, type, ...(sequence !== undefined && { sequence }) };
 }

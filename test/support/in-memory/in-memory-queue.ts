@@ -1,4 +1,4 @@
-import { type EventEnvelope, orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
+import { type EventEnvelope, keepsOrder, orderingKey } from '../../../libs/outbox/src/core/event/envelope.js';
 
 /** Milliseconds since 1970; what the database's clock is to PostgreSQL. */
 export type Clock = () => number;
@@ -9,7 +9,7 @@ export interface InMemoryDelivery {
   readonly envelope: EventEnvelope;
   readonly payloadBytes: number;
   /** Undefined for unordered events. */
-  readonly orderingKey: string | undefined;
+  orderingKey: string | undefined;
   readonly createdAt: number;
   status: 'pending' | 'dead' | 'done';
   /** While it waits or is dead, later events of its key stay where they are. */
@@ -43,7 +43,7 @@ export interface InMemoryDestination {
 
 export interface NewDelivery {
   readonly destination: string;
-  /** One with a `sequence` is ordered within its aggregate. */
+  /** One with `isOrdered` or a `sequence` is ordered within its aggregate. */
   readonly envelope: EventEnvelope;
   readonly payloadBytes: number;
 }
@@ -58,19 +58,29 @@ export class InMemoryQueue {
   readonly destinations = new Map<string, InMemoryDestination>();
   /** Deliveries that are done, with completion `archive`, and those that were discarded. */
   readonly archive: InMemoryDelivery[] = [];
+  /** Ids of the deliveries that a claim has found directly behind its chain, as in the column `is_checked`. */
+  readonly checked = new Set<string>();
   private lastId = 0;
+  private lastVisibleId = 0;
   private lastToken = 0;
   private lastOperation = 0;
 
   constructor(readonly clock: Clock) {}
 
   /** @returns the id of the delivery. */
-  put({ destination, envelope, payloadBytes }: NewDelivery): string {
+  put(delivery: NewDelivery): string {
+    const placed = this.place(delivery);
+    this.reveal(placed);
+    return placed.id;
+  }
+
+  /** Gives a delivery its id, as its commit does. No store sees it before `reveal`. */
+  place({ destination, envelope, payloadBytes }: NewDelivery): InMemoryDelivery {
     this.lastId += 1;
     const id = String(this.lastId);
-    const key = envelope.sequence === undefined ? undefined : orderingKey(envelope.aggregateType, envelope.aggregateId);
+    const key = keepsOrder(envelope) ? orderingKey(envelope.aggregateType, envelope.aggregateId) : undefined;
     const now = this.clock();
-    this.deliveries.set(id, {
+    return {
       id,
       destination,
       envelope,
@@ -87,8 +97,16 @@ export class InMemoryQueue {
       leaseUntil: undefined,
       token: 0,
       lastError: undefined,
-    });
-    return id;
+    };
+  }
+
+  /** Ends the commit of a placed delivery. It can appear in front of others, also of running ones. */
+  reveal(delivery: InMemoryDelivery): void {
+    const id = Number(delivery.id);
+    const later = id > this.lastVisibleId ? [] : [...this.deliveries.values()].filter((one) => Number(one.id) > id);
+    this.lastVisibleId = Math.max(id, this.lastVisibleId);
+    for (const one of later) this.deliveries.delete(one.id);
+    for (const one of [delivery, ...later]) this.deliveries.set(one.id, one);
   }
 
   prepare(destination: string): void {

@@ -62,18 +62,20 @@ async function compare(seed: number, stores: readonly [StoreUnderTest, StoreUnde
   }
 }
 
-/** Each store makes up its own events; the deliveries must be the same. */
+/** Each store makes up its own events; their order and the deliveries must be the same. */
 function withoutEnvelopes(answer: unknown): unknown {
   const claimed = answer as Partial<Extract<ClaimAnswer, { kind: 'claimed' }>> | undefined;
   if (claimed?.claim === undefined) return answer;
   const { deliveries, reaped } = claimed.claim;
   return {
     ...claimed.claim,
-    deliveries: deliveries.map((one) => ({ ...one, envelope: undefined })),
+    deliveries: deliveries.map((one) => ({ ...one, envelope: [one.envelope?.sequence, one.envelope?.isOrdered] })),
     reaped: reaped.map((one) => ({ ...one, eventId: undefined })),
   };
 }
 
 function withoutHints(answer: unknown): unknown {
-  return typeof answer === 'object' ? { ...answer, lastUs: undefined, nextDueMs: undefined } : answer;
+  return typeof answer === 'object'
+    ? { ...answer, lastUs: undefined, nextDueMs: undefined, madeProgress: undefined }
+    : answer;
 }

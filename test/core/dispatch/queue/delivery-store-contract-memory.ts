@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Completion } from '../../../../libs/outbox/src/core/config/module-options.js';
 import { InMemoryDeadLetterStore } from '../../../support/in-memory/in-memory-dead-letter-store.js';
 import { InMemoryDeliveryStore } from '../../../support/in-memory/in-memory-delivery-store.js';
-import { type InMemoryDelivery, InMemoryQueue } from '../../../support/in-memory/in-memory-queue.js';
+import { type InMemoryDelivery, InMemoryQueue, type NewDelivery } from '../../../support/in-memory/in-memory-queue.js';
 import { InMemoryReceiverStore } from '../../../support/in-memory/in-memory-receiver-store.js';
 import {
   DESTINATION,
@@ -17,10 +17,16 @@ import {
 export function openInMemoryStore(completion: Completion = 'delete'): StoreUnderTest {
   let now = START_MS;
   let queue = new InMemoryQueue(() => now);
-  let sequence = 0n;
-  const put = ({ destination = DESTINATION, aggregate, bytes = 10 }: Emitted): string => {
-    sequence += 1n;
-    return queue.put({
+  const counters = new Map<string, bigint>();
+  const nextSequence = (aggregate: string): bigint | undefined =>
+    counters.set(aggregate, (counters.get(aggregate) ?? 0n) + 1n).get(aggregate);
+  const toDelivery = ({
+    destination = DESTINATION,
+    aggregate,
+    isNumbered = true,
+    bytes = 10,
+  }: Emitted): NewDelivery => {
+    return {
       destination,
       payloadBytes: bytes,
       envelope: {
@@ -31,10 +37,11 @@ export function openInMemoryStore(completion: Completion = 'delete'): StoreUnder
         payload: {},
         headers: {},
         version: 1,
-        sequence: aggregate === undefined ? undefined : sequence,
+        sequence: aggregate !== undefined && isNumbered ? nextSequence(aggregate) : undefined,
+        isOrdered: aggregate !== undefined,
         createdAt: new Date(now),
       },
-    });
+    };
   };
   return {
     get deliveries() {
@@ -46,7 +53,16 @@ export function openInMemoryStore(completion: Completion = 'delete'): StoreUnder
     get deadLetters() {
       return new InMemoryDeadLetterStore(queue);
     },
-    emit: async (...events) => events.map(put),
+    emit: async (...events) => events.map((event) => queue.put(toDelivery(event))),
+    async beginCommit(...events) {
+      const placed = events.map((event) => queue.place(toDelivery({ ...event, isNumbered: false })));
+      return {
+        ids: placed.map(({ id }) => id),
+        async commit() {
+          for (const delivery of placed) queue.reveal(delivery);
+        },
+      };
+    },
     now: () => now,
     async passTime(ms) {
       now += ms;
@@ -54,6 +70,7 @@ export function openInMemoryStore(completion: Completion = 'delete'): StoreUnder
     state: async () => stateOf(queue),
     async reset() {
       now = START_MS;
+      counters.clear();
       queue = new InMemoryQueue(() => now);
     },
     close: async () => undefined,

@@ -19,7 +19,7 @@ import { toEventRows } from '../../../../libs/outbox/src/core/emit/store/postgre
 import { orderingKey } from '../../../../libs/outbox/src/core/event/envelope.js';
 import { outboxSchemaSql } from '../../../../libs/outbox/src/core/schema/outbox-schema.js';
 import { PostgresDeadLetterStore } from '../../../../libs/outbox/src/operations/dead-letters/dead-letter.service.js';
-import { createTestDatabase } from '../../../support/database.js';
+import { createPool, createTestDatabase } from '../../../support/database.js';
 import {
   DESTINATION,
   type DeliveryState,
@@ -52,11 +52,18 @@ export async function openPostgresStore(
 ): Promise<StoreUnderTest & { readonly deliveries: DispatchStore }> {
   const database = await createTestDatabase();
   await database.query(CLOCK_SQL);
-  const pool = new pg.Pool({
+  const session = {
     connectionString: database.url,
-    max: 1,
     options: '-c search_path=clock,pg_catalog,public -c synchronous_commit=off',
-  });
+  };
+  const pool = new pg.Pool({ ...session, max: 1 });
+  const writers = createPool(session);
+  const committing = new Set<pg.PoolClient>();
+  const end = async (writer: pg.PoolClient, statement: 'commit' | 'rollback'): Promise<void> => {
+    committing.delete(writer);
+    await writer.query(statement).finally(() => writer.release());
+  };
+  const rollBack = (): Promise<unknown> => Promise.all([...committing].map((writer) => end(writer, 'rollback')));
   // Dropping the database raises a harmless error on a connection that is still closing.
   pool.on('error', () => undefined);
   await pool.query(outboxSchemaSql());
@@ -103,11 +110,17 @@ export async function openPostgresStore(
     deliveries: new StoreWithNumberedClaims(client, names, completion),
     breakers: new PostgresReceiverStore(client, names),
     deadLetters: new PostgresDeadLetterStore(client, names),
-    async emit(...events) {
-      await rows(insertNumberedEventsSql(names), [toEventRows(events.map(toStorable)), null]);
-      const newest = `select d.id from ${names.delivery} d order by d.id desc limit $1`;
-      const ids = await rows<{ id: string }>(`select n.id::text from (${newest}) n order by n.id`, [events.length]);
-      return ids.map(({ id }) => id);
+    emit: (...events) => insert(pool, events),
+    async beginCommit(...events) {
+      const writer = await writers.connect();
+      committing.add(writer);
+      // The trigger places the deliveries now, instead of at the commit.
+      await writer.query('begin; set constraints all immediate');
+      const ids = await insert(
+        writer,
+        events.map((event) => ({ ...event, isNumbered: false })),
+      );
+      return { ids, commit: () => end(writer, 'commit') };
     },
     now: () => now,
     passTime: (ms) => setClock(now + ms),
@@ -116,6 +129,7 @@ export async function openPostgresStore(
       return withUndefined(row?.state, tokens);
     },
     async reset() {
+      await rollBack();
       const tables = [names.event, names.delivery, names.archive, names.operation, names.aggregate, names.destination];
       await rows(`truncate ${tables.join(', ')} restart identity`);
       await rows(`alter sequence ${names.token} restart`);
@@ -123,13 +137,24 @@ export async function openPostgresStore(
       await setClock(START_MS);
     },
     async close() {
-      await pool.end();
+      await rollBack();
+      await Promise.all([pool.end(), writers.end()]);
       await database.drop();
     },
   };
 }
 
-function toStorable({ aggregate, bytes = 10, destination = DESTINATION }: Emitted): StorableEvent {
+/** Returns the ids of the deliveries. */
+async function insert(session: pg.Pool | pg.PoolClient, events: readonly Emitted[]): Promise<string[]> {
+  await session.query(insertNumberedEventsSql(names), [toEventRows(events.map(toStorable)), null]);
+  const newest = `select d.id from ${names.delivery} d order by d.id desc limit $1`;
+  const { rows } = await session.query<{ id: string }>(`select n.id::text from (${newest}) n order by n.id`, [
+    events.length,
+  ]);
+  return rows.map(({ id }) => id);
+}
+
+function toStorable({ aggregate, isNumbered = true, bytes = 10, destination = DESTINATION }: Emitted): StorableEvent {
   return {
     id: randomUUID(),
     type: 'tested',
@@ -139,7 +164,8 @@ function toStorable({ aggregate, bytes = 10, destination = DESTINATION }: Emitte
     payloadBytes: bytes,
     headers: '{}',
     version: 1,
-    orderingKey: aggregate === undefined ? undefined : orderingKey('test', aggregate),
+    orderingKey: aggregate !== undefined && isNumbered ? orderingKey('test', aggregate) : undefined,
+    orderedFor: aggregate !== undefined && !isNumbered ? [destination] : undefined,
     destinations: [destination],
   };
 }

@@ -9,6 +9,7 @@ import {
   DESTINATION,
   type Emitted,
   OTHER_DESTINATION,
+  type PendingCommit,
   type StoreUnderTest,
 } from '../../../support/store-under-test.js';
 import type { SeededRandom } from '../../../system/simulation/seeded-random.js';
@@ -20,11 +21,14 @@ export interface Step {
 }
 
 const AGGREGATES = ['a', 'b', 'c', 'd'];
+const MOST_COMMITS = 3;
 
 /** Draws steps that fit the results of the stores so far, including stale and repeated ones. */
 export class StepSource {
   private readonly claims: Claim[] = [];
   private readonly unfinished = new Set<Claim>();
+  /** The commits that have begun and not ended, each with its counterpart in every store. */
+  private readonly commits = new Set<Map<StoreUnderTest, PendingCommit>>();
   private emitted = 0;
   private lastUs: number | undefined;
 
@@ -46,7 +50,10 @@ export class StepSource {
 
   next(): Step {
     const kind = this.random.weighted({
-      emit: 14,
+      emit: 12,
+      beginCommit: this.commits.size < MOST_COMMITS ? 5 : 0,
+      endCommit: this.commits.size > 0 ? 5 : 0,
+      sweep: this.hasOrdered ? 1 : 0,
       claim: 26,
       finalize: this.claims.length > 0 ? 11 : 0,
       finalizeAndClaim: this.claims.length > 0 ? 11 : 0,
@@ -63,16 +70,51 @@ export class StepSource {
   }
 
   private emit(): Step {
+    const events = this.events();
+    return { name: `emit ${JSON.stringify(events)}`, apply: (store) => store.emit(...events) };
+  }
+
+  private beginCommit(): Step {
+    const events = this.events();
+    const inStores = new Map<StoreUnderTest, PendingCommit>();
+    this.commits.add(inStores);
+    return {
+      name: `begin the commit of ${JSON.stringify(events)}`,
+      apply: async (store) =>
+        inStores
+          .set(store, await store.beginCommit(...events))
+          .get(store)
+          ?.ids.join(),
+    };
+  }
+
+  private endCommit(): Step {
+    const inStores = this.random.pick([...this.commits]);
+    this.commits.delete(inStores);
+    const [first] = inStores.values();
+    return { name: `end the commit of ${first?.ids}`, apply: async (store) => inStores.get(store)?.commit() };
+  }
+
+  private sweep(): Step {
+    const [destination, isUnordered] = [this.destination(), this.random.chance(0.7)];
+    return {
+      name: `sweep ${destination}${isUnordered ? ' as unordered' : ''}`,
+      apply: (store) => store.deliveries.sweep(destination, 1, { isUnordered }),
+    };
+  }
+
+  private events(): Emitted[] {
     const events = Array.from(
       { length: this.random.between(1, 4) },
       (): Emitted => ({
         destination: this.destination(),
         aggregate: this.hasOrdered && this.random.chance(0.65) ? this.random.pick(AGGREGATES) : undefined,
+        isNumbered: this.random.chance(0.3),
         bytes: this.random.between(1, 60),
       }),
     );
     this.emitted += events.length;
-    return { name: `emit ${JSON.stringify(events)}`, apply: (store) => store.emit(...events) };
+    return events;
   }
 
   private claim(): Step {

@@ -51,7 +51,7 @@ export class WeekStore extends InMemoryDeliveryStore implements DispatchStore, R
     return { missed, answer: request && (await this.claim(request)) };
   }
 
-  async sweep(_: string, perReceiver: number) {
+  override async sweep(_: string, perReceiver: number) {
     const awaited = [...this.postponed].filter(([, ids]) => ids.size > 0);
     for (const [receiver] of awaited) {
       const { failures, resumeAt } = this.stateOf(receiver);
