@@ -32,11 +32,12 @@ export function checkClaim(ledger: Ledger, request: ClaimRequest, answer: ClaimA
   for (const delivery of claim.deliveries) {
     const entry = ledger.entry(delivery.id);
     checkTaken(ledger, entry, effect);
-    for (const ahead of ledger.aheadOf(entry)) {
+    for (const ahead of ledger.inFrontOf(entry)) {
       const isTakenToo = taken.includes(ahead.id) && !deadLetters.has(ahead.id);
       if (!isTakenToo)
         complain(`delivery ${entry.id} was claimed before ${ahead.id} of its key, which is ${ahead.state}`);
     }
+    checkAlone(ledger, entry, taken, effect);
     spendAttempt(
       entry,
       delivery,
@@ -57,6 +58,16 @@ function checkTaken(ledger: Ledger, entry: LedgerEntry, { before, complain }: Ef
   if (entry.isOpen) ledger.counts.takeovers += 1;
 }
 
+/** No other claim may hold a valid lease in its aggregate, whether in front of it or behind it. */
+function checkAlone(ledger: Ledger, entry: LedgerEntry, taken: readonly string[], { before, complain }: Effect): void {
+  for (const other of ledger.othersOfKey(entry)) {
+    if (taken.includes(other.id) || !other.isOpen || other.isSuperseded) continue;
+    const isLeased = (before.rows.get(other.id)?.leaseUntil ?? 0) >= before.now;
+    if (isLeased) complain(`delivery ${entry.id} was claimed while ${other.id} of its key has a valid lease`);
+    else other.isSuperseded = true;
+  }
+}
+
 function spendAttempt(
   entry: LedgerEntry,
   claimed: ClaimedDelivery,
@@ -68,6 +79,7 @@ function spendAttempt(
   entry.attempts += 1;
   entry.token = lease.token;
   entry.isOpen = true;
+  entry.isSuperseded = false;
   const row = after.rows.get(entry.id);
   if (claimed.attempts !== entry.attempts || row?.attempts !== entry.attempts) {
     const told = `${claimed.attempts} told, ${row?.attempts} stored`;
@@ -108,7 +120,7 @@ function checkBreakerAtClaim(ledger: Ledger, request: ClaimRequest, answer: Clai
   const isPaused = breaker.resumeAt > now;
   if (isPaused !== (answer.kind === 'breaker-open'))
     effect.complain(`a claim was ${answer.kind} while the pause ${isPaused ? 'lasts' : 'is over'}`);
-  if (isPaused) return;
+  if (isPaused || answer.kind === 'contended') return;
   if (!isProbe) effect.complain('a claim that is no probe got through to a destination that could not be reached');
   if (answer.kind === 'claimed' && answer.claim.deliveries.length + answer.claim.reaped.length > 1) {
     effect.complain('a probe took more than one delivery');

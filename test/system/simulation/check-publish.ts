@@ -11,7 +11,7 @@ export interface Publication {
 /**
  * A call begins only under a lease in which its process may believe. Each delivery is published once per claim, and,
  * while that lease is in fact current, only when everything ahead of it in its key is out of the way or was
- * acknowledged to the same claim.
+ * acknowledged to the same claim, and no other event of its key is running under a current lease.
  *
  * @returns whether the lease was current.
  */
@@ -32,11 +32,16 @@ export function checkPublicationBegins(ledger: Ledger, { record, entry, startedA
     if (ledger.was('acknowledged', ahead.id, record)) continue;
     complain(`delivery ${entry.id} is published although ${ahead.id} of its key is ${ahead.state}`);
   }
+  for (const other of ledger.running) {
+    if (other.signal.aborted || !ledger.othersOfKey(entry).includes(other.entry)) continue;
+    if (isCurrent(ledger, other.record, other.entry))
+      complain(`deliveries ${entry.id} and ${other.entry.id} of one key run at once`);
+  }
   return true;
 }
 
 function isCurrent(ledger: Ledger, { claim }: ClaimRecord, entry: LedgerEntry): boolean {
   const token = Number(claim.token);
   const isOvertaken = ledger.aheadOf(entry).some((ahead) => ahead.token > token);
-  return entry.token === token && entry.isOpen && !isOvertaken;
+  return entry.token === token && entry.isOpen && !entry.isSuperseded && !isOvertaken;
 }

@@ -17,6 +17,10 @@ export interface LedgerEntry {
   token: number;
   /** That claim has not told its outcome. */
   isOpen: boolean;
+  /** Its lease had expired when another claim took its aggregate. A renewal or a clock step does not make it valid again. */
+  isSuperseded: boolean;
+  /** Ids of the events of its key that became visible in front of it after it had been claimed. */
+  readonly latecomers: Set<string>;
   /** Later events of its key have been let past it, for good. */
   isPassed: boolean;
   isDiscarded: boolean;
@@ -37,6 +41,12 @@ export interface ClaimRecord {
   readonly failures: Map<string, { readonly didNothing: boolean }>;
   /** Set when a process has received it. */
   process?: string;
+}
+
+export interface RunningCall {
+  readonly record: ClaimRecord;
+  readonly entry: LedgerEntry;
+  readonly signal: AbortSignal;
 }
 
 export interface BreakerRecord {
@@ -63,6 +73,8 @@ export interface Counts {
   crashes: number;
   redriven: number;
   skipped: number;
+  /** Events that became visible in front of a leased one of their key. */
+  lateCommits: number;
   publications: number;
   /** Longest time until everything is settled once nothing goes wrong any more. */
   longestCalmMs: number;
@@ -70,9 +82,11 @@ export interface Counts {
 
 /** The independent account that the checks compare the store and the dispatchers with. */
 export class Ledger {
-  /** Oldest first. */
+  /** In the order in which they became visible. */
   readonly entries = new Map<string, LedgerEntry>();
   readonly claims = new Map<number, ClaimRecord>();
+  /** The calls of all processes that have not ended. */
+  readonly running = new Set<RunningCall>();
   readonly breaker: BreakerRecord = { failures: 0, resumeAt: 0 };
   readonly counts: Counts = {
     claims: 0,
@@ -92,6 +106,7 @@ export class Ledger {
     crashes: 0,
     redriven: 0,
     skipped: 0,
+    lateCommits: 0,
     publications: 0,
     longestCalmMs: 0,
   };
@@ -107,11 +122,18 @@ export class Ledger {
       isIsolated: false,
       token: 0,
       isOpen: false,
+      isSuperseded: false,
+      latecomers: new Set(),
       isPassed: false,
       isDiscarded: false,
       arrivals: 0,
       isHopeless: false,
     });
+    const claimed = this.othersOfKey(this.entry(id)).filter(
+      (other) => Number(other.id) > Number(id) && other.token > 0,
+    );
+    for (const { latecomers } of claimed) latecomers.add(id);
+    if (claimed.some(({ isOpen }) => isOpen)) this.counts.lateCommits += 1;
   }
 
   entry(id: string): LedgerEntry {
@@ -138,13 +160,19 @@ export class Ledger {
 
   /** Events of the same aggregate that were committed before it and may still have to be delivered before it. */
   aheadOf(entry: LedgerEntry): LedgerEntry[] {
+    return this.inFrontOf(entry).filter(({ id }) => !entry.latecomers.has(id));
+  }
+
+  /** Like `aheadOf`, but with its latecomers, which a new claim must not pass either. */
+  inFrontOf(entry: LedgerEntry): LedgerEntry[] {
+    return this.othersOfKey(entry).filter((other) => Number(other.id) < Number(entry.id) && !other.isPassed);
+  }
+
+  /** The other unfinished events of its aggregate. */
+  othersOfKey(entry: LedgerEntry): LedgerEntry[] {
     if (entry.orderingKey === undefined) return [];
     return [...this.entries.values()].filter(
-      (other) =>
-        other.orderingKey === entry.orderingKey &&
-        Number(other.id) < Number(entry.id) &&
-        other.state !== 'gone' &&
-        !other.isPassed,
+      (other) => other !== entry && other.orderingKey === entry.orderingKey && other.state !== 'gone',
     );
   }
 }

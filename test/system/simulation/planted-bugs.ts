@@ -6,6 +6,7 @@ import { Breakers } from '../../../libs/outbox/src/core/dispatch/retry/breakers.
 import { ReceiverMonitor } from '../../../libs/outbox/src/core/dispatch/retry/receiver-monitor.js';
 import type { Finalization } from '../../../libs/outbox/src/core/dispatch/store/delivery-store.js';
 import { destinationReceiver } from '../../../libs/outbox/src/core/dispatch/store/receiver-store.js';
+import { chainsByHead } from '../../support/in-memory/in-memory-claim.js';
 import type { InMemoryDelivery, InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import type { Store } from './checked-store.js';
 
@@ -121,6 +122,43 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     }),
   },
   {
+    name: 'only a redriven head waits for a later delivery that is running',
+    violates: /was claimed while \d+ of its key has a valid lease/,
+    inStore: (queue, store) => ({
+      ...store,
+      async claim(request) {
+        const behindNewHeads = [...chainsByHead(queue, request.destination)]
+          .filter(([head]) => head.redrives === 0 && head.token === 0)
+          .flatMap(([, chain]) => chain.filter(({ leaseUntil = 0 }) => leaseUntil >= queue.clock()));
+        return whileHidden(behindNewHeads, () => store.claim(request));
+      },
+    }),
+  },
+  {
+    name: 'a delivery is checked when it becomes visible, instead of by a claim',
+    violates: /was claimed while \d+ of its key has a valid lease/,
+    inStore: (queue, store) => ({
+      ...store,
+      async claim(request) {
+        for (const id of queue.deliveries.keys()) queue.checked.add(id);
+        return store.claim(request);
+      },
+    }),
+  },
+  {
+    name: 'the window keeps only numbered events in a chain',
+    violates: /of one key run at once/,
+    inDispatcher: () => {
+      const real = PublishWindow.prototype.add;
+      return replace(PublishWindow.prototype, 'add', function (this: PublishWindow, claim, chains) {
+        const split = chains.flatMap((chain) =>
+          chain[0]?.envelope?.sequence === undefined ? chain.map((delivery) => [delivery]) : [chain],
+        );
+        real.call(this, claim, split);
+      });
+    },
+  },
+  {
     name: 'a delivery is reaped without having been isolated',
     violates: /never isolated/,
     inStore: (_, store) => ({
@@ -160,7 +198,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'two finalizes of one claim run at once',
-    knownSeed: 56,
+    knownSeed: 61,
     violates: /was finalized before/,
     inDispatcher: () => {
       const real = OutcomeWriter.prototype.collect;
@@ -225,7 +263,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'a batch that was under way waits for the lease of the probe instead of the pause',
-    knownSeed: 126,
+    knownSeed: 154,
     violates: /the pause is/,
     inStore: (queue, store) => ({
       ...store,
@@ -238,6 +276,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'a dispatcher that cannot connect opens the shared circuit breaker',
+    knownSeed: 218,
     violates: /still pending although nothing goes wrong/,
     inDispatcher: () =>
       replace(Breakers.prototype, 'reportUnconnected', function (this: Breakers) {

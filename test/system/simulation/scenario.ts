@@ -57,6 +57,10 @@ export interface PlannedEvent {
   readonly at: number;
   /** Index of the aggregate; undefined for unordered events. */
   readonly aggregate: number | undefined;
+  /** Whether an ordered event has a sequence. */
+  readonly isNumbered: boolean;
+  /** The time from getting its place in the queue until it is visible. A counter's lock rules that out for numbered events. */
+  readonly commitMs: number;
   readonly type: 'blocking' | 'skipping';
   readonly bytes: number;
 }
@@ -89,6 +93,7 @@ export interface Scenario {
 }
 
 const SHORT_OUTAGE_MS = 1200;
+const LONGEST_COMMIT_MS = 150;
 
 const CAPABILITIES: readonly TransportCapabilities[] = [
   { batch: false, keepsOrderPerKey: false, deduplicates: false },
@@ -135,6 +140,12 @@ function drawEvents(random: SeededRandom, calmAfterMs: number, { clockSteps }: F
   const aroundSteps = random.some(clockSteps).flatMap(({ at }) => [Math.max(0, at - 5), at + 5]);
   const bursts = [...anyTime, ...aroundSteps];
   const skips = random.chance(0.4);
+  const numbered = random.pick([0, 0, 0.5, 1]);
+  const late = random.pick([0, 0.2, 0.5]);
+  const drawOrder = (): Pick<PlannedEvent, 'isNumbered' | 'commitMs'> => {
+    const isNumbered = random.chance(numbered);
+    return { isNumbered, commitMs: !isNumbered && random.chance(late) ? random.between(1, LONGEST_COMMIT_MS) : 0 };
+  };
   return bursts
     .toSorted((one, other) => one - other)
     .flatMap((at) =>
@@ -143,6 +154,7 @@ function drawEvents(random: SeededRandom, calmAfterMs: number, { clockSteps }: F
         (): PlannedEvent => ({
           at,
           aggregate: random.chance(0.75) ? random.between(0, 1) : undefined,
+          ...drawOrder(),
           type: skips && random.chance(0.5) ? 'skipping' : 'blocking',
           bytes: random.between(50, 700),
         }),

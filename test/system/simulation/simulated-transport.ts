@@ -5,7 +5,7 @@ import type {
   TransportCapabilities,
 } from '../../../libs/outbox/src/core/transport/transport.js';
 import { checkPublicationBegins } from './check-publish.js';
-import type { Ledger } from './ledger.js';
+import type { Ledger, RunningCall } from './ledger.js';
 import { never } from './network.js';
 import type { Handouts } from './remote-store.js';
 import type { SimulatedDestination } from './simulated-destination.js';
@@ -83,8 +83,8 @@ export class SimulatedTransport implements Transport {
   private startInOrder(batch: readonly OutgoingEvent[], call: Call): Promise<PublishOutcome>[] {
     const lastOfKey = new Map<string, Promise<PublishOutcome>>();
     return batch.map((event) => {
-      const { aggregateId, sequence, id } = event.envelope;
-      const key = sequence === undefined ? id : aggregateId;
+      const { aggregateId, isOrdered, id } = event.envelope;
+      const key = isOrdered ? aggregateId : id;
       const before = lastOfKey.get(key) ?? Promise.resolve<PublishOutcome>(delivered);
       const outcome = before.then((last) => {
         const mayStart = last.kind === 'delivered' && !call.signal.aborted && !call.isRejected;
@@ -114,7 +114,12 @@ export class SimulatedTransport implements Transport {
       complain(`delivery ${entry.id} is started again while its call still runs`);
     this.running.set(call, entry.id);
     signal.addEventListener('abandon', () => this.running.delete(call));
-    const outcome = await destination.send(process, entry, signal).finally(() => this.running.delete(call));
+    const running: RunningCall = { record, entry, signal };
+    ledger.running.add(running);
+    const outcome = await destination.send(process, entry, signal).finally(() => {
+      this.running.delete(call);
+      ledger.running.delete(running);
+    });
     if (outcome.kind === 'unreachable' || outcome.kind === 'retry') {
       call.failures.push(() => record.failures.set(entry.id, { didNothing: outcome.kind === 'unreachable' }));
     }

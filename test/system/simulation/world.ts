@@ -2,7 +2,7 @@ import { resolveOptions } from '../../../libs/outbox/src/core/config/resolved-op
 import type { EventEnvelope } from '../../../libs/outbox/src/core/event/envelope.js';
 import { InMemoryDeadLetterStore } from '../../support/in-memory/in-memory-dead-letter-store.js';
 import { InMemoryDeliveryStore } from '../../support/in-memory/in-memory-delivery-store.js';
-import { InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
+import { type InMemoryDelivery, InMemoryQueue } from '../../support/in-memory/in-memory-queue.js';
 import { InMemoryReceiverStore } from '../../support/in-memory/in-memory-receiver-store.js';
 import { CheckedStore, type Store } from './checked-store.js';
 import { Ledger } from './ledger.js';
@@ -41,6 +41,7 @@ export class World {
   private readonly dispatchers: SimulatedDispatcher[] = [];
   private clockOffsetMs = 0;
   private started = 0;
+  private emitted = 0;
 
   constructor(seed: number, plant: Plant) {
     this.random = new SeededRandom(seed);
@@ -91,8 +92,9 @@ export class World {
     this.ledger.counts.crashes += 1;
   }
 
-  emit({ aggregate, type, bytes }: PlannedEvent): void {
-    const number = this.ledger.entries.size + 1;
+  emit({ aggregate, isNumbered, commitMs, type, bytes }: PlannedEvent): void {
+    this.emitted += 1;
+    const number = this.emitted;
     const envelope: EventEnvelope = {
       id: `event-${number}`,
       type,
@@ -101,18 +103,17 @@ export class World {
       payload: {},
       headers: {},
       version: 1,
-      sequence: aggregate === undefined ? undefined : BigInt(number),
+      sequence: aggregate !== undefined && isNumbered ? BigInt(number) : undefined,
+      isOrdered: aggregate !== undefined,
       createdAt: new Date(this.queue.clock()),
     };
-    const id = this.queue.put({ destination: DESTINATION, envelope, payloadBytes: bytes });
-    const row = this.queue.deliveries.get(id);
-    if (row === undefined) throw new Error('the event was not stored');
-    this.ledger.open(row);
-    this.ledger.entry(id).isHopeless = this.random.chance(this.scenario.faults.badEvents);
-    if (this.random.chance(this.scenario.faults.poison)) this.poisonous.add(id);
-    const about = aggregate === undefined ? 'unordered' : `aggregate ${aggregate}, ${type}`;
-    this.trace.note('', `emitted ${id}: ${about}`);
-    if (this.random.chance(0.5)) for (const dispatcher of this.dispatchers) dispatcher.wake();
+    const row = this.queue.place({ destination: DESTINATION, envelope, payloadBytes: bytes });
+    const about =
+      aggregate === undefined ? 'unordered' : `aggregate ${aggregate}, ${type}${isNumbered ? ', numbered' : ''}`;
+    // Every commit has ended when the faults stop.
+    const delayMs = Math.min(commitMs, this.scenario.calmAfterMs - this.time.now - 1);
+    if (delayMs > 0) this.time.after(delayMs, () => this.reveal(row, `${about}, late`));
+    else this.reveal(row, about);
   }
 
   stepClock(byMs: number): void {
@@ -136,6 +137,16 @@ export class World {
       this.time.after(100, care);
     };
     care();
+  }
+
+  private reveal(row: InMemoryDelivery, about: string): void {
+    const { id } = row;
+    this.queue.reveal(row);
+    this.ledger.open(row);
+    this.ledger.entry(id).isHopeless = this.random.chance(this.scenario.faults.badEvents);
+    if (this.random.chance(this.scenario.faults.poison)) this.poisonous.add(id);
+    this.trace.note('', `emitted ${id}: ${about}`);
+    if (this.random.chance(0.5)) for (const dispatcher of this.dispatchers) dispatcher.wake();
   }
 
   private connect(process: SimulatedDispatcher, index: number): Connection {
