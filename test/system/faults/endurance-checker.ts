@@ -5,6 +5,7 @@ export type Tally = Awaited<ReturnType<typeof tallyPath>>;
 interface Effect {
   readonly event_id: string;
   readonly order_id: string;
+  readonly wave: number;
   readonly step: number;
   readonly idempotency_key: string | null;
 }
@@ -16,8 +17,10 @@ export async function tallyPath(databases: Databases, path: Path) {
     [path.destination],
   );
   const effects = await databases[path.database].query<Effect>(
-    `select event_id, order_id, step, idempotency_key from ${path.table} order by id`,
+    `select event_id, order_id, wave, step, idempotency_key from ${path.table} order by id`,
   );
+  const steps = await databases.orders.query<{ wave: number; step: number; version: number }>('table steps');
+  const versions = new Map(steps.map(({ wave, step, version }) => [`${wave} ${step}`, version]));
   const first = new Map<string, Effect>();
   for (const effect of effects) if (!first.has(effect.event_id)) first.set(effect.event_id, effect);
   const applied = events.filter(({ id }) => first.has(id)).length;
@@ -27,7 +30,7 @@ export async function tallyPath(databases: Databases, path: Path) {
     lost: events.length - applied,
     duplicated: effects.length - first.size,
     // Without a transaction, a crash can repeat calls whose successors have run, so only the first calls have an order.
-    reordered: countReordered(path.guarantee === 'once' ? effects : first.values()),
+    reordered: countReordered(path.guarantee === 'once' ? effects : first.values(), versions),
     /** Events that have an effect here, but were not committed for this path. */
     unexpected: first.size - applied,
     wrongKeys: path.guarantee === 'once' ? 0 : countWrongKeys(effects, first),
@@ -60,12 +63,14 @@ export function violations({
   return Object.fromEntries(Object.entries(forbidden).filter(([, count]) => count !== 0));
 }
 
-function countReordered(effects: Iterable<Effect>): number {
+/** @param versions by wave and step: the version that its transaction gave the wave's row. */
+function countReordered(effects: Iterable<Effect>, versions: ReadonlyMap<string, number>): number {
   const highest = new Map<string, number>();
   let count = 0;
-  for (const { order_id, step } of effects) {
-    if (step < (highest.get(order_id) ?? 0)) count += 1;
-    else highest.set(order_id, step);
+  for (const { order_id, wave, step } of effects) {
+    const version = versions.get(`${wave} ${step}`);
+    if (version === undefined || version < (highest.get(order_id) ?? 0)) count += 1;
+    else highest.set(order_id, version);
   }
   return count;
 }

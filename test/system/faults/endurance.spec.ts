@@ -66,6 +66,12 @@ describe.skipIf(mayLackRedisServer)(`endurance: ${EVENTS} ordered events`, { tim
       expect(tally.committed, tally.path.name).toBe(EVENTS / PATHS.length);
       if (tally.path === WITHOUT_TRANSACTION) expect(tally.duplicated, 'calls were repeated').toBeGreaterThan(0);
     }
+    expect(
+      await databases.orders.query(`select count(sequence)::int as numbered, count(*) filter (where sequence is null)::int as unnumbered
+        from outbox_event where type = 'order.step'`),
+    ).toEqual([
+      { numbered: Math.floor(WAVES / 2) * EVENTS_PER_WAVE, unnumbered: Math.ceil(WAVES / 2) * EVENTS_PER_WAVE },
+    ]);
     expect(published, 'the inbox was given duplicates').toBeGreaterThan(EVENTS / PATHS.length);
     for (const [name, { query }] of Object.entries(databases)) {
       expect(await query('select last_error from outbox_delivery where status = 1'), `dead letters in ${name}`).toEqual(

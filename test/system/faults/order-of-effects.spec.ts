@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { JETSTREAM, KAFKA, RABBITMQ, REDIS, SQS_FIFO } from '../../core/inbox/order/brokers.js';
+import { JETSTREAM, KAFKA, type Queue, RABBITMQ, REDIS, SQS_FIFO } from '../../core/inbox/order/brokers.js';
 import { openLedger, publish } from '../../core/inbox/order/ledger.js';
+import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import { SeededRandom } from '../../support/seeded-random.js';
 import { IS_LONG_RUN } from '../../support/shipping-effects.js';
 
@@ -9,7 +10,17 @@ const AGGREGATES = IS_LONG_RUN ? 2000 : 60;
 const PUBLISHERS = 4;
 const PATIENT = { timeout: IS_LONG_RUN ? 600_000 : 120_000, interval: IS_LONG_RUN ? 500 : 50 };
 
-describe(`${AGGREGATES} aggregates with 3 events, two consumers, uneven handler times and 5% failures`, () => {
+/** The events of even aggregates are numbered. Those of odd ones have the default order, and no sequence. */
+async function publishAggregate(queue: Queue, id: number): Promise<void> {
+  const steps = [1, 2, 3].map((position) => `${id}:${position}`);
+  if (id % 2 === 0) return publish(queue, ...steps);
+  for (const step of steps) {
+    const event = outgoingEvent({ aggregateId: String(id), sequence: undefined, isOrdered: true, payload: { step } });
+    expect(await publishOne(queue.transport, event)).toEqual({ kind: 'delivered' });
+  }
+}
+
+describe(`${AGGREGATES} aggregates with 3 events, with and without a sequence, two consumers, uneven handler times and 5% failures`, () => {
   for (const broker of [RABBITMQ, KAFKA, REDIS, JETSTREAM, SQS_FIFO]) {
     it.skipIf(broker.mayLack)(
       `${broker.name}: no effect is out of order`,
@@ -34,8 +45,7 @@ describe(`${AGGREGATES} aggregates with 3 events, two consumers, uneven handler 
         await start(second);
 
         const publishing = Array.from({ length: PUBLISHERS }, async (_, offset) => {
-          for (let id = offset; id < AGGREGATES; id += PUBLISHERS)
-            await publish(queue, `${id}:1`, `${id}:2`, `${id}:3`);
+          for (let id = offset; id < AGGREGATES; id += PUBLISHERS) await publishAggregate(queue, id);
         });
         // A restart under load makes a standby consumer take over.
         await expect.poll(() => first.calls + second.calls, PATIENT).toBeGreaterThan(AGGREGATES);
@@ -46,10 +56,10 @@ describe(`${AGGREGATES} aggregates with 3 events, two consumers, uneven handler 
         const effects = await ledger.effects();
         const last = new Map<unknown, number>();
         const outOfOrder = effects.filter((step) => {
-          const [id, sequence] = step.split(':');
+          const [id, position] = step.split(':');
           const expected = (last.get(id) ?? 0) + 1;
-          last.set(id, Number(sequence));
-          return Number(sequence) !== expected;
+          last.set(id, Number(position));
+          return Number(position) !== expected;
         });
         const counts = { effects: effects.length, outOfOrder: outOfOrder.length };
         if (IS_LONG_RUN)
