@@ -8,8 +8,9 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.js';
 import { Shipment } from '../core/inbox/inbox-app.js';
-import { step } from '../support/outbox-app.js';
+import { OrderNoted, OrderStep, step } from '../support/outbox-app.js';
 import type { OutboxQueue } from '../support/outbox-queue.js';
 import { readPublicSurface } from './public-surface.js';
 import { CHANGE, DATABASES, RELEASES, releasedFile, releasedScript, sent, upgradeFrom } from './released-files.js';
@@ -50,7 +51,10 @@ describe.each(DATABASES)('$dump of $release, after migration', (released) => {
   const [memory, other] = [new MemoryTransport(), new MemoryTransport()];
   let app: OutboxQueue;
   beforeAll(async () => {
-    app = await upgradeFrom(released, { destinations: { memory: { transport: memory }, other: { transport: other } } });
+    app = await upgradeFrom(released, {
+      destinations: { memory: { transport: memory }, other: { transport: other } },
+      routes: [{ events: [OrderNoted, OrderStep, OrderChanged], to: ['memory'] }],
+    });
   });
   afterAll(() => app.close());
 
@@ -79,6 +83,20 @@ describe.each(DATABASES)('$dump of $release, after migration', (released) => {
       payload: { orderId: 'dead', step: 1, note: 'Größe 😀' },
       headers: { tenant: 'a' },
     });
+  });
+
+  it('delivers new events without a sequence in commit order', async () => {
+    const before = memory.accepted.length;
+    const slow = app.dataSource.createQueryRunner();
+    await slow.startTransaction();
+    await app.outbox.emit(slow.manager, changed('new', 2));
+    await app.emit(changed('new', 1));
+    await slow.commitTransaction().finally(() => slow.release());
+    await app.dispatcher.drain();
+    expect(memory.accepted.slice(before).map(({ envelope }) => envelope)).toMatchObject([
+      { payload: { step: 1 }, sequence: undefined, isOrdered: true },
+      { payload: { step: 2 }, sequence: undefined, isOrdered: true },
+    ]);
   });
 
   it('recognizes a processed event and returns its kept result', async () => {

@@ -2,7 +2,8 @@ import { Webhook } from 'standardwebhooks';
 import { expect } from 'vitest';
 import type { TestDatabase } from '../../support/database.js';
 import type { RecordedRequest, RecordingServer } from '../../support/recording-server.js';
-import type { BillingProcess, Version } from './billing-process.js';
+import type { BillingProcess } from './billing-process.js';
+import type { Version } from './programs.js';
 
 export interface Endpoint {
   readonly id: string;

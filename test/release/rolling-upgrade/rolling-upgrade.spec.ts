@@ -1,13 +1,12 @@
-import { inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
-import { type WebhookDelivery, webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
-import { DataSource } from 'typeorm';
+import type { WebhookDelivery } from 'nestjs-transactional-outbox/webhooks';
 import { expect, it, onTestFinished } from 'vitest';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { startRecordingServer } from '../../support/recording-server.js';
 import { LAST_RELEASE } from '../versions.js';
-import { BillingProcess, installPrograms, PATIENT, type Version } from './billing-process.js';
+import { BillingProcess } from './billing-process.js';
 import { Customers, type Endpoint } from './customers.js';
+import { installPrograms, PATIENT, runMigrations, type Version } from './programs.js';
 
 /** Every process keeps paying invoices of these tenants. */
 const BUSY_TENANTS = ['acme', 'globex', 'initech'];
@@ -30,9 +29,12 @@ it(
     await expectTraffic('old only', original);
     const failedBeforeUpgrade = await failUnder(original, acme);
 
-    // Old and new. There is nothing to migrate.
+    // The migration runs beside the old version.
+    expect(await runMigrations(database.url)).toHaveLength(1);
+    await expectTraffic('after the migration', original);
+
+    // Old and new.
     const upgraded = await start('new', { migrationsRun: false });
-    expect(await runMigrations()).toEqual([]);
     const initech = await customers.register(upgraded, 'initech', 'a key that the new version sealed');
     await customers.rotateSecret(upgraded, acme);
     await customers.rotateSecret(original, initech);
@@ -46,7 +48,7 @@ it(
     await expectTraffic('new only', upgraded);
     const failedBeforeRollback = await failUnder(upgraded, initech);
 
-    // The rollback.
+    // The rollback. The old version starts on the new schema.
     const rolledBack = await start('old', { migrationsRun: true });
     await expectTraffic('during the rollback', upgraded, rolledBack);
     await upgraded.stop();
@@ -79,20 +81,12 @@ async function setUp(): Promise<void> {
   const receiver = await startRecordingServer();
   onTestFinished(() => receiver.close());
   customers = new Customers(database, receiver);
-  programs = await installPrograms(LAST_RELEASE);
+  programs = await installPrograms(LAST_RELEASE, 'billing-app.ts');
 }
 
 function start(version: Version, { migrationsRun }: { readonly migrationsRun: boolean }): Promise<BillingProcess> {
   const env = { DATABASE: database.url, TENANTS: BUSY_TENANTS.join(), MIGRATE: String(migrationsRun) };
   return BillingProcess.start(version, programs[version], env);
-}
-
-/** Does what `typeorm migration:run` does, and returns the names of the migrations that ran. */
-async function runMigrations(): Promise<string[]> {
-  const migrations = [...outboxMigrations(), ...inboxMigrations(), ...webhookMigrations()];
-  const dataSource = await new DataSource({ type: 'postgres', url: database.url, migrations }).initialize();
-  const executed = await dataSource.runMigrations().finally(() => dataSource.destroy());
-  return executed.map(({ name }) => name);
 }
 
 /**

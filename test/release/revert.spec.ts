@@ -1,0 +1,43 @@
+import { outboxMigrations } from 'nestjs-transactional-outbox';
+import { expect, it, onTestFinished } from 'vitest';
+import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.js';
+import type { TestDatabase } from '../support/database.js';
+import { startOutboxQueue } from '../support/outbox-queue.js';
+import { DATABASES, restoreDatabase } from './released-files.js';
+import { LAST_RELEASE } from './versions.js';
+
+/** The columns, functions, triggers and schema versions, one line each. */
+const CATALOG = `select table_name || '.' || column_name as line from information_schema.columns where table_schema = 'public'
+  union all select proname || ' ' || md5(prosrc) from pg_proc where pronamespace = 'public'::regnamespace
+  union all select pg_get_triggerdef(oid) from pg_trigger where not tgisinternal
+  union all select concat_ws(' ', component, version, compatible_from) from outbox_schema_version
+  order by 1`;
+
+const readQueue = (database: TestDatabase): Promise<unknown[]> =>
+  database.query('select id, event_id, destination, status, ordering_key from outbox_delivery order by id');
+
+it.each(DATABASES.filter(({ release }) => release === LAST_RELEASE))(
+  'reverting the newest migration restores the schema of $dump of $release, and keeps the queue',
+  async (released) => {
+    const database = await restoreDatabase(released);
+    onTestFinished(() => database.drop());
+    const original = await database.query(CATALOG);
+    const app = await startOutboxQueue({ database, events: [OrderChanged] });
+    onTestFinished(() => app.close());
+    await app.emit(changed('a', 1), changed('a', 2));
+    const [migrated, queue] = [await database.query(CATALOG), await readQueue(database)];
+    expect(migrated).not.toEqual(original);
+
+    const [newest] = outboxMigrations()
+      .slice(-1)
+      .map((Migration) => new Migration());
+    const runner = app.dataSource.createQueryRunner();
+    onTestFinished(() => runner.release());
+    await runner.manager.transaction(async () => newest?.down(runner));
+    expect(await database.query(CATALOG)).toEqual(original);
+    expect(await readQueue(database)).toEqual(queue);
+
+    await runner.manager.transaction(async () => newest?.up(runner));
+    expect(await database.query(CATALOG)).toEqual(migrated);
+  },
+);
