@@ -182,6 +182,8 @@ async function call(
       await log.withAvailability('claim', () => store.markIsolated(claim.lease.claim, id)).catch(() => undefined);
     }
     if (!mayStart(parts, claim, sendables, draining)) return { callOutcomes: [] };
+    // The call of another claim can have started during the waits above.
+    if (calls.has(id)) return { callOutcomes: (await calls.get(id)) ?? [] };
     const events = sendables.map(({ event }) => event);
     const limits = parts.timeLimiter.enter(destination, first.delivery, release?.turns, random);
     if (limits.kind !== 'admitted') return { callOutcomes: sameForAll(events, limits, false) };
