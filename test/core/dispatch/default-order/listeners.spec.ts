@@ -14,6 +14,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { drain } from 'nestjs-transactional-outbox/testing';
+import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { useApplications } from '../../listeners/listener-app.js';
 
@@ -73,6 +74,15 @@ it.each([
   await emitSteps(app, Changed, 1, 2);
   await drain(app);
   expect(seen).toEqual(result === 'waits' ? [] : [2]);
+});
+
+it('a numbered event that is missing from the log blocks a listener without a transaction', async () => {
+  const Changed = eventClassWith({ ordered: true });
+  const { app, seen } = await startListener(Changed, WITHOUT_TRANSACTION, FAILURES.retry);
+  await emitSteps(app, Changed, 1, 2);
+  await app.get(DataSource).query('delete from outbox_event where sequence = 1');
+  await drain(app);
+  expect(seen).toEqual([]);
 });
 
 describe('a listener that is given "ordered: false"', () => {

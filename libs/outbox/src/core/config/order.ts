@@ -35,7 +35,8 @@ export function onDeadAt(
   routes: Pick<RouteTable, 'definitionOf'>,
 ): OnDeadRule {
   return (event) => {
-    const chosen = event?.type === undefined ? undefined : routes.definitionOf(event.type)?.onDead;
-    return chosen ?? (recordsInInbox === false && event?.sequence === undefined ? 'skip' : 'block');
+    if (event?.type === undefined) return 'block';
+    const chosen = routes.definitionOf(event.type)?.onDead;
+    return chosen ?? (recordsInInbox === false && event.sequence === undefined ? 'skip' : 'block');
   };
 }
