@@ -25,7 +25,11 @@ describe('@OutboxEvent, when the class is defined,', () => {
       define('a.b', { aggregate: 'a', version: 2 ** 31 }),
       /"version" is 2147483648/,
     ],
-    ['onDead without ordered', define('a.b', { aggregate: 'a', onDead: 'skip' }), /"onDead".*"ordered: true"/],
+    [
+      'onDead without order',
+      define('a.b', { aggregate: 'a', ordered: false, onDead: 'skip' }),
+      /"onDead".*"ordered: false"/,
+    ],
   ])('throws for %s, and names the class and the option', (_what, definition, message) => {
     expect(definition).toThrow(ConfigurationError);
     expect(definition).toThrow(message);

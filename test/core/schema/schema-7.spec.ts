@@ -12,7 +12,7 @@ const QUEUED_EVENT = `with event as (
 )
 insert into outbox_delivery (event_id, destination, payload_bytes) select id, 'memory', 2 from event`;
 
-async function migrate(url: string, version: number): Promise<void> {
+async function migrate(url: string, version?: number): Promise<void> {
   const migrations = outboxMigrations().slice(0, version);
   const source = await new DataSource({ type: 'postgres', url, migrations }).initialize();
   await source.runMigrations().finally(() => source.destroy());
@@ -27,7 +27,7 @@ it('a role that may dispatch but not emit still completes deliveries after outbo
     `revoke insert on outbox_event, outbox_delivery from ${role}; revoke all on outbox_delivery_archive from ${role}`;
 
   await withRestrictedRole(database, onlyDispatches, async (url) => {
-    await migrate(database.url, 7);
+    await migrate(database.url);
     const app = await startOutboxApp({ database: { ...database, url }, outbox: { migrate: 'verify' } });
     await app.dispatcher.drain().finally(() => app.close());
     expect(app.memory.accepted).toHaveLength(1);
@@ -38,7 +38,7 @@ it('a role that may dispatch but not emit still completes deliveries after outbo
 it('a dispatcher that would be unable to record a delivery sends nothing, and spends no attempt', async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
-  await migrate(database.url, 7);
+  await migrate(database.url);
   await database.query(QUEUED_EVENT);
   const withoutDelete = (role: string): string => `revoke delete on outbox_delivery from ${role}`;
 
@@ -56,7 +56,7 @@ describe('a role without insert on the archive', () => {
   async function startWithout(privileges: string, outbox: OutboxAppOptions['outbox']): Promise<void> {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
-    await migrate(database.url, 7);
+    await migrate(database.url);
     const restrict = (role: string): string =>
       `revoke insert on outbox_delivery_archive from ${role}; revoke ${privileges} on outbox_delivery from ${role}`;
     await withRestrictedRole(database, restrict, async (url) => {

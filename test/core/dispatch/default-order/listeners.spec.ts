@@ -110,7 +110,3 @@ describe('a listener that is given "ordered: false"', () => {
     expect(after.seen).toEqual([]);
   });
 });
-
-it('"onDead" is refused for an unordered class', () => {
-  expect(() => eventClassWith({ ordered: false, onDead: 'skip' })).toThrow(/onDead/);
-});
