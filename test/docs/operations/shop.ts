@@ -46,7 +46,7 @@ class ProductChanged {
 class Listeners {
   isRepaired = false;
 
-  @OnOutboxEvent('mail', UserSignedUp, TrialEnding, { transaction: false, timeoutMs: 60_000 })
+  @OnOutboxEvent('mail', UserSignedUp, TrialEnding, { transaction: false, timeoutMs: 60_000, ordered: false })
   async send(): Promise<void> {
     if (!this.isRepaired) throw new Error('Daily quota exceeded');
   }
