@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eventually } from '../../../support/eventually.js';
 import { noted, step } from '../../../support/outbox-app.js';
 import { changed, startOrderApp } from './order-app.js';
 
@@ -105,6 +106,21 @@ describe('events without the option "ordered"', () => {
     await app.makeDue();
     expect(await app.delivered()).toEqual(steps(1, 500));
     expect(await app.database.query('select from outbox_aggregate')).toEqual([]);
+  });
+
+  it.each([
+    ['is being canceled', changed('a', 1), 'select from outbox_event_scheduled order by place limit 1 for update'],
+    ['waits for its counter', step('a', 1), 'select from outbox_aggregate for update'],
+  ])('stay scheduled behind a due event that %s, and hold back no other aggregate', async (_, first, lock) => {
+    const app = await startOrderApp();
+    const events = [first, ...steps(2, 500).map((number) => changed('a', number)), changed('b', 0)];
+    await app.outbox.transaction(() => app.outbox.emit(events, { delayMs: 60_000 }));
+    await app.database.query('update outbox_event_scheduled set due_at = now()');
+    const open = await app.begin();
+    await open.runner.query(lock);
+    expect(await app.delivered()).toEqual([0]);
+    await open.commit();
+    await eventually(async () => expect(await app.delivered()).toEqual(steps(0, 500)));
   });
 });
 

@@ -102,7 +102,7 @@ export class PostgresScheduledStore {
       await client.query(sql.SET_LOCK_TIMEOUT_SQL, [waitMs]);
       await client.query(sql.lockAggregateSql(this.names), [aggregate.type, aggregate.id]);
       await client.query(sql.SET_LOCK_TIMEOUT_SQL, [SHORT_LOCK_TIMEOUT_MS]);
-      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.orderingKey];
+      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.type, aggregate.id];
       return this.append(client, (await client.query(sql.takeDueEventsOfAggregateSql(this.names), values)).rows);
     };
     try {

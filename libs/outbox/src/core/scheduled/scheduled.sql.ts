@@ -1,5 +1,4 @@
 import { milliseconds } from '../database/fragments.sql.js';
-import { literal } from '../database/sql.js';
 import type { OutboxNames } from '../database/table-names.js';
 import { selectTakeover } from '../emit/store/insert-events.sql.js';
 
@@ -34,42 +33,56 @@ export function readNextDueSql(names: OutboxNames): string {
   exists (${markedSoon(names)}) as has_marks`;
 }
 
+/** The predicate of the index `…_scheduled_agg`: the event gets a sequence, or keeps its order at a destination. */
+function isOrdered(event: string): string {
+  return `(${event}.ordering_key is not null or ${event}.ordered_for <> '{}')`;
+}
+
+/** The `from` and `where` clauses for the ordered scheduled events `e` that have the aggregate of `event`. */
+function ofSameAggregate(names: OutboxNames, event: string): string {
+  return `from ${names.scheduled} e
+    where e.aggregatetype = ${event}.aggregatetype and e.aggregateid = ${event}.aggregateid and ${isOrdered('e')}`;
+}
+
+/** A condition: the event needs no sequence, or can get one. It cannot while the takeover is `events`. */
+function canBeStored(names: OutboxNames, event: string): string {
+  return `(${event}.ordering_key is null or (${selectTakeover(names)}) <> 'events')`;
+}
+
 /**
  * Deletes and returns up to $1 due events with about $2 bytes, in order, using the index on the due time. Locks the
- * counters of their aggregates. Never waits for a business transaction, which may hold a counter and then cancel: it
- * skips locked events and counters, and later events of those aggregates. An aggregate whose first event is locked uses
- * none of the batch. Ordered events without a counter are moved by one transaction at a time, so that a later batch cannot
- * commit first. No rows: nothing can be taken now.
+ * counters of the numbered ones. Never waits for a business transaction, which may hold a counter and then cancel: it
+ * skips locked events and counters, and later ordered events of those aggregates. An aggregate whose first event cannot be
+ * taken uses none of the batch. No rows: nothing can be taken now.
  */
 export function takeDueEventsSql(names: OutboxNames): string {
-  const first = `select f.id from ${names.scheduled} f where f.ordering_key = s.ordering_key order by f.due_at, f.place limit 1`;
+  const first = `select e.id ${ofSameAggregate(names, 's')} order by e.due_at, e.place limit 1`;
   const counter = `select from ${names.aggregate} a where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid`;
-  const isOnlyMover = `(select pg_try_advisory_xact_lock(hashtextextended(${literal(names.scheduled)}, 0)))`;
   return takeDueEvents(
     names,
-    `case when s.ordering_key is null then (cardinality(s.ordered_for) > 0) is not true or ${isOnlyMover}
-    when exists (${counter} for update skip locked) or not exists (${counter} offset 0)
-    then exists (select from ${names.scheduled} where id = (${first}) for update skip locked) end`,
+    `case when ${isOrdered('s')} then exists (
+      select from ${names.scheduled} f where f.id = (${first}) and ${canBeStored(names, 'f')}
+        and case when coalesce(s.ordering_key, f.ordering_key) is null then true
+          else exists (${counter} for update skip locked) or not exists (${counter} offset 0) end
+      for update skip locked) else true end`,
   );
 }
 
-/** As takeDueEventsSql, for the ordering key $3, using its index. The caller has locked the counter. */
+/** As takeDueEventsSql, for the aggregate of type $3 and id $4, using its index. The caller has locked the counter. */
 export function takeDueEventsOfAggregateSql(names: OutboxNames): string {
-  return takeDueEvents(names, 's.ordering_key = $3::bigint');
+  return takeDueEvents(names, `s.aggregatetype = $3 and s.aggregateid = $4 and ${isOrdered('s')}`);
 }
 
-/** Leaves ordered events scheduled while the takeover is `events`, because they cannot be numbered. */
 function takeDueEvents(names: OutboxNames, condition: string): string {
   return `with locked as materialized (
-  select s.id, s.due_at, s.place, s.ordering_key, s.payload_bytes from ${names.scheduled} s
-  where s.due_at <= now() and (s.ordering_key is null or (${selectTakeover(names)}) <> 'events') and ${condition}
+  select s.id, s.due_at, s.place, s.aggregatetype, s.aggregateid, ${isOrdered('s')} as is_ordered, s.payload_bytes
+  from ${names.scheduled} s where s.due_at <= now() and ${canBeStored(names, 's')} and ${condition}
   order by s.due_at, s.place limit $1 for update skip locked
 ), ready as (
   select l.id, sum(l.payload_bytes) over (order by l.due_at, l.place) - l.payload_bytes as bytes_before
   from locked l
-  where l.ordering_key is null or not exists (
-    select from ${names.scheduled} e
-    where e.ordering_key = l.ordering_key and (e.due_at, e.place) < (l.due_at, l.place) and e.id not in (select id from locked))
+  where l.is_ordered is not true or not exists (
+    select ${ofSameAggregate(names, 'l')} and (e.due_at, e.place) < (l.due_at, l.place) and e.id not in (select id from locked))
 ), taken as (
   delete from ${names.scheduled} where id = any (array(select id from ready where bytes_before < $2))
   returning id, due_at, place, type, aggregatetype, aggregateid, payload, payload_bytes, headers, version, ordering_key, destinations,

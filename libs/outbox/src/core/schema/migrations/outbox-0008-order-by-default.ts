@@ -19,15 +19,18 @@ export function orderByDefault(names: OutboxNames): SchemaStep {
     up: [
       `alter table ${event} add column ordered_for text[]`,
       `alter table ${scheduled} add column ordered_for text[]`,
+      `create index ${names.index('event', 'scheduled_agg')} on ${scheduled} (aggregatetype, aggregateid, due_at, place)
+where ordering_key is not null or ordered_for <> '{}'`,
       `alter table ${delivery} add column is_checked boolean not null default false`,
-      // It runs as its owner, because a role that emits may only insert.
+      // It runs as its owner, because a role that emits may only insert. The path also serves a user's trigger on the queue.
       `create or replace function ${place} returns trigger language plpgsql security definer
-set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_sort = off set jit = off
-as ${literal(placeBody(names))}`,
+set search_path = pg_catalog, ${schema}, public, pg_temp set enable_seqscan = off set enable_sort = off set jit = off
+as ${literal(placeBody(names, place))}`,
       // A restored row has an earlier `created_at`. A replay or a backfill has chosen its order itself.
       `create constraint trigger place_at_commit after insert on ${delivery} deferrable initially deferred for each row
 when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= now()) execute function ${place}`,
       `revoke all on function ${place} from public`,
+      `do ${literal(`begin execute ${giveToTableOwner(names, place)}; exception when insufficient_privilege then null; end`)}`,
       `create or replace function ${mayLead} returns boolean language plpgsql as ${literal(mayLeadBody(names))}`,
       `grant execute on function ${mayLead} to public`,
     ],
@@ -47,30 +50,42 @@ function ofAggregate({ delivery }: OutboxNames, destination: string, key: string
       and k.lane is not null and (k.status = 0 or k.holds_key)`;
 }
 
+/** An expression: the statement that gives a function to the owner of the queue. */
+function giveToTableOwner({ delivery }: OutboxNames, signature: string): string {
+  return `${literal(`alter function ${signature} owner to `)}
+    || (select relowner::regrole::text from pg_class where oid = ${literal(delivery)}::regclass::oid)`;
+}
+
 /**
- * Moves a new delivery to the end of the queue if another statement has queued a later one of its aggregate. A moved row
- * counts as one of another statement, so the transaction's further rows follow it. Only the first row of a statement looks
- * at all later ones, which keeps a long list linear.
+ * Moves a new delivery to the end of the queue if another statement has queued a later one of its aggregate. The transaction's
+ * further rows then follow it unchecked. Only the first row of a statement looks at all later ones, which keeps a long list linear.
  *
  * Above READ COMMITTED, the snapshot hides later deliveries, so every row is moved. That reads only the row itself, and
  * cannot cause a serialization failure.
  */
-function placeBody(names: OutboxNames): string {
+function placeBody(names: OutboxNames, signature: string): string {
   const aggregate = ofAggregate(names, 'new.destination', 'new.ordering_key');
   const isOwn = 'k.xmin = new.xmin and k.cmin = new.cmin';
-  const newestFirst = 'order by k.ordering_key desc, k.id desc limit 1';
+  const next = 'k.id > new.id order by k.ordering_key, k.id limit 1';
+  const previous = 'k.id < new.id order by k.ordering_key desc, k.id desc limit 1';
   return `declare
   stays boolean := false;
 begin
-  if current_setting('transaction_isolation') in ('read committed', 'read uncommitted') then
-    select ${isOwn} into stays ${aggregate} and k.id > new.id ${newestFirst};
+  if not (has_table_privilege(tg_relid, 'select') and has_table_privilege(tg_relid, 'update')) then
+    raise insufficient_privilege using message = format('The trigger that orders events runs as role %s, which may not change the queue. As a superuser, run \`%s\`.',
+      current_user, ${giveToTableOwner(names, signature)});
+  end if;
+  if current_setting('transaction_isolation') in ('read committed', 'read uncommitted')
+    and current_setting('outbox.has_moved', true) is distinct from 'on' then
+    select ${isOwn} into stays ${aggregate} and ${next};
     if not found then return null; end if;
-    if stays and (select ${isOwn} ${aggregate} and k.id < new.id ${newestFirst}) is not true then
-      stays := (select k.id ${aggregate} and k.id > new.id and not (${isOwn}) ${newestFirst}) is null;
+    if stays and (select ${isOwn} ${aggregate} and ${previous}) is not true then
+      stays := (select k.id ${aggregate} and not (${isOwn}) and ${next}) is null;
     end if;
   end if;
   if not stays then
     update ${names.delivery} set id = default, available_at = default, created_at = default where ctid = new.ctid;
+    perform set_config('outbox.has_moved', 'on', true);
   end if;
   return null;
 end`;
