@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { OnOutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
+import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it } from 'vitest';
 import { changed, OrderChanged, startOrderApp } from '../../core/dispatch/default-order/order-app.js';
 import { CustomerChanged, customer, changed as customerChanged } from './people.js';
@@ -40,7 +41,10 @@ describe('an erasure of events whose class leaves `ordered` unset', () => {
     await expect.poll(() => app.delivered()).toEqual([2]);
   });
 
-  it('leaves a delivered caused event to the retention of its aggregate type, which deletes in order', async () => {
+  it.each([
+    ['leaves a delivered caused event to the retention of its aggregate type, which deletes in order', true, 2],
+    ['erases such an event if no destination keeps its order', false, 1],
+  ])('%s', async (_, ordered, left) => {
     @Injectable()
     class Orders {
       constructor(private readonly outbox: OutboxService) {}
@@ -51,14 +55,18 @@ describe('an erasure of events whose class leaves `ordered` unset', () => {
       }
     }
     const retention = { deliveredForMs: Infinity, aggregateTypes: { order: { deliveredForMs: 3_600_000 } } };
+    const memory = new MemoryTransport();
     const app = await startOrderApp({
+      memory,
       events: [OrderChanged],
       providers: [Orders],
-      outbox: { listeners: true, retention },
+      outbox: { listeners: true, retention, destinations: { memory: { transport: memory, ordered } } },
     });
     await app.emit(changed('a', 1), customerChanged('42'));
-    await expect.poll(() => app.delivered()).toEqual([1, 2]);
+    await expect.poll(() => app.delivered()).toHaveLength(2);
     await app.outbox.erase({ ...customer('42'), includeCaused: true });
-    expect(await app.database.query('select type from outbox_event')).toEqual(Array(2).fill({ type: 'order.changed' }));
+    expect(await app.database.query('select type from outbox_event')).toEqual(
+      Array(left).fill({ type: 'order.changed' }),
+    );
   });
 });

@@ -215,8 +215,7 @@ describe('includeCaused, beside an aggregate type with its own retention period'
         `update outbox_event set headers = headers || '{"causation-id": "${cause.id}"}' where id <> '${cause.id}'`,
       );
       expect(await states()).toHaveLength(1);
-      // The event that the message reports is ordered, and so is left to retention.
-      expect(await outbox.erase(REQUEST)).toMatchObject({ caused: 1, undelivered: 1 });
+      expect(await outbox.erase(REQUEST)).toMatchObject({ caused: 2, undelivered: 1 });
       expect(await states()).toEqual([]);
     });
   });

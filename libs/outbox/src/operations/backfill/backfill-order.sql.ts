@@ -1,6 +1,6 @@
 import { orderedFor } from '../../core/config/order.js';
 import type { Routing } from '../../core/config/resolve-routing.js';
-import { isOrderedAt, isOrderedEvent } from '../../core/emit/store/insert-deliveries.sql.js';
+import { isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
 
 /**
  * A JSON parameter: the destinations that do not order `numbered` events, and those that do not order `unnumbered` ones.
@@ -16,5 +16,5 @@ export function optOutsOf(destinations: Routing['destinations'] = new Map()): st
 export function keepsOrderAt(event: string, destination: string, optOuts: string): string {
   const kind = `case when ${event}.sequence is null then 'unnumbered' else 'numbered' end`;
   return `case when ${destination} = any (${event}.destinations) then ${isOrderedAt(event, destination)}
-    else ${isOrderedEvent(event)} and not (${optOuts} -> ${kind}) ? ${destination} end`;
+    else (${event}.sequence is not null or ${event}.ordered_for is not null) and not (${optOuts} -> ${kind}) ? ${destination} end`;
 }

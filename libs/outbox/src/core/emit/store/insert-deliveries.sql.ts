@@ -13,9 +13,9 @@ interface DeliveryColumns {
   readonly history?: string;
 }
 
-/** A condition: the class of the stored event keeps order, with or without a sequence. */
+/** A condition: the stored event has a sequence, or keeps its order at a destination. */
 export function isOrderedEvent(event: string): string {
-  return `(${event}.sequence is not null or ${event}.ordered_for is not null)`;
+  return `(${event}.sequence is not null or coalesce(${event}.ordered_for, '{}') <> '{}')`;
 }
 
 /**
