@@ -60,7 +60,11 @@ function indexesOf(names: OutboxNames): string[] {
     'by_receiver',
     'waiting',
   ];
-  const indexes = [names.index('event', 'created_at'), ...delivery.map((suffix) => names.index('delivery', suffix))];
+  const event = ['created_at', 'scheduled_agg'];
+  const indexes = [
+    ...event.map((suffix) => names.index('event', suffix)),
+    ...delivery.map((suffix) => names.index('delivery', suffix)),
+  ];
   return indexes.map((index) => `${names.schema}.${index}`);
 }
 
