@@ -28,7 +28,7 @@ describe('the outbox CLI', { timeout: 180_000 }, () => {
     const { code, out } = await runProgram('status');
     expect(code).toBe(1);
     expect(out).toMatch(/^inventory +ok /m);
-    expect(out).toMatch(/^shipping +failing, dead letters +\d+ (seconds|ms) +1 +0 +0 +3 /m);
+    expect(out).toMatch(/^shipping +failing, dead letters, blocked +\d+ (seconds|ms) +1 +0 +0 +3 /m);
     await run('dead-letters', 'discard', '--all', ...BECAUSE, '--yes');
     await orders.app.database.query('delete from outbox_delivery');
     expect((await run('status')).code).toBe(0);

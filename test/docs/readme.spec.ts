@@ -30,7 +30,7 @@ import { codeBlocks, pages, wordsOf } from './pages.js';
 
 // The README quotes this file.
 
-@OutboxEvent('order.placed', { aggregate: 'order', ordered: true })
+@OutboxEvent('order.placed', { aggregate: 'order' })
 class OrderPlaced {
   @AggregateId() @IsUUID() orderId: string;
 }

@@ -14,7 +14,7 @@ import { automatic } from '../listeners/recording-listener.js';
 export const TYPE = 'user.created';
 
 /** Stores any payload, without the checks of the listener's class. */
-@OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'key' })
+@OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'key', ordered: false })
 class Unchecked {
   get key() {
     return '7';

@@ -107,7 +107,7 @@ it('a migration of existing tables warns that it holds its locks if the same tra
   const named = { tables: { event: 'e', delivery: 'd', lane: 'l', aggregate: 'a', destination: 't' } };
   await (await connect(database.url, [...outboxMigrations(named), ...outboxMigrations()])).runMigrations();
   const warned = warnings.map((line) => /holds its locks.*(outbox \d)/.exec(line)?.[1]);
-  expect(warned).toEqual(['outbox 4', 'outbox 5', 'outbox 6', 'outbox 7']);
+  expect(warned).toEqual(['outbox 4', 'outbox 5', 'outbox 6', 'outbox 7', 'outbox 8']);
 });
 
 it('a migration fails if the preceding migration was only recorded with fake: true', async () => {

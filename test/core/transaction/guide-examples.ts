@@ -229,13 +229,13 @@ export class Accounts extends Base {
     });
   }
 
-  @OnOutboxEvent('welcome-mail', UserWelcomed, { transaction: false, timeoutMs: 60_000 })
+  @OnOutboxEvent('welcome-mail', UserWelcomed, { transaction: false, timeoutMs: 60_000, ordered: false })
   async sendWelcome({ userId }: UserWelcomed): Promise<void> {
     const { error } = await this.mailer.sendWelcome(userId);
     if (error) throw new Error('The mail was not sent.', { cause: error });
   }
 
-  @OnOutboxEvent('reset-mail', ResetRequested, { transaction: false, timeoutMs: 60_000 })
+  @OnOutboxEvent('reset-mail', ResetRequested, { transaction: false, timeoutMs: 60_000, ordered: false })
   async sendResetLink({ userId }: ResetRequested): Promise<void> {
     const user = await this.users.findOneBy({ id: userId });
     if (!user) return;

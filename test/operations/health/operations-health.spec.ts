@@ -134,7 +134,8 @@ describe('the health of an outbox', () => {
     await emit(step(order, 1), step(order, 2));
     await app.dispatcher.drain();
     await letTimePass(2 * MINUTE_MS);
-    expect(await health()).toEqual({ status: 'degraded', reasons: ['1 dead letter'] });
+    const reasons = ['1 dead letter', expect.stringContaining('holds back the later events')];
+    expect(await health()).toEqual({ status: 'degraded', reasons });
     await app.module.get(DeadLetterService).discard({ destination: 'memory' }, byHand);
     respond = () => ({ kind: 'delivered' });
     await app.dispatcher.drain();
