@@ -62,6 +62,16 @@ describe('a deferred event', () => {
     expect((await cli(app, 'keys', 'blocked')).out).toMatch(/order a +1 .* deferred until/);
   });
 
+  it('is listed with the id that discards it', async () => {
+    const app = await startOrderApp();
+    await app.emit(changed('a', 1), changed('a', 2));
+    app.answers.push(DEFERRED);
+    await app.delivered();
+    const [, id = ''] = /(\S+) order\.changed/.exec((await cli(app, 'keys', 'blocked')).out) ?? [];
+    await cli(app, 'events', 'discard', id, '--destination', 'memory', '--reason', 'stuck', '--yes');
+    expect(await app.delivered()).toEqual([2]);
+  });
+
   it('is passed when its aggregate is released, and is still delivered', async () => {
     const app = await startOrderApp();
     await app.emit(changed('a', 1), changed('a', 2), changed('a', 3));

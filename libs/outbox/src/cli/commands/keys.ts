@@ -74,7 +74,8 @@ function blockedKeyTable(keys: readonly BlockedKey[]): string {
     ['destination', ({ destination }) => destination],
     ['aggregate', ({ aggregateType, aggregateId }) => `${aggregateType ?? '?'} ${aggregateId ?? '?'}`],
     ['waiting', ({ followers }) => followers],
-    ['blocked by', ({ heldBy }) => `${heldBy.id} ${heldBy.type ?? ''}`],
+    // The id that the commands for this state take.
+    ['blocked by', ({ heldBy }) => `${heldBy.state === 'dead' ? heldBy.id : heldBy.eventId} ${heldBy.type ?? ''}`],
     [
       'state',
       ({ heldBy }) =>

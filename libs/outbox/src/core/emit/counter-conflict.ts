@@ -19,7 +19,7 @@ export function asCounterConflict(error: unknown, events: readonly StorableEvent
   const named = aggregates.slice(0, MOST_NAMED).map(describeAggregate).join(', ');
   const others = aggregates.length > MOST_NAMED ? ` and ${aggregates.length - MOST_NAMED} more` : '';
   return new EventNotStoredError(
-    `PostgreSQL rejected the events with ${CONFLICTS[state]} (${state}), and the transaction can only be rolled back. "ordered: true" locks the counter of ${named}${others} until the commit. Run the transaction again, or remove that option: events keep their order without it, but get no sequence.`,
+    `PostgreSQL rejected the events with ${CONFLICTS[state]} (${state}), and the transaction can only be rolled back. "ordered: true" locks the counter of ${named}${others} until the commit. Run the transaction again, or remove that option unless a receiver needs the sequence, as "onStale" does. See docs/guides/ordering.md#numbered-events.`,
     { retryable: true, cause: error },
   );
 }
