@@ -43,7 +43,13 @@ class Mailer {
 class Receipts {
   constructor(private readonly mailer: Mailer) {}
 
-  @OnOutboxEvent('receipts', OrderPlaced, { transaction: false, timeoutMs: 60_000, concurrency: 1, batchesInFlight: 1 })
+  @OnOutboxEvent('receipts', OrderPlaced, {
+    transaction: false,
+    timeoutMs: 60_000,
+    ordered: false,
+    concurrency: 1,
+    batchesInFlight: 1,
+  })
   async send({ orderId }: OrderPlaced, @InboxAttempt() { signal }: ListenerAttempt): Promise<void> {
     await this.mailer.sendReceipt(orderId, { signal });
   }

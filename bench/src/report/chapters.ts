@@ -95,7 +95,9 @@ export const FURTHER_TITLE = 'Further measurements';
 
 export const PREAMBLE = `The figures come from [virtual machines](#method) whose speed varies: between runs, a rate can differ by a factor of two and a ratio
 by about 30%. To measure your own hardware, run \`npm run bench -- --published\` in a checkout. [Benchmarks](contributing/benchmarks.md) has the
-other results, such as the rates of ordered events, delivery to another service and customer webhooks.`;
+other results, such as the rates of ordered events, delivery to another service and customer webhooks.
+
+The events have \`ordered: false\`, also where the settings are called default. An "ordered event" has \`ordered: true\`. The default order costs more than none, and is not measured here.`;
 
 export const CONTRIBUTOR_PREAMBLE = `This page has the project's targets, and the results that [Performance](../performance.md) leaves out. Unless a section states another, a target is
 a bound for the ratio of a measured side to its baseline. A ratio varies by about 30% between runs, so a row near its target can fall on either side.`;

@@ -1,7 +1,10 @@
+import { setImmediate } from 'node:timers/promises';
+import { ValidateBy } from 'class-validator';
+import { OutboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../../support/eventually.js';
 import { noted, step } from '../../../support/outbox-app.js';
-import { changed, startOrderApp } from './order-app.js';
+import { changed, OrderChanged, startOrderApp } from './order-app.js';
 
 const LEVELS = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'] as const;
 const steps = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
@@ -76,10 +79,17 @@ describe('events without the option "ordered"', () => {
   });
 
   it('are stored in the order of the calls, although the first takes longer to prepare', async () => {
-    const app = await startOrderApp();
-    const slowly = steps(1, 30).map((number) => changed('a', number));
-    await app.outbox.transaction(() => Promise.all([app.outbox.emit(slowly), app.outbox.emit(changed('a', 31))]));
-    expect(await app.delivered()).toEqual(steps(1, 31));
+    @OutboxEvent('order.checked', { aggregate: 'order', aggregateId: 'orderId' })
+    class OrderChecked {
+      orderId = 'a';
+
+      @ValidateBy({ name: 'isKnown', async: true, validator: { validate: () => setImmediate(true) } })
+      step = 1;
+    }
+    const app = await startOrderApp({ events: [OrderChanged, OrderChecked] });
+    const { outbox } = app;
+    await outbox.transaction(() => Promise.all([outbox.emit(new OrderChecked()), outbox.emit(changed('a', 2))]));
+    expect(await app.delivered()).toEqual([1, 2]);
   });
 
   it('wait behind a retry and a dead letter, unlike other aggregates and unordered events', async () => {

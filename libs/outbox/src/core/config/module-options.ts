@@ -73,7 +73,8 @@ export interface DestinationOptions {
   readonly transport: Transport;
   /**
    * `false` lets the events of an aggregate run in parallel and pass a failing one, whatever their class says. If unset, they
-   * keep their order, except that a `url` function orders only those with `ordered: true`.
+   * keep their order, except that a `url` function orders only those with `ordered: true`. `true` lifts that exception, but orders no
+   * class that has `ordered: false`.
    */
   readonly ordered?: boolean;
   /** Maximum events per claim, counted separately for ordered and unordered events; 1 to 1,000, default 100. */
