@@ -206,7 +206,6 @@ CREATE INDEX outbox_event_scheduled_due ON outbox_event_scheduled USING btree (d
 CREATE INDEX outbox_event_scheduled_key ON outbox_event_scheduled USING btree (cancel_key) WHERE cancel_key IS NOT NULL;
 CREATE INDEX outbox_event_scheduled_ord ON outbox_event_scheduled USING btree (ordering_key, due_at, place) WHERE ordering_key IS NOT NULL;
 CREATE INDEX outbox_event_scheduled_to ON outbox_event_scheduled USING btree (hash_array_extended(destinations, 0::bigint));
-CREATE INDEX outbox_event_scheduled_agg ON outbox_event_scheduled USING btree (aggregatetype, aggregateid, due_at, place) WHERE ordering_key IS NOT NULL OR ordered_for <> '{}'::text[];
 
 create view outbox_event_status as
  SELECT e.id AS event_id,

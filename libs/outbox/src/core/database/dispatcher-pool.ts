@@ -253,7 +253,7 @@ export class DispatcherPool implements SqlClient, SqlSteps {
    */
   transaction<T>(work: (client: SqlClient) => Promise<T>, signal?: AbortSignal): Promise<T> {
     return this.withClient(async (client) => {
-      await client.query(BEGIN_SHORT_TRANSACTION);
+      await client.query(BEGIN_SHORT_TRANSACTION + (this.direct.has(client) ? '' : LOCAL_SETTINGS));
       const result = await work({
         query: (text, values) => this.queryOn(client, text, values),
       });

@@ -85,7 +85,7 @@ export class PostgresScheduledStore {
   /** Moves one batch of due events to the log in one transaction, and reports the aggregates that it had to skip. */
   promote(): Promise<Promotion & { readonly skipped: readonly BusyAggregate[] }> {
     return this.pool.transaction(async (client) => {
-      const { rows } = await client.query(sql.takeDueEventsSql(this.names), [BATCH_EVENTS, BATCH_BYTES]);
+      const rows = await this.takeBatch(client);
       const last = rows.at(-1);
       const busy = await client.query(sql.readBusyAggregatesSql(this.names), [last?.dueAt, last?.place]);
       const skipped = busy.rows as readonly (SqlRow & BusyAggregate)[]; // the columns are named after the fields
@@ -102,8 +102,9 @@ export class PostgresScheduledStore {
       await client.query(sql.SET_LOCK_TIMEOUT_SQL, [waitMs]);
       await client.query(sql.lockAggregateSql(this.names), [aggregate.type, aggregate.id]);
       await client.query(sql.SET_LOCK_TIMEOUT_SQL, [SHORT_LOCK_TIMEOUT_MS]);
-      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.type, aggregate.id];
-      return this.append(client, (await client.query(sql.takeDueEventsOfAggregateSql(this.names), values)).rows);
+      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.orderingKey];
+      const { rows } = await client.query(sql.takeDueEventsOfAggregateSql(this.names), values);
+      return this.append(client, rows.filter(isTaken));
     };
     try {
       this.waitingPool ??= this.pool.forLockWaits(CONCURRENT_WAITS);
@@ -123,6 +124,15 @@ export class PostgresScheduledStore {
     const { waitingPool } = this;
     this.waitingPool = undefined;
     await waitingPool?.close();
+  }
+
+  /** If held events fill the batch, takes another one without their aggregates. */
+  private async takeBatch(client: SqlClient): Promise<readonly SqlRow[]> {
+    for (const held: unknown[] = []; ; ) {
+      const { rows } = await client.query(sql.takeDueEventsSql(this.names), [BATCH_EVENTS, BATCH_BYTES, held]);
+      if (rows.length === 0 || rows.some(isTaken)) return rows.filter(isTaken);
+      held.push(...rows.map(({ heldChain }) => heldChain));
+    }
   }
 
   /** Stores the due events through the same code as an emit. */
@@ -156,6 +166,10 @@ export class PostgresScheduledStore {
       `The dispatcher's database role cannot use ${this.names.scheduled} and ${this.names.dedupe}. Grant it select, insert, update and delete on both.`,
     );
   }
+}
+
+function isTaken({ heldChain }: SqlRow): boolean {
+  return heldChain === null;
 }
 
 const SHORTEST_INTERVAL_MS = 60_000;

@@ -1,4 +1,5 @@
 import { milliseconds } from '../database/fragments.sql.js';
+import { literal } from '../database/sql.js';
 import type { OutboxNames } from '../database/table-names.js';
 import { selectTakeover } from '../emit/store/insert-events.sql.js';
 
@@ -33,65 +34,58 @@ export function readNextDueSql(names: OutboxNames): string {
   exists (${markedSoon(names)}) as has_marks`;
 }
 
-/** The predicate of the index `…_scheduled_agg`: the event gets a sequence, or keeps its order at a destination. */
-function isOrdered(event: string): string {
-  return `(${event}.ordering_key is not null or ${event}.ordered_for <> '{}')`;
-}
-
-/** The `from` and `where` clauses for the ordered scheduled events `e` that have the aggregate of `event`. */
-function ofSameAggregate(names: OutboxNames, event: string): string {
-  return `from ${names.scheduled} e
-    where e.aggregatetype = ${event}.aggregatetype and e.aggregateid = ${event}.aggregateid and ${isOrdered('e')}`;
-}
-
-/** A condition: the event needs no sequence, or can get one. It cannot while the takeover is `events`. */
-function canBeStored(names: OutboxNames, event: string): string {
-  return `(${event}.ordering_key is null or (${selectTakeover(names)}) <> 'events')`;
-}
+/** An expression: a hash of the aggregate of `s`, or null if that event neither gets a sequence nor keeps its order anywhere. */
+const CHAIN = `case when s.ordering_key is not null or s.ordered_for <> '{}'
+    then hashtextextended(s.aggregateid, hashtextextended(s.aggregatetype, 0)) end`;
 
 /**
  * Deletes and returns up to $1 due events with about $2 bytes, in order, using the index on the due time. Locks the
  * counters of the numbered ones. Never waits for a business transaction, which may hold a counter and then cancel: it
- * skips locked events and counters, and later ordered events of those aggregates. An aggregate whose first event cannot be
- * taken uses none of the batch. No rows: nothing can be taken now.
+ * skips locked events and counters, and the chains $3. Other ordered events are moved by one transaction at a time, because two
+ * would keep holding each other back.
+ *
+ * An event that follows a skipped one of its aggregate stays, and its row has only `heldChain`. No rows: nothing can be taken now.
  */
 export function takeDueEventsSql(names: OutboxNames): string {
-  const first = `select e.id ${ofSameAggregate(names, 's')} order by e.due_at, e.place limit 1`;
   const counter = `select from ${names.aggregate} a where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid`;
   return takeDueEvents(
     names,
-    `case when ${isOrdered('s')} then exists (
-      select from ${names.scheduled} f where f.id = (${first}) and ${canBeStored(names, 'f')}
-        and case when coalesce(s.ordering_key, f.ordering_key) is null then true
-          else exists (${counter} for update skip locked) or not exists (${counter} offset 0) end
-      for update skip locked) else true end`,
+    `case when ${CHAIN} is null then true when ${CHAIN} = any ($3::bigint[]) then false
+    when s.ordering_key is null then (select pg_try_advisory_xact_lock(hashtextextended(${literal(names.scheduled)}, 0)))
+    else exists (${counter} for update skip locked) or not exists (${counter} offset 0) end`,
   );
 }
 
-/** As takeDueEventsSql, for the aggregate of type $3 and id $4, using its index. The caller has locked the counter. */
+/** As takeDueEventsSql, for the ordering key $3, using its index. The caller has locked the counter. */
 export function takeDueEventsOfAggregateSql(names: OutboxNames): string {
-  return takeDueEvents(names, `s.aggregatetype = $3 and s.aggregateid = $4 and ${isOrdered('s')}`);
+  return takeDueEvents(names, 's.ordering_key = $3::bigint');
 }
 
+/** Leaves numbered events scheduled while the takeover is `events`, because they cannot get a sequence. */
 function takeDueEvents(names: OutboxNames, condition: string): string {
+  // One comparison of both columns would read every entry that has the last due time.
+  const skipped = (range: string): string => `select null, s.due_at, s.place, ${CHAIN}, 0 from ${names.scheduled} s
+    where ${range} and s.id not in (select id from locked) and (${CHAIN} in (select chain from locked)) is true`;
   return `with locked as materialized (
-  select s.id, s.due_at, s.place, s.aggregatetype, s.aggregateid, ${isOrdered('s')} as is_ordered, s.payload_bytes
-  from ${names.scheduled} s where s.due_at <= now() and ${canBeStored(names, 's')} and ${condition}
+  select s.id, s.due_at, s.place, ${CHAIN} as chain, s.payload_bytes from ${names.scheduled} s
+  where s.due_at <= now() and (s.ordering_key is null or (${selectTakeover(names)}) <> 'events') and ${condition}
   order by s.due_at, s.place limit $1 for update skip locked
+), last as materialized (
+  select due_at, place from locked where chain is not null order by due_at desc, place desc limit 1
+), seen as materialized (
+  select *, chain is not null and bool_or(id is null) over (partition by chain order by due_at, place) as is_held
+  from (select * from locked
+    union all ${skipped('s.due_at < (select due_at from last)')}
+    union all ${skipped('s.due_at = (select due_at from last) and s.place < (select place from last)')}) s
 ), ready as (
-  select l.id, sum(l.payload_bytes) over (order by l.due_at, l.place) - l.payload_bytes as bytes_before
-  from locked l
-  where l.is_ordered is not true or not exists (
-    select ${ofSameAggregate(names, 'l')} and (e.due_at, e.place) < (l.due_at, l.place) and e.id not in (select id from locked))
+  select id, sum(payload_bytes) over (order by due_at, place) - payload_bytes as bytes_before from seen where not is_held
 ), taken as (
-  delete from ${names.scheduled} where id = any (array(select id from ready where bytes_before < $2))
-  returning id, due_at, place, type, aggregatetype, aggregateid, payload, payload_bytes, headers, version, ordering_key, destinations,
-    ordered_for
+  delete from ${names.scheduled} where id = any (array(select id from ready where bytes_before < $2)) returning *
 )
 select id, type, aggregatetype as "aggregateType", aggregateid as "aggregateId", payload::text, payload_bytes as "payloadBytes",
   headers::text, version, ordering_key::text as "orderingKey", destinations, ordered_for as "orderedFor",
-  to_json(due_at) #>> '{}' as "dueAt", place::text
-from taken order by taken.due_at, taken.place`;
+  to_json(due_at) #>> '{}' as "dueAt", place::text, held.chain::text as "heldChain"
+from taken full join (select distinct chain from seen where is_held) held on false order by taken.due_at, taken.place`;
 }
 
 /**

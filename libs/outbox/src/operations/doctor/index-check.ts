@@ -60,11 +60,7 @@ function indexesOf(names: OutboxNames): string[] {
     'by_receiver',
     'waiting',
   ];
-  const event = ['created_at', 'scheduled_agg'];
-  const indexes = [
-    ...event.map((suffix) => names.index('event', suffix)),
-    ...delivery.map((suffix) => names.index('delivery', suffix)),
-  ];
+  const indexes = [names.index('event', 'created_at'), ...delivery.map((suffix) => names.index('delivery', suffix))];
   return indexes.map((index) => `${names.schema}.${index}`);
 }
 

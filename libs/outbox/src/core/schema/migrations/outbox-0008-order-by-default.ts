@@ -19,8 +19,6 @@ export function orderByDefault(names: OutboxNames): SchemaStep {
     up: [
       `alter table ${event} add column ordered_for text[]`,
       `alter table ${scheduled} add column ordered_for text[]`,
-      `create index ${names.index('event', 'scheduled_agg')} on ${scheduled} (aggregatetype, aggregateid, due_at, place)
-where ordering_key is not null or ordered_for <> '{}'`,
       `alter table ${delivery} add column is_checked boolean not null default false`,
       // It runs as its owner, because a role that emits may only insert. The path also serves a user's trigger on the queue.
       `create or replace function ${place} returns trigger language plpgsql security definer
