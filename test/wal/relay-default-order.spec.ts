@@ -7,7 +7,7 @@ import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.
 import { byHand } from '../support/by-hand.js';
 import { eventually } from '../support/eventually.js';
 import { OrderNoted, OrderStep, type OutboxApp, step } from '../support/outbox-app.js';
-import { closeWalApp, isReading, relayRow, startWalApp } from '../support/wal-app.js';
+import { closeWalApp, isReading, startWalApp } from '../support/wal-app.js';
 
 describe('the WAL relay, with events whose class leaves `ordered` unset', { timeout: 90_000 }, () => {
   let app: OutboxApp;
@@ -102,23 +102,5 @@ describe('the WAL relay, with events whose class leaves `ordered` unset', { time
       await emit(...steps.slice(from, from + 850).map((number) => (number % 100 ? changed : step)('a', number)));
     await relay.switchTo('poll', byHand, { catchUpMs: 100 });
     await expectQueued(steps);
-  });
-
-  it('queues the unread events of a lost slot in the order of their emits, and new ones behind them', async () => {
-    const stalled = stallReader();
-    await emit(changed('a', 1), step('a', 2));
-    await emit(changed('a', 3));
-    const { slot } = await relayRow(app);
-    await eventually(() =>
-      app.database.query(
-        'select pg_terminate_backend(active_pid, 1000), pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = $1',
-        [slot],
-      ),
-    );
-    await relay.switchTo('wal', byHand);
-    await expectQueued([1, 2, 3]);
-    stalled.mockRestore();
-    await emit(changed('a', 4));
-    await expectQueued([1, 2, 3, 4]);
   });
 });

@@ -1,5 +1,6 @@
 import { RelayService } from 'nestjs-transactional-outbox';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.js';
 import { eventually } from '../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp } from '../support/outbox-app.js';
 import { closeWalApp, hasQueued, isReading, queuedSteps, relayRow, startWalApp } from '../support/wal-app.js';
@@ -11,7 +12,7 @@ describe('recovery of the replication slot', { timeout: 90_000 }, () => {
   let reader: OutboxApp;
   beforeEach(async () => {
     // Emits, and is left when the reader ends.
-    app = await startOutboxApp();
+    app = await startOutboxApp({ events: [OrderChanged] });
     reader = await startWalApp({ database: app.database });
   });
   afterEach(async () => {
@@ -25,6 +26,21 @@ describe('recovery of the replication slot', { timeout: 90_000 }, () => {
     const { slot } = await relayRow(app);
     await app.database.query('select pg_drop_replication_slot($1)', [slot]);
   }
+
+  it('after the slot is lost, events without a sequence are queued in the order of their emits', async () => {
+    const emitChanged = (number: number) => app.outbox.transaction(() => app.outbox.emit(changed('a', number)));
+    await reader.module.close();
+    await emitChanged(1);
+    await emit('a', 2);
+    await emitChanged(3);
+    await dropSlot();
+    reader = await startWalApp({ database: app.database });
+    await hasQueued(app, 3);
+    await emitChanged(4);
+    await hasQueued(app, 4);
+    expect((await queuedSteps(app)).map(({ step }) => step)).toEqual([1, 2, 3, 4]);
+    expect(await app.database.query('select from outbox_delivery where ordering_key is null')).toEqual([]);
+  });
 
   it('after the slot is lost, unread events are queued from the event log in order, and reading resumes', async () => {
     await emit('a', 1, 2);

@@ -5,6 +5,7 @@ import pg from 'pg';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DataSourceClient } from '../../../libs/outbox/src/core/database/application-clients.js';
+import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
 import { WakeUpListener } from '../../../libs/outbox/src/core/dispatch/wake-up/wake-up-listener.js';
 import { detectPooler } from '../../../libs/outbox/src/core/support/detect-pooler.js';
 import { codeBlocks } from '../../docs/pages.js';
@@ -101,6 +102,17 @@ describe.skipIf(mayLackPgBouncer)('behind PgBouncer', () => {
     }
     await eventually(async () => expect(await database.query('select 1 from outbox_delivery')).toEqual([]));
     expect(said()).toEqual([]);
+  });
+
+  it("in transaction mode, a dispatcher's transaction uses index plans, and leaves no setting behind", async () => {
+    await pool(DOCUMENTED);
+    const { dataSource } = await start(undefined);
+    const own = new DispatcherPool(dataSource, { size: 1, preparesStatements: true, onIdleError: () => undefined });
+    const { rows } = await own
+      .transaction((client) => client.query('show enable_seqscan', []))
+      .finally(() => own.close());
+    expect(rows).toEqual([{ enable_seqscan: 'off' }]);
+    expect(await dataSource.query('show enable_seqscan')).toEqual([{ enable_seqscan: 'on' }]);
   });
 
   it('in transaction mode, the event log can be partitioned, and one process at a time runs maintenance', async () => {
