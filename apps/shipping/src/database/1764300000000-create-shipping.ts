@@ -30,6 +30,7 @@ export class CreateShipping1764300000000 implements MigrationInterface {
       event_id text not null,
       type text,
       aggregate_id text,
+      sequence bigint,
       received_at timestamptz not null default clock_timestamp()
     )`);
   }

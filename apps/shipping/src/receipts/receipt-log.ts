@@ -33,6 +33,7 @@ export class ReceiptLog implements NestInterceptor {
       eventId: event.id,
       type: event.type,
       aggregateId: event.aggregateId,
+      sequence: event.sequence?.toString(),
     });
   }
 }

@@ -18,6 +18,9 @@ export class Receipt {
   @Column('text', { name: 'aggregate_id', nullable: true })
   aggregateId: string | null;
 
+  @Column('bigint', { nullable: true })
+  sequence: string | null;
+
   @CreateDateColumn({ type: 'timestamptz', name: 'received_at' })
   receivedAt: Date;
 }
