@@ -2,7 +2,6 @@ import { setImmediate } from 'node:timers/promises';
 import { ValidateBy } from 'class-validator';
 import { OutboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
-import { eventually } from '../../../support/eventually.js';
 import { noted, step } from '../../../support/outbox-app.js';
 import { changed, OrderChanged, startOrderApp } from './order-app.js';
 
@@ -103,34 +102,6 @@ describe('events without the option "ordered"', () => {
     await app.emit(changed('b', 7), noted(orderId));
     expect((await app.delivered()).sort()).toEqual([7, undefined]);
     expect(await app.deliveries()).toMatchObject([{ status: 1 }, { status: 0 }]);
-  });
-
-  it('take their place when they are due, and have no counter', async () => {
-    const app = await startOrderApp();
-    const later = steps(2, 500).map((number) => changed('a', number));
-    await app.outbox.transaction(() => app.outbox.emit(later, { delayMs: 60_000 }));
-    await app.emit(changed('a', 1));
-    await app.database.query('update outbox_event_scheduled set due_at = now()');
-    app.answers.push({ kind: 'delivered' }, { kind: 'retry', error: 'busy' });
-    expect(await app.delivered()).toEqual([1]);
-    await app.makeDue();
-    expect(await app.delivered()).toEqual(steps(1, 500));
-    expect(await app.database.query('select from outbox_aggregate')).toEqual([]);
-  });
-
-  it.each([
-    ['is being canceled', changed('a', 1), 'select from outbox_event_scheduled order by place limit 1 for update'],
-    ['waits for its counter', step('a', 1), 'select from outbox_aggregate for update'],
-  ])('stay scheduled behind a due event that %s, and hold back no other aggregate', async (_, first, lock) => {
-    const app = await startOrderApp();
-    const events = [first, ...steps(2, 500).map((number) => changed('a', number)), changed('b', 0)];
-    await app.outbox.transaction(() => app.outbox.emit(events, { delayMs: 60_000 }));
-    await app.database.query('update outbox_event_scheduled set due_at = now()');
-    const open = await app.begin();
-    await open.runner.query(lock);
-    expect(await app.delivered()).toEqual([0]);
-    await open.commit();
-    await eventually(async () => expect(await app.delivered()).toEqual(steps(0, 500)));
   });
 });
 

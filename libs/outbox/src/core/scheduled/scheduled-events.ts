@@ -17,6 +17,7 @@ import { readAccess } from './scheduled-tables.js';
 const BATCH_EVENTS = 200;
 const BATCH_BYTES = 4 * 1_048_576;
 const BATCH_KEYS = 1000;
+const MOVER_WAIT_MS = 5000;
 
 /** How many calls of `promoteAggregate` can wait at once. Each has a connection outside the dispatcher's pool. */
 const CONCURRENT_WAITS = 2;
@@ -85,6 +86,7 @@ export class PostgresScheduledStore {
   /** Moves one batch of due events to the log in one transaction, and reports the aggregates that it had to skip. */
   promote(): Promise<Promotion & { readonly skipped: readonly BusyAggregate[] }> {
     return this.pool.transaction(async (client) => {
+      await waitForLock(client, MOVER_WAIT_MS, sql.lockMoverSql(this.names), []);
       const rows = await this.takeBatch(client);
       const last = rows.at(-1);
       const busy = await client.query(sql.readBusyAggregatesSql(this.names), [last?.dueAt, last?.place]);
@@ -99,10 +101,8 @@ export class PostgresScheduledStore {
    */
   async promoteAggregate(aggregate: BusyAggregate, waitMs: number, signal: AbortSignal): Promise<Promotion> {
     const promote = async (client: SqlClient): Promise<Promotion> => {
-      await client.query(sql.SET_LOCK_TIMEOUT_SQL, [waitMs]);
-      await client.query(sql.lockAggregateSql(this.names), [aggregate.type, aggregate.id]);
-      await client.query(sql.SET_LOCK_TIMEOUT_SQL, [SHORT_LOCK_TIMEOUT_MS]);
-      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.orderingKey];
+      await waitForLock(client, waitMs, sql.lockAggregateSql(this.names), [aggregate.type, aggregate.id]);
+      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.type, aggregate.id, aggregate.orderingKey];
       const { rows } = await client.query(sql.takeDueEventsOfAggregateSql(this.names), values);
       return this.append(client, rows.filter(isTaken));
     };
@@ -126,13 +126,17 @@ export class PostgresScheduledStore {
     await waitingPool?.close();
   }
 
-  /** If held events fill the batch, takes another one without their aggregates. */
+  /** If held events take up much of the batch, repeats the statement without their aggregates. */
   private async takeBatch(client: SqlClient): Promise<readonly SqlRow[]> {
-    for (const held: unknown[] = []; ; ) {
-      const { rows } = await client.query(sql.takeDueEventsSql(this.names), [BATCH_EVENTS, BATCH_BYTES, held]);
-      if (rows.length === 0 || rows.some(isTaken)) return rows.filter(isTaken);
-      held.push(...rows.map(({ heldChain }) => heldChain));
+    const taken: SqlRow[] = [];
+    for (const held: unknown[] = []; taken.length < BATCH_EVENTS / 2; ) {
+      const bytes = taken.reduce((room, { payloadBytes }) => room - Number(payloadBytes), BATCH_BYTES);
+      const { rows } = await client.query(sql.takeDueEventsSql(this.names), [BATCH_EVENTS, bytes, held]);
+      taken.push(...rows.filter(isTaken));
+      if (rows.every(isTaken)) break;
+      held.push(...rows.flatMap(({ heldChain }) => heldChain ?? []));
     }
+    return taken;
   }
 
   /** Stores the due events through the same code as an emit. */
@@ -166,6 +170,12 @@ export class PostgresScheduledStore {
       `The dispatcher's database role cannot use ${this.names.scheduled} and ${this.names.dedupe}. Grant it select, insert, update and delete on both.`,
     );
   }
+}
+
+async function waitForLock(client: SqlClient, waitMs: number, text: string, values: readonly unknown[]): Promise<void> {
+  await client.query(sql.SET_LOCK_TIMEOUT_SQL, [waitMs]);
+  await client.query(text, values);
+  await client.query(sql.SET_LOCK_TIMEOUT_SQL, [SHORT_LOCK_TIMEOUT_MS]);
 }
 
 function isTaken({ heldChain }: SqlRow): boolean {

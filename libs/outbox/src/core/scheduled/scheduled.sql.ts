@@ -41,8 +41,7 @@ const CHAIN = `case when s.ordering_key is not null or s.ordered_for <> '{}'
 /**
  * Deletes and returns up to $1 due events with about $2 bytes, in order, using the index on the due time. Locks the
  * counters of the numbered ones. Never waits for a business transaction, which may hold a counter and then cancel: it
- * skips locked events and counters, and the chains $3. Other ordered events are moved by one transaction at a time, because two
- * would keep holding each other back.
+ * skips locked events and counters, and the chains $3.
  *
  * An event that follows a skipped one of its aggregate stays, and its row has only `heldChain`. No rows: nothing can be taken now.
  */
@@ -50,15 +49,18 @@ export function takeDueEventsSql(names: OutboxNames): string {
   const counter = `select from ${names.aggregate} a where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid`;
   return takeDueEvents(
     names,
-    `case when ${CHAIN} is null then true when ${CHAIN} = any ($3::bigint[]) then false
-    when s.ordering_key is null then (select pg_try_advisory_xact_lock(hashtextextended(${literal(names.scheduled)}, 0)))
+    `case when ${CHAIN} = any ($3::bigint[]) then false when s.ordering_key is null then true
     else exists (${counter} for update skip locked) or not exists (${counter} offset 0) end`,
   );
 }
 
-/** As takeDueEventsSql, for the ordering key $3, using its index. The caller has locked the counter. */
+/** As takeDueEventsSql, for the ordered events of aggregate type $3 and id $4, up to the last due one with its key $5. The caller has locked the counter. */
 export function takeDueEventsOfAggregateSql(names: OutboxNames): string {
-  return takeDueEvents(names, 's.ordering_key = $3::bigint');
+  const lastDue = `select max(e.due_at) from ${names.scheduled} e where e.ordering_key = $5::bigint and e.due_at <= now()`;
+  return takeDueEvents(
+    names,
+    `s.aggregatetype = $3 and s.aggregateid = $4 and s.due_at <= (${lastDue}) and ${CHAIN} is not null`,
+  );
 }
 
 /** Leaves numbered events scheduled while the takeover is `events`, because they cannot get a sequence. */
@@ -123,6 +125,11 @@ from (
   where a.aggregatetype = s.aggregatetype and a.aggregateid = s.aggregateid offset 0
 ) a
 order by a.age limit 100`;
+}
+
+/** Waits until no other process is moving a batch, and keeps them out until the commit. Two would hold back each other's events. */
+export function lockMoverSql(names: OutboxNames): string {
+  return `select pg_advisory_xact_lock(hashtextextended(${literal(names.scheduled)}, 0))`;
 }
 
 /** Queues with the writers for the counter of aggregate type $1 and id $2, and locks it. No row: it has no counter. */
