@@ -67,6 +67,14 @@ describe('scheduled events without the option "ordered"', () => {
     expect(await batchesOf(app)).toBe(1);
   });
 
+  it('end their batch instead of looking past every held aggregate', async () => {
+    const held = steps(1, 5).flatMap((id) => steps(0, 200).map((number) => changed(`held ${id}`, number)));
+    const lockFirsts = "select from outbox_event_scheduled where payload ->> 'step' = '0' for update";
+    const { app } = await startWithDue([step('a', 1), ...held, changed('b', 2)], lockFirsts);
+    expect(await app.delivered()).toEqual([1, 2]);
+    expect(await batchesOf(app)).toBe(2);
+  });
+
   it("are moved by a drain that has to wait for another process's batch", async () => {
     const lockOfMover = `select pg_advisory_xact_lock(hashtextextended('"public"."outbox_event_scheduled"', 0))`;
     const { app, open } = await startWithDue([changed('a', 1)], lockOfMover);

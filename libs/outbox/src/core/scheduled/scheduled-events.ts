@@ -18,6 +18,8 @@ const BATCH_EVENTS = 200;
 const BATCH_BYTES = 4 * 1_048_576;
 const BATCH_KEYS = 1000;
 const MOVER_WAIT_MS = 5000;
+/** Bounds how long a batch keeps the counters of its events locked. */
+const MOST_STATEMENTS = 3;
 
 /** How many calls of `promoteAggregate` can wait at once. Each has a connection outside the dispatcher's pool. */
 const CONCURRENT_WAITS = 2;
@@ -35,6 +37,8 @@ export interface BusyAggregate {
   readonly orderingKey: string;
   /** Identifies the transaction that locked the aggregate last. */
   readonly holder: string;
+  /** The due time and place at which the pass that skipped it has ended. Both are undefined if it took nothing. */
+  readonly skippedBefore: readonly unknown[];
 }
 
 /** The destinations that this dispatcher serves. Recording them keeps them from being reported as unconfigured. */
@@ -89,8 +93,10 @@ export class PostgresScheduledStore {
       await waitForLock(client, MOVER_WAIT_MS, sql.lockMoverSql(this.names), []);
       const rows = await this.takeBatch(client);
       const last = rows.at(-1);
-      const busy = await client.query(sql.readBusyAggregatesSql(this.names), [last?.dueAt, last?.place]);
-      const skipped = busy.rows as readonly (SqlRow & BusyAggregate)[]; // the columns are named after the fields
+      const skippedBefore = [last?.dueAt, last?.place];
+      const busy = await client.query(sql.readBusyAggregatesSql(this.names), skippedBefore);
+      // The columns are named after the fields.
+      const skipped = busy.rows.map((row) => ({ ...(row as SqlRow & BusyAggregate), skippedBefore }));
       return { ...(await this.append(client, rows)), skipped };
     });
   }
@@ -102,7 +108,7 @@ export class PostgresScheduledStore {
   async promoteAggregate(aggregate: BusyAggregate, waitMs: number, signal: AbortSignal): Promise<Promotion> {
     const promote = async (client: SqlClient): Promise<Promotion> => {
       await waitForLock(client, waitMs, sql.lockAggregateSql(this.names), [aggregate.type, aggregate.id]);
-      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.type, aggregate.id, aggregate.orderingKey];
+      const values = [BATCH_EVENTS, BATCH_BYTES, aggregate.type, aggregate.id, ...aggregate.skippedBefore];
       const { rows } = await client.query(sql.takeDueEventsOfAggregateSql(this.names), values);
       return this.append(client, rows.filter(isTaken));
     };
@@ -129,7 +135,12 @@ export class PostgresScheduledStore {
   /** If held events take up much of the batch, repeats the statement without their aggregates. */
   private async takeBatch(client: SqlClient): Promise<readonly SqlRow[]> {
     const taken: SqlRow[] = [];
-    for (const held: unknown[] = []; taken.length < BATCH_EVENTS / 2; ) {
+    const held: unknown[] = [];
+    for (
+      let count = 0;
+      taken.length === 0 || (taken.length < BATCH_EVENTS / 2 && count < MOST_STATEMENTS);
+      count += 1
+    ) {
       const bytes = taken.reduce((room, { payloadBytes }) => room - Number(payloadBytes), BATCH_BYTES);
       const { rows } = await client.query(sql.takeDueEventsSql(this.names), [BATCH_EVENTS, bytes, held]);
       taken.push(...rows.filter(isTaken));

@@ -54,13 +54,13 @@ export function takeDueEventsSql(names: OutboxNames): string {
   );
 }
 
-/** As takeDueEventsSql, for the ordered events of aggregate type $3 and id $4, up to the last due one with its key $5. The caller has locked the counter. */
+/**
+ * As takeDueEventsSql, for the ordered events of aggregate type $3 and id $4. The caller has locked the counter, so the scan
+ * is kept short: it ends at due time $5 and place $6, if they are not null.
+ */
 export function takeDueEventsOfAggregateSql(names: OutboxNames): string {
-  const lastDue = `select max(e.due_at) from ${names.scheduled} e where e.ordering_key = $5::bigint and e.due_at <= now()`;
-  return takeDueEvents(
-    names,
-    `s.aggregatetype = $3 and s.aggregateid = $4 and s.due_at <= (${lastDue}) and ${CHAIN} is not null`,
-  );
+  const isSkipped = `(s.due_at, s.place) < (coalesce($5::timestamptz, 'infinity'), coalesce($6::bigint, 0))`;
+  return takeDueEvents(names, `s.aggregatetype = $3 and s.aggregateid = $4 and ${isSkipped} and ${CHAIN} is not null`);
 }
 
 /** Leaves numbered events scheduled while the takeover is `events`, because they cannot get a sequence. */
