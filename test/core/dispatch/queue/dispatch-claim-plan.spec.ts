@@ -29,9 +29,9 @@ const IN_LOG_ONLY = 'select count(*) from logged';
 const KEPT = `insert into outbox_delivery (event_id, destination, payload_bytes, status, attempts, done_at, lease_version)
   select id, 'memory', 20, 2, 1, now(), 1 from logged`;
 const UNORDERED = `insert into outbox_delivery (event_id, destination, payload_bytes) select id, 'memory', 20 from logged`;
-const ordered = (aggregates: number, isHeld: string): string => `
-  insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane, holds_key, available_at)
-  select id, 'memory', 20, sequence % ${aggregates}, (sequence % ${aggregates}) & 31, ${isHeld},
+const ordered = (aggregates: number, isHeld: string, isChecked = 'false'): string => `
+  insert into outbox_delivery (event_id, destination, payload_bytes, ordering_key, lane, holds_key, is_checked, available_at)
+  select id, 'memory', 20, sequence % ${aggregates}, (sequence % ${aggregates}) & 31, ${isHeld}, ${isChecked},
     clock_timestamp() + case when ${isHeld} then interval '1 hour' else interval '0' end
   from logged order by sequence`;
 
@@ -49,7 +49,7 @@ const SCENARIOS: readonly Scenario[] = [
   {
     // The first claim of an aggregate reads its backlog, and marks it. default-order/one-at-a-time.spec.ts tests that.
     what: 'a backlog of 100,000 events of 1,000 aggregates that have been claimed before',
-    backlog: `${fill(100_000, ordered(1000, 'false'), 1000)}; update outbox_delivery set is_checked = true where id <= 2000`,
+    backlog: fill(100_000, ordered(1000, 'false', 'sequence <= 2000'), 1000),
   },
   { what: '20,000 events blocked by an earlier event', backlog: fill(20_000, ordered(1, 'sequence = 1'), 1) },
   {
