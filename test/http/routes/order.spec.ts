@@ -45,6 +45,18 @@ it('with a url function, later events pass a failing one', async () => {
   expect([done.length, done.at(-1)]).toEqual([STEPS.length, 'a1']);
 });
 
+it.each([{ ofClass: true }, { ofDestination: true }])(
+  'with a url function and %j, they wait for it',
+  async (options) => {
+    const { done, url } = await startReceiver('none');
+    await sendSteps(
+      new HttpTransport({ url: () => url, secret: SECRET, ssrfGuard: { allow: ['127.0.0.1'] } }),
+      options,
+    );
+    expect(done).toEqual(STEPS);
+  },
+);
+
 it.each([
   [{ 'ce-sequenced': 'true' }, {}, []],
   [{ 'ce-sequenced': 'true' }, { ordered: false }, ['a2']],

@@ -1,6 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { DispatcherPool } from '../../../../libs/outbox/src/core/database/dispatcher-pool.js';
+import { PostgresScheduledStore } from '../../../../libs/outbox/src/core/scheduled/scheduled-events.js';
 import { eventually } from '../../../support/eventually.js';
 import { step } from '../../../support/outbox-app.js';
+import { tableNames } from '../../../support/outbox-queue.js';
 import { changed, type OrderApp, startOrderApp } from './order-app.js';
 
 const steps = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
@@ -65,6 +68,22 @@ describe('scheduled events without the option "ordered"', () => {
     await draining;
     await eventually(async () => expect(await app.delivered()).toEqual(steps(1, 9)));
     expect(await batchesOf(app)).toBe(1);
+  });
+
+  it("are not searched beyond the last batch while their aggregate's counter is locked for them", async () => {
+    const others = steps(1, 200).map((number) => changed('b', number));
+    const { app, open } = await startWithDue([step('a', 1), ...others, changed('a', 2)], LOCK_COUNTERS);
+    const pool = new DispatcherPool(app.dataSource, {
+      size: 1,
+      preparesStatements: true,
+      onIdleError: () => undefined,
+    });
+    const store = new PostgresScheduledStore(pool, tableNames, { destinations: [], lastsMs: 0 });
+    onTestFinished(() => store.close().then(() => pool.close()));
+    const { skipped } = await store.promote();
+    await open.commit();
+    const waits = skipped.map((busy) => store.promoteAggregate(busy, 1000, new AbortController().signal));
+    expect(await Promise.all(waits)).toMatchObject([{ promoted: 1 }]);
   });
 
   it('end their batch instead of looking past every held aggregate', async () => {
