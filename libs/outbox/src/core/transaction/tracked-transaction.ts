@@ -54,6 +54,10 @@ export class TrackedTransaction implements Opener {
   applicationWrites = 0;
   /** True once a statement has visibly changed a local setting. */
   hasChangedSettings = false;
+  /** The number of cursors that streams have declared. */
+  cursorCount = 0;
+  /** What open cursors must do before the commit closes them. */
+  readonly beforeCommit = new Set<() => Promise<void>>();
   afterRelease: Opener['afterRelease'] = [];
   private readonly observed: ObservedTransaction | undefined;
   private proof: CommitProof | undefined;
@@ -179,6 +183,8 @@ export class TrackedTransaction implements Opener {
   async proveCommit<T>(commit: () => Promise<T>, hasEnded = (): boolean => true): Promise<T> {
     this.hasTriedCommit = true;
     this.requireCommittable();
+    // These fail only if the transaction has failed, which the commit then reports.
+    for (const finish of this.beforeCommit) await finish().catch(() => undefined);
     if (this.dataSource.options.type === 'postgres') this.proof ??= commitProofFor(this.runner, this, this.observed);
     const { proof } = this;
     if (proof?.prepare) await proof.prepare();

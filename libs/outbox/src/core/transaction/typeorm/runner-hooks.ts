@@ -7,7 +7,7 @@ import { hasSingleConnection } from '../connection/check-out.js';
 import { withWatchdog } from '../connection/connection-watchdog.js';
 import { depthOf, destroyConnection, hasState, IN_FAILED_TRANSACTION, setDepth } from '../connection/pg-client.js';
 import { processWide } from '../process-state.js';
-import { queryOnItsOwn, readOnItsOwn } from '../scope/late-statements.js';
+import { queryOnItsOwn, readOnItsOwn, readOnlyRunner } from '../scope/late-statements.js';
 import { type SettingStatement, settingsIn } from '../scope/local-settings.js';
 import type { Savepoint } from '../scope/savepoint-stack.js';
 import { ambientScope, currentScopes, Scope } from '../scope/scope.js';
@@ -19,6 +19,7 @@ import {
   replacedSettingError,
   rolledBackError,
 } from '../transaction-errors.js';
+import { streamInScope } from './cursor-stream.js';
 import { commandsIn, isPlainRead, needsIsolation, type TransactionCommand, textOf } from './transaction-commands.js';
 import { requireKnownRunner } from './typeorm-checks.js';
 
@@ -94,6 +95,7 @@ function hookRunner(runner: QueryRunner): void {
   route(runner, 'commitTransaction', commit);
   route(runner, 'rollbackTransaction', rollBack);
   route(runner, 'release', release);
+  route(runner, 'stream', stream);
 }
 
 function hookQuery(runner: QueryRunner): void {
@@ -119,6 +121,20 @@ async function release(runner: QueryRunner, releaseRunner: Send): Promise<unknow
     await withWatchdog(runner, unlock).catch((error: Error) => destroyConnection(runner, error));
   }
   return releaseRunner();
+}
+
+async function stream(runner: QueryRunner, openStream: Send, args: unknown[]): Promise<unknown> {
+  const scope = scopeOn(runner);
+  const isInCall = scope !== undefined && ambientScope(scope.dataSource)?.transaction === scope.transaction;
+  if (!isInCall || hasSingleConnection(scope.dataSource)) return openStream();
+  const [sql, parameters, onEnd, onError] = args as [string, unknown[]?, (() => void)?, (() => void)?]; // as in TypeORM
+  const rows = await scope.admit('operation', {
+    open: (open) => open.runOperation(() => streamInScope(scope, sql, parameters), scope.currentSavepoint),
+    committed: () => readOnlyRunner(scope.dataSource, endedError).stream(sql, parameters),
+    rolledBack: () => readOnlyRunner(scope.dataSource, rolledBackError).stream(sql, parameters),
+  });
+  if (onEnd) rows.on('end', onEnd);
+  return onError ? rows.on('error', onError) : rows;
 }
 
 function routeQuery(runner: QueryRunner, args: readonly [string, ...unknown[]], send: Send): Promise<unknown> {

@@ -30,13 +30,14 @@ function withoutLeadingComments(sql: string): string {
   return rest;
 }
 
-function withoutStringsAndComments(sql: string): string {
+function withoutStringsAndComments(sql: string, replace = (_removed: string): string => ' '): string {
   const tokens = new RegExp(QUOTE_OR_COMMENT);
   let kept = '';
   let end = 0;
   for (let match = tokens.exec(sql); match !== null; match = tokens.exec(sql)) {
-    kept += sql.slice(end, match.index) + (match[0].startsWith('"') ? match[0] : ' ');
     if (match[0] === '/*') tokens.lastIndex = endOfBlockComment(sql, tokens.lastIndex);
+    const token = sql.slice(match.index, tokens.lastIndex);
+    kept += sql.slice(end, match.index) + (token.startsWith('"') ? token : replace(token));
     end = tokens.lastIndex;
   }
   return kept + sql.slice(end);
@@ -81,11 +82,17 @@ export function isPlainRead(sql: string): boolean {
   return [...sql.matchAll(BEFORE_PARENTHESIS)].every(([, word = '']) => WITHOUT_EFFECT.test(word));
 }
 
-const STRINGS_AND_COMMENTS = /'[^']*'|--.*|\/\*[\s\S]*?\*\//g;
+const WRITING_VERB = /insert\s+(?:\w+\s+){0,2}into|update|delete\s+from|(?:merge|replace)\s+into|truncate(?:\s+table)?/;
 /** A write begins the text, follows another statement, or is in or behind a common table expression. */
-const WRITE = /(?:^|[;()])\s*(?:insert\s+into|update|delete\s+from|merge\s+into)\s+(?:only\s+)?((?:"[^"]+"|[\w$.])+)/i;
+const WRITE = new RegExp(`(?:^|[;()])\\s*(?:${WRITING_VERB.source})\\s+(?:only\\s+)?((?:"[^"]+"|[\\w$.\`[\\]])+)`, 'i');
 
 /** The first table whose rows a statement visibly changes. Undefined for reads, locks, settings and function calls. */
 export function tableWrittenBy(sql: string): string | undefined {
-  return WRITE.exec(sql.replace(STRINGS_AND_COMMENTS, ' '))?.[1]?.replaceAll('"', '');
+  return WRITE.exec(withoutStringsAndComments(sql))?.[1]?.replace(/["`]/g, '');
+}
+
+/** Lets a statement be part of another one. */
+export function withoutFinalSemicolon(sql: string): string {
+  const blanked = withoutStringsAndComments(sql, (text) => ' '.repeat(text.length));
+  return blanked.trimEnd().endsWith(';') ? sql.slice(0, blanked.lastIndexOf(';')) : sql;
 }

@@ -1,0 +1,114 @@
+import { randomUUID } from 'node:crypto';
+import type { Readable } from 'node:stream';
+import { OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { DataSource } from 'typeorm';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { gate } from '../../support/gate.js';
+import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
+import { noted } from '../../support/outbox-app.js';
+
+const harness = new ModuleHarness();
+let dataSource: DataSource;
+let outbox: OutboxService;
+
+beforeAll(async () => {
+  const options = outboxOptions(undefined, { dispatcher: { enabled: false } });
+  const app = await harness.start({
+    imports: [await harness.typeOrm(await harness.database()), OutboxModule.forRoot(options)],
+  });
+  dataSource = app.get(DataSource);
+  outbox = app.get(OutboxService);
+  await dataSource.query(
+    'create table numbers as select generate_series(1, 500) n; create table copies (n int unique)',
+  );
+});
+beforeEach(() => dataSource.query('truncate copies, outbox_event, outbox_delivery'));
+afterAll(() => harness.end());
+
+const numbers = (last = 500) =>
+  dataSource.createQueryBuilder().select('n').from('numbers', 'x').where('n <= :last', { last }).orderBy('n');
+const streamSql = (sql: string) => dataSource.manager.queryRunner?.stream(sql) as Promise<Readable>;
+const copy = (n: number) => dataSource.query('insert into copies values ($1)', [n]);
+const count = async (table: string) => (await dataSource.query(`select from ${table}`)).length;
+const upTo = (length: number) => Array.from({ length }, (_, index) => ({ n: index + 1 }));
+
+it.each([0, 5, 100, 101, 500])('a method writes and emits for each of %i streamed rows', async (length) => {
+  const seen: unknown[] = [];
+  await outbox.transaction(async () => {
+    for await (const row of await numbers(length).stream()) {
+      seen.push(row);
+      await copy(row.n);
+      await outbox.emit(noted(randomUUID()));
+    }
+    expect(await count("pg_cursors where name <> ''")).toBe(0);
+  });
+  expect(seen).toEqual(upTo(length));
+  expect([await count('copies'), await count('outbox_event')]).toEqual([length, length]);
+});
+
+it('a nested transaction can fail for every other row, while the stream reads ahead', async () => {
+  await outbox.transaction(async () => {
+    for await (const { n } of await numbers().stream()) {
+      await dataSource.transaction(() => copy(Math.ceil(n / 2))).catch(() => undefined);
+    }
+  });
+  expect(await count('copies')).toBe(250);
+});
+
+it('a stream that reads ahead while a nested transaction has failed continues after its rollback', async () => {
+  await outbox.transaction(async () => {
+    const rows = await numbers().stream();
+    const failed = gate();
+    const reading = failed.opened.then(() => rows.toArray());
+    const nested = dataSource.transaction(async () => {
+      await dataSource.query('select 1 / 0').catch(() => failed.open());
+      await expect.poll(() => rows.readableDidRead).toBe(true);
+    });
+    await expect(nested).rejects.toThrow();
+    expect(await reading).toEqual(upTo(500));
+  });
+});
+
+it('the rows do not depend on a setting that a nested transaction changes meanwhile', async () => {
+  await outbox.transaction(async () => {
+    const rows = await streamSql("select n from numbers where current_setting('app.last', true) is distinct from '0'");
+    await dataSource.transaction(async () => {
+      await dataSource.query("set local app.last = '0'");
+      expect(await rows.toArray()).toEqual(upTo(500));
+    });
+  });
+});
+
+it('a stream sees the writes of its transaction, and frees its table when it is left early', async () => {
+  await outbox.transaction(async () => {
+    await dataSource.query('insert into copies select n from numbers');
+    for await (const row of await streamSql('select n from copies order by n; -- all')) {
+      expect(row).toEqual({ n: 1 });
+      break;
+    }
+    await expect.poll(() => count("pg_cursors where name <> ''")).toBe(0);
+    await dataSource.query('truncate copies');
+  });
+});
+
+it('a stream that a transaction returns can be read after the commit', async () => {
+  const rows = await outbox.transaction(() => numbers().stream());
+  expect(await rows.toArray()).toEqual(upTo(500));
+});
+
+it('a stream fails after a rollback', async () => {
+  let rows: Readable | undefined;
+  const failing = outbox.transaction(async () => {
+    rows = await numbers().stream();
+    throw new Error('failed');
+  });
+  await expect(failing).rejects.toThrow('failed');
+  await expect(rows?.toArray()).rejects.toMatchObject({ name: 'TransactionEndedError' });
+});
+
+it('a statement that writes can be streamed', async () => {
+  const rows = await outbox.transaction(async () =>
+    (await streamSql('insert into copies select n from numbers order by n returning n')).toArray(),
+  );
+  expect(rows).toEqual(upTo(500));
+});
