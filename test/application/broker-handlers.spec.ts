@@ -129,10 +129,13 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers in the transaction of an in
       const transactions = new TransactionContext(dataSource, 'default', undefined);
       const intercept = (_context: unknown, next: CallHandler) =>
         defer(() =>
-          transactions.run(async (manager) => {
-            await lastValueFrom(next.handle(), { defaultValue: undefined });
-            await manager.query(lastStatement);
-          }),
+          transactions.run(
+            async (manager) => {
+              await lastValueFrom(next.handle(), { defaultValue: undefined });
+              await manager.query(lastStatement);
+            },
+            { call: { kind: 'callback', name: 'an interceptor' } },
+          ),
         );
       return { intercept };
     },

@@ -173,12 +173,10 @@ describe('providers with @EmitsEvent', () => {
     await Promise.all([
       app.module.get(Base).place(11),
       other.module.get(Base).place(12),
-      app.outbox.transaction(() => other.module.get(Base).place(13)),
+      expect(app.outbox.transaction(() => other.module.get(Base).place(13))).rejects.toThrow('in another DataSource'),
     ]);
     expect(await stored(app)).toEqual([theEvent(11)]);
-    const inOther = await stored(other);
-    expect(inOther).toHaveLength(2);
-    expect(inOther).toEqual(expect.arrayContaining([theEvent(12), theEvent(13)]));
+    expect(await stored(other)).toEqual([theEvent(12)]);
   });
 
   it.each<readonly [string, () => Promise<string>]>([

@@ -121,21 +121,14 @@ describe('the transaction of a method with @EmitsEvent', () => {
     expect(await stored()).toEqual(both(id));
   });
 
-  it('an active EntityManager argument takes precedence over the ambient transaction', async () => {
-    const [kept, undone] = [randomUUID(), randomUUID()];
-    const around = app.outbox.transaction(async (outer) => {
-      await service.place(undone);
-      // Independent on purpose: an own runner is not drawn into the transaction around it.
-      const runner = app.dataSource.createQueryRunner();
-      await runner.startTransaction();
-      const transaction = await service.place(kept, runner.manager);
-      expect(transaction).not.toBe(await transactionOf(outer));
-      await runner.commitTransaction();
-      await runner.release();
-      throw new Error('around failed');
-    });
-    await expect(around).rejects.toThrow('around failed');
-    expect(await stored()).toEqual(both(kept));
+  it('an active EntityManager argument cannot take the method out of the managed transaction around it', async () => {
+    const runner = app.dataSource.createQueryRunner();
+    await runner.startTransaction();
+    const around = app.outbox.transaction(() => service.place(randomUUID(), runner.manager));
+    await expect(around).rejects.toThrow("in its caller's transaction");
+    await runner.commitTransaction();
+    await runner.release();
+    expect(await stored()).toEqual(both());
   });
 
   it('concurrent calls have separate transactions, and a failure of one does not affect the others', async () => {

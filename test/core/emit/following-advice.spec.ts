@@ -18,13 +18,13 @@ import { WebhookEndpoints, WebhooksModule } from 'nestjs-transactional-outbox/we
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { loadExample } from '../../docs/load-example.js';
-import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase } from '../../support/database.js';
+import { gate } from '../../support/gate.js';
 import { outboxOptions } from '../../support/module-harness.js';
 import { noted, Order, OrderNoted } from '../../support/outbox-app.js';
 import { events, KEY } from '../../webhooks/webhook-app.js';
 
-// Each case makes a mistake, reads the advice that a Nest test prints, and then runs the code that follows that advice.
+// Each case makes a mistake, reads the advice in its error, and then runs the code that follows that advice.
 
 type Work = () => Promise<unknown>;
 type App = Awaited<ReturnType<typeof start>>;
@@ -39,7 +39,6 @@ const hostManager: CurrentManager = () => host().tx;
 
 afterEach(() => {
   vi.restoreAllMocks();
-  vi.unstubAllEnvs();
 });
 
 async function connect() {
@@ -108,8 +107,10 @@ async function start({ currentManager, hasOther }: { currentManager?: CurrentMan
     inRunnerTransaction: (work: (manager: EntityManager) => Promise<unknown>) =>
       onRunner(async (runner) => {
         await runner.startTransaction();
-        await work(runner.manager);
-        await runner.commitTransaction();
+        await work(runner.manager).then(
+          () => runner.commitTransaction(),
+          (error) => runner.rollbackTransaction().then(() => Promise.reject(error)),
+        );
       }),
     /** What the default logger of a testing module has printed since the last call. */
     printed: () => stderr.mock.calls.splice(0).map(([line]) => String(line)),
@@ -151,7 +152,8 @@ interface Case {
   readonly currentManager?: CurrentManager;
 }
 
-const REPLACE = /Replace the query runner with a transaction that joins this one/;
+const REPLACE = /Write through a repository or the manager of `await dataSource\.transaction/;
+const OPEN_MANAGED = /Open the caller's transaction with outbox\.transaction\(\) too/;
 const joined = ({ dataSource }: App) => dataSource.transaction(save);
 const saveAndEmit = (app: App) => (manager: EntityManager) =>
   save(manager).then(() => app.outbox.emit(manager, event()));
@@ -194,8 +196,8 @@ const CASES: Record<string, Case> = {
   },
   "a callback that writes on its caller's query runner": {
     mistake: (app) => app.inRunnerTransaction((manager) => app.outbox.transaction(() => save(manager).then(app.emit))),
-    advice: /make all of its writes through the manager of the caller's transaction/,
-    followed: (app) => app.inRunnerTransaction(saveAndEmit(app)),
+    advice: OPEN_MANAGED,
+    followed: (app) => app.outbox.transaction((manager) => app.outbox.transaction(() => save(manager).then(app.emit))),
   },
   'a handler with a query runner': {
     mistake: (app) => app.receive(() => app.inRunnerTransaction(save)),
@@ -210,7 +212,7 @@ const CASES: Record<string, Case> = {
       });
       return place(() => save(Object.assign(copy, { driver }).createEntityManager()));
     },
-    advice: /Set the tenant in the transaction, and use the original DataSource/,
+    advice: /Use the original DataSource, and set the tenant in the transaction/,
     followed: (app) =>
       app.place(() =>
         app.dataSource.query('select set_config($1, $2, true)', ['app.tenant', 'a']).then(app.saveAmbient),
@@ -219,26 +221,27 @@ const CASES: Record<string, Case> = {
   'a helper with outbox.transaction() inside dataSource.transaction()': {
     mistake: (app) =>
       app.dataSource.transaction((manager) => save(manager).then(() => app.outbox.transaction(app.emit))),
-    advice: /emitted OrderNoted in a transaction of its own.*await outbox\.emit\(manager, /,
-    followed: (app) => app.dataSource.transaction(saveAndEmit(app)),
+    advice: OPEN_MANAGED,
+    followed: (app) => app.outbox.transaction((manager) => save(manager).then(() => app.outbox.transaction(app.emit))),
   },
   "a helper that writes with its caller's manager, but emits in outbox.transaction()": {
     mistake: (app) =>
       app.dataSource.transaction((manager) => app.outbox.transaction(() => save(manager).then(app.emit))),
-    advice: /emitted OrderNoted in a transaction of its own/,
-    followed: (app) => app.dataSource.transaction(saveAndEmit(app)),
+    advice: OPEN_MANAGED,
+    followed: (app) => app.outbox.transaction((manager) => app.outbox.transaction(() => save(manager).then(app.emit))),
   },
   'a helper that does not await the decorated method in its outbox.transaction()': {
     mistake: (app) =>
       app.dataSource.transaction(() => app.outbox.transaction(async () => void app.place(app.saveAmbient))),
-    advice: /emitted OrderNoted in a transaction of its own/,
-    followed: (app) => app.dataSource.transaction((manager) => app.place(app.saveAmbient, manager)),
+    advice: OPEN_MANAGED,
+    followed: (app) =>
+      app.outbox.transaction(() => app.outbox.transaction(async () => void app.place(app.saveAmbient))),
   },
   'a decorated method inside dataSource.transaction(), with currentManager': {
     currentManager: hostManager,
     mistake: (app) => app.dataSource.transaction((manager) => save(manager).then(() => app.place(app.saveAmbient))),
     advice:
-      /^(?!.*currentManager).*Orders\.place\(\) emitted OrderNoted .*Pass the manager of the caller's transaction/,
+      /^(?!.*currentManager).*Orders\.place\(\) tried to write to orders .*Pass the manager of the caller's transaction/,
     followed: (app) =>
       app.dataSource.transaction((manager) => save(manager).then(() => app.place(app.saveAmbient, manager))),
     orders: 2,
@@ -248,19 +251,16 @@ const CASES: Record<string, Case> = {
 describe('rows and events commit together after following the advice for', () => {
   it.each(Object.entries(CASES))('%s', async (_, { mistake, advice, followed, orders = 1, currentManager }) => {
     const app = await start({ currentManager });
-    await mistake(app);
-    await mistake(app);
-    expect(app.printed()).toEqual([expect.stringMatching(advice)]);
+    await expect(mistake(app)).rejects.toThrow(advice);
+    expect(await app.dataSource.query('select from orders union all select from outbox_event')).toEqual([]);
     await expectAtomic(app.dataSource, () => followed(app), orders);
-    expect(app.printed()).toEqual([]);
   });
 
   it('a helper with outbox.transaction() inside @Transactional, which is to set currentManager', async () => {
     const register = (app: App) => () =>
       host().withTransaction(() => save(host().tx).then(() => app.outbox.transaction(app.emit)));
     const before = await start();
-    await register(before)();
-    expect(before.printed()).toEqual([expect.stringContaining('you can instead set "currentManager"')]);
+    await expect(register(before)()).rejects.toThrow('set "currentManager" in OutboxModule');
 
     const app = await start({ currentManager: hostManager });
     await expectAtomic(app.dataSource, register(app), 1);
@@ -270,12 +270,8 @@ describe('rows and events commit together after following the advice for', () =>
   it('a call that writes only to another DataSource', async () => {
     const app = await start({ hasOther: true });
     const saveInOther = () => save(app.other.manager);
-    await app.place(saveInOther);
-    await app.outbox.transaction(() => saveInOther().then(app.emit));
-    expect(app.printed()).toEqual([
-      expect.stringContaining('@EmitsEvent(OrderNoted, map, { dataSource: token })'),
-      expect.stringContaining('@InjectOutbox(token)'),
-    ]);
+    await expect(app.place(saveInOther)).rejects.toThrow('@EmitsEvent(Event, map, { dataSource: token })');
+    await expect(app.outbox.transaction(() => saveInOther().then(app.emit))).rejects.toThrow('@InjectOutbox(token)');
     await expectAtomic(app.other, () => app.placeInOther(saveInOther), 1);
     const outbox = app.module.get(getOutboxToken(OutboxService, OTHER));
     await expectAtomic(app.other, () => outbox.transaction(() => saveInOther().then(() => outbox.emit(event()))), 1);
@@ -297,17 +293,25 @@ describe('rows and events commit together after following the advice for', () =>
 describe('outbox.transaction() inside dataSource.transaction()', () => {
   const countEvents = async ({ dataSource }: App) => (await dataSource.query('select from outbox_event')).length;
 
-  it('still stores its event if the caller rolls back, and gets a warning outside tests', async () => {
+  it.each([
+    ['commits', 1, async () => undefined],
+    ['rolls back', 0, fail],
+  ])('that is not awaited follows a caller that %s before the emit', async (_, count, end) => {
     const app = await start();
-    vi.stubEnv('NODE_ENV', 'production');
-    const warnings = captureLog('warn');
-    await expect(app.dataSource.transaction(() => app.outbox.transaction(app.emit).then(fail))).rejects.toBe(failure);
-    expect([await countEvents(app), app.printed()]).toEqual([1, []]);
-    expect(warnings).toEqual([expect.stringContaining('The event stays if the caller rolls back')]);
+    const ended = gate();
+    let late: Promise<unknown> | undefined;
+    const caller = app.dataSource.transaction(() => {
+      late = app.outbox.transaction(() => ended.opened.then(app.emit));
+      return end();
+    });
+    await Promise.allSettled([caller]);
+    ended.open();
+    await Promise.allSettled([late]);
+    expect(await countEvents(app)).toBe(count);
   });
 
   it.each(['cancel', 'erase'] as const)(
-    'reports %s(), which a rollback undoes after following the advice',
+    'refuses %s(), which a rollback undoes after following the advice',
     async (method) => {
       const { outbox, dataSource, printed } = await start();
       const { cancelReminder } = await loadExample<{ cancelReminder: (...args: unknown[]) => Promise<boolean> }>(
@@ -327,11 +331,7 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
       const scheduled = () => dataSource.query('select from outbox_event_scheduled');
 
       await schedule();
-      await expect(dataSource.transaction(() => outbox.transaction<unknown>(mistake).then(fail))).rejects.toBe(failure);
-      expect(await scheduled()).toHaveLength(0);
-      expect(printed()).toEqual([expect.stringContaining(`await outbox.${method}(manager, `)]);
-
-      await schedule();
+      await expect(dataSource.transaction(() => outbox.transaction<unknown>(mistake))).rejects.toThrow(OPEN_MANAGED);
       await expect(dataSource.transaction((manager) => followed(manager).then(fail))).rejects.toBe(failure);
       expect(await scheduled()).toHaveLength(1);
       await dataSource.transaction<unknown>(followed);
@@ -339,22 +339,22 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
     },
   );
 
-  it('gets no message if nothing is separated by mistake', async () => {
+  it('still allows reads, and work that is separate on purpose', async () => {
     const app = await start({ hasOther: true });
     const acme = app.module.get(WebhookEndpoints).of('acme');
     await app.outbox.transaction(() => app.outbox.cancel({ key: 'a' }));
-    await app.dataSource.transaction(async (manager) => {
+    await app.dataSource.transaction(async () => {
       await outsideTransaction(() => app.outbox.transaction(app.emit));
       await outsideTransaction(() => app.outbox.transaction(() => app.outbox.cancel({ key: 'b' })));
       await app.outbox.transaction(() => app.outbox.erase({ aggregateType: 'order', aggregateId: '7', dryRun: true }));
-      await app.outbox.transaction(() => app.outbox.cancel(manager, { key: 'c' }));
-      await app.outbox.transaction(app.saveAmbient);
-      await app.outbox.transaction(() => app.emit().then(fail)).catch(String);
+      await app.outbox.transaction((own) => own.query('select now(), count(*) from orders'));
+      await app.receive(app.saveAmbient);
       await app.place(() => app.outbox.transaction(app.emit));
       await acme.delete((await acme.create({ url: 'http://127.0.0.1:1/' })).id);
     });
     await app.other.transaction(() => app.outbox.transaction(app.emit));
-    expect(app.printed()).toEqual([]);
+    await app.module.get(getOutboxToken(OutboxService, OTHER)).transaction(() => app.receive(app.saveAmbient));
+    expect(await app.dataSource.manager.count(Order)).toBe(2);
   });
 });
 
@@ -372,7 +372,7 @@ it("the guide's reschedule() leaves one event after concurrent calls, and rolls 
   expect(printed()).toEqual([]);
 });
 
-it('a cached read on a query runner is not reported, although it writes to the cache table', async () => {
+it('a cached read on a query runner is allowed, although it writes to the cache table', async () => {
   const app = await start();
   await app.place(() => app.onRunner(({ manager }) => manager.find(Order, { cache: true })));
   expect(await app.dataSource.query('select from "query-result-cache"')).toHaveLength(1);

@@ -9,7 +9,6 @@ import {
 } from 'nestjs-transactional-outbox';
 import { DataSource, type EntityManager, type EntitySubscriberInterface } from 'typeorm';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
@@ -517,19 +516,18 @@ describe('an isolation level in another spelling', () => {
   const nest = (level: string) =>
     dataSource.transaction(level as 'SERIALIZABLE', (manager) => manager.query('show transaction_isolation'));
 
-  it('gets one warning if the transaction has a weaker level, and none otherwise', async () => {
-    const warnings = captureLog('warn');
-    await app.outbox.transaction(() => nest('serializable'), { isolation: 'SERIALIZABLE' });
-    await call(() => nest('read committed'));
-    expect(warnings).toEqual([]);
-
-    await call(() => nest('serializable'));
-    expect(await call(() => nest('serializable'))).toEqual([{ transaction_isolation: 'read committed' }]);
-    expect(warnings).toEqual([expect.stringMatching(/serializable.*runs at READ COMMITTED/)]);
-
-    await call(() => nest(' Repeatable  Read'));
-    expect(warnings).toHaveLength(2);
+  it('is accepted if the transaction has that level', async () => {
+    const serializable = await app.outbox.transaction(() => nest('serializable'), { isolation: 'SERIALIZABLE' });
+    expect(serializable).toEqual([{ transaction_isolation: 'serializable' }]);
+    expect(await call(() => nest('read committed'))).toEqual([{ transaction_isolation: 'read committed' }]);
   });
+
+  it.each(['serializable', ' Repeatable  Read', 'serialisable', 'SERIALIZABLE READ ONLY'])(
+    'is refused in a weaker transaction: %j',
+    async (level) => {
+      await expect(call(() => nest(level))).rejects.toThrow(/runs at READ COMMITTED\. Set it on the outermost/);
+    },
+  );
 });
 
 describe('the query cache', () => {
@@ -614,5 +612,21 @@ describe('two calls that share a limiter which starts each job from the previous
     });
     await Promise.all([expect(first).rejects.toBe(failure), second]);
     expect(await app.orders.count()).toBe(rows);
+  });
+
+  it('keep the row of a plain transaction that passes its manager', async () => {
+    const limit = createLimiter();
+    const [running, queued, saved] = [gate(), gate(), gate()];
+    const first = call(() =>
+      limit(() => Promise.resolve(running.open()).then(() => queued.opened)).then(() => saved.opened),
+    );
+    await running.opened;
+    const second = dataSource.transaction((manager) => {
+      const saving = limitWithManager(limit, manager, order());
+      queued.open();
+      return saving.finally(saved.open);
+    });
+    await Promise.all([first, second]);
+    expect(await app.orders.count()).toBe(1);
   });
 });

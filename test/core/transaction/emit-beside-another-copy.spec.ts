@@ -97,9 +97,9 @@ describe('two copies of one version in one process', () => {
     const other = elsewhere.get(DataSource).getRepository(Order);
     await rollBack('first', async () => {
       await first.orders.save(order());
-      await other.save(order());
+      expect(await other.count()).toBe(0);
     });
-    expect(await rows()).toEqual({ orders: 1, events: 0 });
+    await other.save(order());
     const service: Transactions = elsewhere.get(OutboxService);
     await expect(
       service.transaction(async () => {

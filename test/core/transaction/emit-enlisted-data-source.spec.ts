@@ -127,14 +127,14 @@ describe('the DataSource in an ambient transaction', () => {
   it('a query runner from createQueryRunner() and its manager do not join the transaction', async () => {
     await expect(
       app.outbox.transaction(async () => {
+        await app.authors.save(author(2));
         const runner = app.dataSource.createQueryRunner();
-        await runner.manager.save(author(2));
-        await runner.query(`insert into author (id, name) values (3, 'three')`);
+        expect(await runner.manager.query('select id from author')).toHaveLength(1);
         await runner.release();
         throw new Error('rolled back');
       }),
     ).rejects.toThrow('rolled back');
-    expect(await app.database.query('select id from author')).toHaveLength(3);
+    expect(await app.database.query('select id from author')).toHaveLength(1);
   });
 
   it('showMigrations() and the schema builder do not disturb the transaction', async () => {

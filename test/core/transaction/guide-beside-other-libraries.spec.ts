@@ -184,7 +184,8 @@ describe.each<[string, (work: () => Promise<unknown>) => Promise<unknown>]>([
   ['typeorm-transactional', (work) => runInTransaction(work)],
   [
     'a call inside typeorm-transactional',
-    (work) => runInTransaction(() => outbox.runEmitting([], async () => ({ result: await work(), emissions: [] }))),
+    (work) =>
+      runInTransaction(() => outbox.runEmitting('a method', [], async () => ({ result: await work(), emissions: [] }))),
   ],
 ])('afterCommit() in %s', (_, enclose) => {
   it('clears the cache when the change is visible, and not after a rollback', async () => {

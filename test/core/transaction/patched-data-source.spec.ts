@@ -78,7 +78,7 @@ describe('a copy of the DataSource with its own driver', () => {
   it("does not wait forever for the call's own lock", async () => {
     app = await startOutboxApp({ database, dataSource, outbox: { databaseTimeoutMs: 1000 } });
     await WRITES.query(dataSource);
-    const lock = 'update orders set "amountCents" = 2';
+    const lock = 'select from orders for update';
     const call = app.outbox.transaction(() => dataSource.query(lock).then(() => copyForTenant().query(lock)));
     await expect(call).rejects.toThrow('waited for a lock of the transaction');
   });

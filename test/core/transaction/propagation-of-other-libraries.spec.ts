@@ -19,7 +19,7 @@ import {
   runOnTransactionRollback,
   StorageDriver,
 } from 'typeorm-transactional';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { runDetached } from '../../../libs/outbox/src/core/support/background.js';
 import { eventually } from '../../support/eventually.js';
 import { gate } from '../../support/gate.js';
@@ -252,10 +252,30 @@ describe.each([
     });
   });
 
-  it(`a decorated method without a manager argument ${setting === 'with' ? 'does not join' : 'joins'} a plain dataSource.transaction()`, async () => {
+  it(`a decorated method without a manager argument ${setting === 'with' ? 'cannot write inside' : 'joins'} a plain dataSource.transaction()`, async () => {
     const outer = app.dataSource.transaction(() => decorated(() => write('called')).then(fail));
-    await expect(outer).rejects.toBe(failure);
-    expect(await effects()).toEqual(setting === 'with' ? ['called'] : []);
+    await expect(outer).rejects.toThrow(setting === 'with' ? "Pass the manager of the caller's transaction" : failure);
+    expect(await effects()).toEqual([]);
+  });
+
+  it('a method of a second DataSource can write inside a call with REQUIRES_NEW, but not with REQUIRED', async () => {
+    const second = await new DataSource({ type: 'postgres', url: app.database.url }).initialize();
+    onTestFinished(() => second.destroy());
+    let run: (mode: Mode) => Promise<unknown>;
+    const audit = (on: EntityManager) => on.query("insert into effects values ('audit')");
+    if (name === 'nestjs-cls') {
+      const options = new TransactionalAdapterTypeOrm({ dataSourceToken: 'second' }).optionsFactory(second);
+      const own = new TransactionHost<TransactionalAdapterTypeOrm>({ ...options, connectionName: 'second' } as never);
+      run = (mode) => own.withTransaction(mode as ClsPropagation, () => audit(own.tx));
+    } else {
+      addTransactionalDataSource({ name: 'second', dataSource: second });
+      onTestFinished(() => void deleteDataSourceByName('second'));
+      run = (mode) =>
+        runInTransaction(() => audit(second.manager), { connectionName: 'second', propagation: Propagation[mode] });
+    }
+    await expect(decorated(() => run('REQUIRED'))).rejects.toThrow('in another DataSource');
+    await expect(decorated(() => run('REQUIRES_NEW').then(fail))).rejects.toBe(failure);
+    expect(await effects()).toEqual(['audit']);
   });
 
   if (name === 'nestjs-cls') return;

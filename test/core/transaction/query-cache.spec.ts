@@ -80,7 +80,7 @@ describe.each([
     const id = await create();
     const outer = dataSource.transaction(async (manager) => {
       await manager.update(Order, id, { amountCents: 999 });
-      await app.outbox.runEmitting([], async () => ({ result: await read(id), emissions: [] }));
+      await app.outbox.runEmitting('a method', [], async () => ({ result: await read(id), emissions: [] }));
       throw failure;
     });
     await expect(outer).rejects.toBe(failure);
@@ -265,7 +265,7 @@ describe.each([
         'a transaction that it joined',
         (work) =>
           dataSource.transaction(() =>
-            app.outbox.runEmitting([], async () => ({ result: await work(), emissions: [] })),
+            app.outbox.runEmitting('a method', [], async () => ({ result: await work(), emissions: [] })),
           ),
       ],
     ])('gets no value from a call in %s that another process invalidates before the commit', async (_, run) => {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import { afterCommit, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
+import { afterCommit, outsideTransaction, TransactionNotCommittedError } from 'nestjs-transactional-outbox';
 import { firstValueFrom, from } from 'rxjs';
 import type { EntityManager, InsertEvent } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -87,7 +87,7 @@ describe.each<[string, () => Promise<unknown>]>([
     subscribe(async () => {
       const runner = app.dataSource.createQueryRunner();
       await runner.startTransaction();
-      void emit(runner.manager);
+      void outsideTransaction(() => emit(runner.manager));
       await runner.commitTransaction().finally(() => runner.release());
     });
     await run();

@@ -35,26 +35,13 @@ export const DIFFERENCES: readonly Difference[] = [
     instead: (plain) => plain,
   },
   {
-    row: 'Work on a second connection',
-    appliesTo: (which) => which.operation === 'a runner of its own' && !isOfTenant(which),
-    instead: (plain) => plain,
-  },
-  {
     row: '`dataSource.transaction()`',
-    appliesTo: (which) => which.operation === 'a higher isolation level' && !isOfTenant(which),
+    appliesTo: (which) =>
+      ['a higher isolation level', 'an isolation level in lower case'].includes(which.operation) && !isOfTenant(which),
     instead: () => ({
       result: undefined,
       error: expect.objectContaining({ name: 'ConfigurationError' }),
       stackHasCaller: true,
-    }),
-  },
-  {
-    row: "An isolation level in another spelling, such as `'serializable'`",
-    appliesTo: (which) => which.operation === 'an isolation level in lower case' && !isOfTenant(which),
-    instead: (_plain, ending) => ({
-      result: [{ transaction_isolation: 'read committed' }],
-      error: ending === 'commit' ? undefined : { name: 'Error', message: 'the application failed' },
-      stackHasCaller: undefined,
       connections: ['call'],
     }),
   },

@@ -7,7 +7,7 @@ import { startChild } from '../../../support/child-process.js';
 import { createMigratedDatabase } from '../../../support/database.js';
 import { installNest11, NEST_11 } from '../../../support/nest-11.js';
 import { withRestrictedRole } from '../../../support/restricted-role.js';
-import { DIFFERENCES, type Outcome } from './differences.js';
+import { type Case, DIFFERENCES, type Outcome } from './differences.js';
 import {
   type Endings,
   keyOf,
@@ -63,6 +63,13 @@ describe.each(STACKS)('$name', ({ name, project, setups, install }) => {
       });
 
       it.each(NAMES)('a call changes %s only as documented', (operation) => {
+        if (writesSeparately(observed('without the library', operation).commit, { setup, style, operation })) {
+          const refused = { error: expect.objectContaining({ name: 'ConfigurationError' }), stored: [] };
+          const { commit, rollback } = observed('in a call', operation);
+          expect(commit).toMatchObject(refused);
+          expect(rollback.stored).toEqual([]);
+          return;
+        }
         const plain = outcomesOf(observed('without the library', operation));
         let expected = joined(plain, style);
         for (const { row, instead } of DIFFERENCES.filter((one) => one.appliesTo({ setup, style, operation }))) {
@@ -81,12 +88,6 @@ describe.each(STACKS)('$name', ({ name, project, setups, install }) => {
       const warnings = reports.flatMap((report) => report.warnings);
       expect(warnings.filter(({ key }) => !key.startsWith('in a call'))).toEqual([]);
     });
-
-    it('an isolation level in lower case that a call ignores is reported once', () => {
-      const warnings = reports.flatMap((report) => report.warnings);
-      const ofLevel = warnings.filter(({ message }) => message.includes('isolation serializable'));
-      expect(ofLevel).toHaveLength(setup === '@avallone-io/rls' ? 0 : 1);
-    });
   });
 });
 
@@ -100,6 +101,16 @@ it.each([...new Set(DIFFERENCES.map(({ row }) => row))])('the table of differenc
 function isMeantToFail(operation: OperationName, stack: string): boolean {
   if (operation === 'an isolation level in lower case') return stack === 'TypeORM 1';
   return /^(a subscriber that throws|an optimistic lock that fails|a unique violation|a syntax error)$/.test(operation);
+}
+
+/** Whether the operation changes the application's rows on a connection that does not join a call. */
+function writesSeparately({ statements }: Observation, { setup, style, operation }: Case): boolean {
+  const writes = statements.filter(
+    ({ sql }) => /^(insert|update|delete|truncate)\b/i.test(sql) && !sql.includes('query-result-cache'),
+  );
+  if (setup === '@avallone-io/rls') return writes.length > 0 && operation !== 'ActiveRecord';
+  if (style === 'a query runner' && writes.some(({ connection }) => connection === 'style')) return true;
+  return operation === 'a runner of its own';
 }
 
 /** What a call is for: its work shares one connection, and a failure undoes all of it. A query runner keeps its own. */

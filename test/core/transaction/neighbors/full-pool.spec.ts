@@ -137,12 +137,14 @@ it.each([false, true])(
   async (isSameTick) => {
     const app = await startBeside(poolClass({ setsTenant: true }));
     const queued = await countQueuedAfterLoan(app, () =>
-      app.onRunner(async (manager) => {
-        // This runner takes the only open connection of the reserve.
-        const first = app.audit(manager);
-        if (!isSameTick) await first;
-        await Promise.all([first, app.onRunner(app.audit)]);
-      }),
+      outsideTransaction(() =>
+        app.onRunner(async (manager) => {
+          // This runner takes the only open connection of the reserve.
+          const first = app.audit(manager);
+          if (!isSameTick) await first;
+          await Promise.all([first, app.onRunner(app.audit)]);
+        }),
+      ),
     );
     expect(queued).toBeGreaterThanOrEqual(1);
   },
@@ -189,10 +191,12 @@ it('the reserve serves its oldest request first, and examines a few requests for
   const indexes = Array.from({ length: 300 }, (_, index) => index);
   await app.call(() =>
     // This runner keeps one of the two places, so the others are served one by one.
-    Promise.all([
-      app.onRunner((manager) => app.audit(manager).then(() => expect.poll(() => served.length).toBe(300))),
-      ...indexes.map((index) => app.onRunner((manager) => app.audit(manager).then(() => served.push(index)))),
-    ]),
+    outsideTransaction(() =>
+      Promise.all([
+        app.onRunner((manager) => app.audit(manager).then(() => expect.poll(() => served.length).toBe(300))),
+        ...indexes.map((index) => app.onRunner((manager) => app.audit(manager).then(() => served.push(index)))),
+      ]),
+    ),
   );
   held.release();
   expect(served).toEqual(indexes);

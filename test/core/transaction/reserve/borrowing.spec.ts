@@ -18,8 +18,12 @@ describe('thirty requests that each hold a transaction and await a second connec
   it.each<[string, 'call' | 'plain', (app: PoolApp) => Promise<unknown>]>([
     ['a call with outsideTransaction()', 'call', (app) => outsideTransaction(app.audit)],
     ['a call with a separate call', 'call', (app) => separateCall(app)(app.audit)],
-    ['a call with a query runner', 'call', (app) => app.onRunner(app.audit)],
-    ['a plain transaction with outbox.transaction()', 'plain', (app) => app.call(app.audit)],
+    [
+      'a call with a query runner',
+      'call',
+      (app) => app.onRunner((manager) => outsideTransaction(() => app.audit(manager))),
+    ],
+    ['a plain transaction with a separate call', 'plain', (app) => separateCall(app)(app.audit)],
     ['a plain transaction with outsideTransaction()', 'plain', (app) => outsideTransaction(app.audit)],
   ])('all succeed, and so does an unrelated read: %s', async (_, open, write) => {
     const app = await startPoolApp();
@@ -51,10 +55,10 @@ describe('thirty requests that each hold a transaction and await a second connec
 
   it.each<[string, (app: PoolApp) => Open]>([
     ['separate calls', separateCall],
-    ['query runners', (app) => app.onRunner],
+    ['query runners', (app) => (work) => outsideTransaction(() => app.onRunner(work))],
   ])('all succeed if they need a third connection too, with two %s at a time', async (_, second) => {
     const app = await startPoolApp();
-    const nested = () => second(app)((manager) => app.audit(manager).then(() => app.onRunner(app.audit)));
+    const nested = () => second(app)((manager) => app.audit(manager).then(() => outsideTransaction(app.audit)));
     await Promise.all(app.fill(app.call, () => Promise.all([nested(), nested()]), 30));
     expect(await app.countAudits()).toBe(120);
     expect(app.connections.most).toBe(13);

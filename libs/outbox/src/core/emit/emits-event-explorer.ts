@@ -1,4 +1,4 @@
-import { type InjectionToken, Logger, type OnModuleInit } from '@nestjs/common';
+import type { InjectionToken, OnModuleInit } from '@nestjs/common';
 import { RESPONSE_PASSTHROUGH_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
 import type { DiscoveryService } from '@nestjs/core';
@@ -10,7 +10,7 @@ import { type EmitsEventSpec, specsOf } from './emits-event.decorator.js';
 import { OutboxService } from './outbox.service.js';
 import { adviseOnRoute } from './prepare-event.js';
 
-/** Checks the methods with `@EmitsEvent` at startup. An event without a route is an error. */
+/** Checks the methods with `@EmitsEvent` at startup. An event without a route is an error, and so is an early response. */
 export class EmitsEventExplorer implements OnModuleInit {
   constructor(
     private readonly discovery: DiscoveryService,
@@ -23,12 +23,7 @@ export class EmitsEventExplorer implements OnModuleInit {
     for (const { metatype } of [...this.discovery.getProviders(), ...controllers]) {
       for (const spec of this.specsOfOutbox(metatype)) this.requireRoute(spec);
     }
-    const warnings = controllers.flatMap(({ metatype }) =>
-      this.specsOfOutbox(metatype)
-        .filter(({ method }) => respondsItself(Object(metatype), method))
-        .map(earlyResponseWarning),
-    );
-    for (const warning of new Set(warnings)) new Logger('Outbox').warn(warning);
+    for (const { metatype } of controllers) this.specsOfOutbox(metatype).forEach(refuseEarlyResponse);
   }
 
   private specsOfOutbox(metatype: unknown): EmitsEventSpec[] {
@@ -49,12 +44,11 @@ export class EmitsEventExplorer implements OnModuleInit {
   }
 }
 
-function respondsItself(controller: object, method: string): boolean {
-  const parameters = Object.keys(Reflect.getMetadata(ROUTE_ARGS_METADATA, controller, method) ?? {});
+function refuseEarlyResponse({ owner, className, method }: EmitsEventSpec): void {
+  const parameters = Object.keys(Reflect.getMetadata(ROUTE_ARGS_METADATA, owner, method) ?? {});
   const takesResponse = parameters.some((key) => key.startsWith(`${RouteParamtypes.RESPONSE}:`));
-  return takesResponse && !Reflect.getMetadata(RESPONSE_PASSTHROUGH_METADATA, controller, method);
-}
-
-function earlyResponseWarning({ className, method }: EmitsEventSpec): string {
-  return `${className}.${method}() has @EmitsEvent and responds through @Res(), so the response is sent before the commit. A client can get a success although nothing is stored. Return the body instead, with @Res({ passthrough: true }), or move the decorator to a service method and respond after it.`;
+  if (!takesResponse || Reflect.getMetadata(RESPONSE_PASSTHROUGH_METADATA, owner, method)) return;
+  throw new ConfigurationError(
+    `${className}.${method}() has @EmitsEvent and responds through @Res(), so a client could get a success although the commit then fails. Move @EmitsEvent to a service method, and respond after it.`,
+  );
 }

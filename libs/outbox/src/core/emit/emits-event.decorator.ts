@@ -6,9 +6,8 @@ import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
-import type { TransactionMisuseDetector } from '../transaction/diagnostics/transaction-misuse-detector.js';
-import type { WatchedCall } from '../transaction/diagnostics/warnings.js';
-import { watchCall } from '../transaction/diagnostics/watched-calls.js';
+import { refuseObservable } from '../transaction/refuse-observable.js';
+import { rememberSavedObjects, warnAboutEntity } from './diagnostics/entity-result.js';
 import { type Emission, OutboxService } from './outbox.service.js';
 import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
 
@@ -72,6 +71,7 @@ export function EmitsEvent(
       map: (map as EmitsEventSpec['map'] | undefined) ?? ((result) => result),
       storesResult: map === undefined,
       options,
+      owner: target.constructor,
       className: target.constructor.name,
       method: String(member),
     };
@@ -90,15 +90,16 @@ export function EmitsEvent(
 
 /** The comment on OutboxService lists the steps from this wrapper to the commit. */
 function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapped {
+  const name = `${specs[0]?.className}.${specs[0]?.method}()`;
   const wrapper: Wrapped = async function (...args) {
     const outbox = requireOutbox(this?.[property], specs);
-    return outbox.runEmitting(args.filter(isEntityManager), () =>
-      watchCall(watchedCallOf(specs), async (detector) => {
-        const result = await method.apply(this, args);
-        detector?.noteResult(result);
-        return { result, emissions: specs.map((spec) => watchedEmissionOf(spec, result, args, detector)) };
-      }),
-    );
+    return outbox.runEmitting(name, args.filter(isEntityManager), async () => {
+      const storing = specs.filter(({ storesResult }) => storesResult);
+      if (storing.length > 0) rememberSavedObjects();
+      const result = refuseObservable(name, await method.apply(this, args));
+      for (const spec of storing) warnAboutEntity(result, name, spec.eventClass.name, spec);
+      return { result, emissions: specs.map((spec) => emissionOf(spec, result, args)) };
+    });
   };
   Object.defineProperties(wrapper, {
     name: { value: method.name, configurable: true },
@@ -180,6 +181,8 @@ export interface EmitsEventSpec {
   readonly map: (result: unknown, ...args: unknown[]) => unknown;
   readonly storesResult: boolean;
   readonly options: ComputedEmitsEventOptions<never>;
+  /** The class that declares the method. */
+  readonly owner: object;
   readonly className: string;
   readonly method: string;
 }
@@ -208,29 +211,6 @@ export function specsOf(prototype: object): readonly EmitsEventSpec[] {
 }
 
 const OPTIONS = Object.keys(EMIT_OPTION_NAMES) as (keyof EmitOptions)[]; // Object.keys forgets the type of the keys
-
-function watchedCallOf(specs: readonly EmitsEventSpec[]): WatchedCall {
-  const [spec] = specs;
-  return {
-    kind: 'method',
-    name: `${spec?.className}.${spec?.method}()`,
-    method: specs,
-    event: spec?.eventClass.name,
-    storesResult: specs.some(({ storesResult }) => storesResult),
-  };
-}
-
-function watchedEmissionOf(
-  spec: EmitsEventSpec,
-  result: unknown,
-  args: readonly unknown[],
-  detector: TransactionMisuseDetector | undefined,
-): Emission {
-  const emission = emissionOf(spec, result, args);
-  if (emission.events.length > 0) detector?.noteEvent(spec.eventClass.name);
-  if (spec.storesResult) detector?.checkPayload(result, spec.eventClass.name, spec);
-  return emission;
-}
 
 /** The events of one declaration with their options. Option functions are not called if there is no event. */
 function emissionOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[]): Emission {

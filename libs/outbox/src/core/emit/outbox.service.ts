@@ -18,9 +18,8 @@ import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
 import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
-import type { WatchedCall } from '../transaction/diagnostics/warnings.js';
-import { noteEvent, noteRemoval, watchCall } from '../transaction/diagnostics/watched-calls.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
+import { refuseObservable } from '../transaction/refuse-observable.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
 import { asCounterConflict } from './counter-conflict.js';
@@ -104,7 +103,6 @@ export class OutboxService {
     // An absent manager must be rejected, and not fall back to the ambient transaction.
     const manager = args.length === 1 ? undefined : Object(args[0]);
     return this.withEmitClient(manager, 'cancel()', async (client) => {
-      noteRemoval(client.runner, 'cancel');
       await client.waitForEarlierEmits();
       return this.store.cancel(client, target).catch((error) => {
         throw asNotStored(error, client.runner, this.store.table, 'the cancellation');
@@ -135,11 +133,10 @@ export class OutboxService {
     origin: EventOrigin,
     managers: readonly EntityManager[] = [],
   ): Promise<ErasedEvents> {
-    const erase = (manager: EntityManager): Promise<ErasedEvents> => {
-      if (origin === 'emitted' && !request.dryRun) noteRemoval(manager.queryRunner, 'erase');
-      return withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin));
-    };
+    const erase = (manager: EntityManager): Promise<ErasedEvents> =>
+      withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin));
     return this.context.run(erase, {
+      call: { kind: 'method', name: 'erase()' },
       managers,
       joinsPlainTransaction: true,
       precedesEmits: true,
@@ -150,15 +147,17 @@ export class OutboxService {
    * Runs `work` in a managed transaction, which injected repositories, `dataSource.manager`, `dataSource.query` and emit()
    * join. Joins the ambient transaction with a savepoint, or opens one that commits when `work` resolves.
    *
-   * @throws TransactionNotCommittedError when an error inside was swallowed, so that PostgreSQL rolled back.
+   * @throws TransactionNotCommittedError when an error inside was swallowed, so that PostgreSQL rolled back;
+   *   ConfigurationError if a write would commit separately, or if `work` resolves to an Observable.
    */
   transaction<T>(
     work: (manager: EntityManager) => Promise<T>,
     options: { readonly isolation?: IsolationLevel } = {},
   ): Promise<T> {
     this.unknownTransactionOptions.warnAbout(options);
-    const call: WatchedCall = { kind: 'transaction', name: 'a callback of outbox.transaction()', callback: work };
-    return this.context.run((manager) => watchCall(call, () => work(manager)), { isolation: options.isolation });
+    const call = { kind: 'callback', name: 'a callback of outbox.transaction()' } as const;
+    const run = async (manager: EntityManager): Promise<T> => refuseObservable(call.name, await work(manager));
+    return this.context.run(run, { call, isolation: options.isolation });
   }
 
   /**
@@ -167,7 +166,7 @@ export class OutboxService {
    * @param managers those among the method's arguments; the first that has an active transaction here is joined.
    * @internal
    */
-  runEmitting<T>(managers: readonly EntityManager[], work: () => Promise<EmittingResult<T>>): Promise<T> {
+  runEmitting<T>(name: string, managers: readonly EntityManager[], work: () => Promise<EmittingResult<T>>): Promise<T> {
     return this.context.run(
       async () => {
         const { result, emissions } = await work();
@@ -180,7 +179,7 @@ export class OutboxService {
         }
         return result;
       },
-      { managers, joinsPlainTransaction: true },
+      { call: { kind: 'method', name }, managers, joinsPlainTransaction: true },
     );
   }
 
@@ -203,7 +202,7 @@ export class OutboxService {
       this.context.withEmitClient(manager, 'storing a received event', (client) =>
         this.write(client, [event], options),
       );
-    return outsideTransaction(() => this.context.run(store));
+    return outsideTransaction(() => this.context.run(store, { call: { kind: 'handler', name: 'a background route' } }));
   }
 
   private withEmitClient<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {
@@ -222,11 +221,7 @@ export class OutboxService {
     const store = (trace: EventHeaders | undefined): Promise<string[]> => {
       const prepared = Promise.all(emissions.map((emission) => this.prepare(emission, trace)));
       prepared.catch(() => undefined); // reported below, unless there is no transaction
-      return withEmitClient(async (client) => {
-        const first = emissions.find(({ events }) => events.length > 0)?.events[0];
-        if (first !== undefined) noteEvent(client.runner, first.constructor.name);
-        return this.writeAll(client, await prepared);
-      }, prepared);
+      return withEmitClient(async (client) => this.writeAll(client, await prepared), prepared);
     };
     // No emit span is needed if the caller supplied trace headers for every event.
     if (emissions.every(({ options }) => carriesTrace(options.headers))) return store(undefined);

@@ -24,9 +24,9 @@ import { interruptStatement } from '../transaction/connection/connection-watchdo
 import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
-import type { WatchedCall } from '../transaction/diagnostics/warnings.js';
-import { watchCall } from '../transaction/diagnostics/watched-calls.js';
 import { isTooLateToRollBack } from '../transaction/outer-transaction.js';
+import { refuseObservable } from '../transaction/refuse-observable.js';
+import type { ManagedCall } from '../transaction/scope/separate-writes.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
 import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
@@ -73,8 +73,6 @@ export class InboxService {
    * else a new one, which is committed when this resolves. In a transaction of the caller, acknowledge the message only
    * after its commit. If the handler fails there, its work and the record are rolled back to a savepoint.
    *
-   * What the handler writes through any other connection is not protected.
-   *
    * @throws InboxRefusedError when the message cannot be recorded: ids that are missing or too long, content that is
    *   not JSON; InboxConflictError when the event was processed with different content; InboxUnavailableError when
    *   another delivery of it takes longer than `waitMs`, or the database is unavailable; TransactionNotCommittedError
@@ -93,14 +91,14 @@ export class InboxService {
   ): Promise<InboxResult<T>> {
     const work = (): Promise<InboxResult<T>> => {
       const entry = toProcessedEntry(message);
-      const watched = (manager: EntityManager): Promise<T> =>
-        watchCall(handlerCall(message.consumer, options.method), () => handler(manager));
+      const call = handlerCall(message.consumer, options.method);
+      const checked = async (manager: EntityManager): Promise<T> => refuseObservable(call.name, await handler(manager));
       const apply: Apply<T> = (manager, limits, first) =>
-        this.apply(manager, entry, this.store.record(manager, entry, limits, first), message, watched);
+        this.apply(manager, entry, this.store.record(manager, entry, limits, first), message, checked);
       const outer = this.outerManager(options.manager);
       return outer === undefined
-        ? this.inOwnTransaction(message, entry, apply, options.signal)
-        : this.inOuterTransaction(message, outer, apply, options.signal);
+        ? this.inOwnTransaction(message, entry, apply, { call, signal: options.signal })
+        : this.inOuterTransaction(message, outer, apply, { call, signal: options.signal });
     };
     return this.telemetry.processing(message, () => this.withTransientAsUnavailable(message, work));
   }
@@ -126,6 +124,7 @@ export class InboxService {
     const erase = (manager: EntityManager): Promise<InboxErasureResult> =>
       withExplanation(dataSourceOf(manager), this.eraseFromInbox(manager, request));
     return this.context.run(erase, {
+      call: { kind: 'method', name: 'erase()' },
       managers,
       joinsPlainTransaction: true,
     });
@@ -159,11 +158,13 @@ export class InboxService {
       // A replay can put an event into a batch twice.
       const [first, ...others] = events.filter(({ id }) => recorded.delete(id));
       if (first === undefined) return 0;
-      await watchCall(handlerCall(consumer), () => handler(manager, [first, ...others]));
+      await handler(manager, [first, ...others]);
       return 1 + others.length;
     };
     await this.telemetry.processingBatch(consumer, events, () =>
-      this.withTransientAsUnavailable(message, () => this.inNewTransaction(message, apply, { signal })),
+      this.withTransientAsUnavailable(message, () =>
+        this.inNewTransaction(message, apply, { call: handlerCall(consumer), signal }),
+      ),
     );
   }
 
@@ -180,7 +181,7 @@ export class InboxService {
     message: InboxMessage,
     entry: ProcessedEntry,
     apply: Apply<T>,
-    signal: AbortSignal | undefined,
+    { call, signal }: Pick<RunOptions, 'call' | 'signal'>,
   ): Promise<InboxResult<T>> {
     const deadlineMs = monotonicMs() + this.limits.waitMs;
     const key = JSON.stringify([entry.consumer, entry.eventId]);
@@ -191,7 +192,7 @@ export class InboxService {
       const limits = (): RecordLimits => ({ waitMs: deadlineMs - monotonicMs(), idleLimitMs });
       const firstStatement = this.store.recordAtBegin?.(entry, limits);
       // The next delivery does not wait for the callbacks of `afterCommit()`, which may hang.
-      const options = { signal, firstStatement, onEnded: leave };
+      const options = { call, signal, firstStatement, onEnded: leave };
       return await this.inNewTransaction(message, (manager) => apply(manager, limits(), firstStatement), options);
     } finally {
       leave();
@@ -201,7 +202,7 @@ export class InboxService {
   private async inNewTransaction<T>(
     message: InboxMessage,
     work: (manager: EntityManager) => Promise<T>,
-    { signal, firstStatement, onEnded }: Pick<RunOptions, 'signal' | 'firstStatement' | 'onEnded'>,
+    { call, signal, firstStatement, onEnded }: Pick<RunOptions, 'call' | 'signal' | 'firstStatement' | 'onEnded'>,
   ): Promise<T> {
     let opened: EntityManager | undefined;
     try {
@@ -211,7 +212,7 @@ export class InboxService {
           return untilAbandoned(manager, () => work(manager), signal);
         },
         // After a dry run, the sender would drop an event that was never applied.
-        { isolationIfOpened: this.limits.isolation, firstStatement, signal, onEnded },
+        { call, isolationIfOpened: this.limits.isolation, firstStatement, signal, onEnded },
       );
     } catch (error) {
       // If the connection or BEGIN failed, the event was never tried and is not at fault.
@@ -225,13 +226,13 @@ export class InboxService {
     message: InboxMessage,
     outer: EntityManager,
     apply: Apply<T>,
-    signal: AbortSignal | undefined,
+    { call, signal }: Pick<RunOptions, 'call' | 'signal'>,
   ): Promise<InboxResult<T>> {
     const runner = outer.queryRunner;
     const work = (manager: EntityManager) =>
       untilAbandoned(manager, () => apply(manager, { waitMs: this.limits.waitMs }), signal);
     try {
-      return await this.context.run(work, { managers: [outer], isolationIfOpened: this.limits.isolation });
+      return await this.context.run(work, { call, managers: [outer], isolationIfOpened: this.limits.isolation });
     } catch (error) {
       throw isLostToOutage(runner) ? this.unavailable(message, error) : error;
     }
@@ -317,8 +318,8 @@ export class InboxService {
   }
 }
 
-function handlerCall(consumer: string, method?: { readonly where: string }): WatchedCall {
-  return { kind: 'handler', name: method ? `${method.where}()` : `the handler of consumer "${consumer}"`, method };
+function handlerCall(consumer: string, method?: { readonly where: string }): ManagedCall {
+  return { kind: 'handler', name: method ? `${method.where}()` : `the handler of consumer "${consumer}"` };
 }
 
 /** Runs `work`, but rejects on `abandon(signal)`, so that the transaction is rolled back. */

@@ -23,6 +23,8 @@ export interface AmbientContext {
   readonly isOutside?: boolean;
   /** The scopes and transactions that the code has left, as by `outsideTransaction()`. They may still await it. */
   readonly left?: readonly Entry[];
+  /** The scopes of other DataSources from which another library has separated the code, as for REQUIRES_NEW. */
+  readonly separatedFrom?: readonly Entry[];
   /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
   readonly atomic?: { writes: number };
   /** The enclosing operation, which a scope waits for. `statementOn` is set if it is a single statement. */
@@ -50,8 +52,12 @@ export function currentContext(): AmbientContext {
 
 /** A copy of the current context with some of its fields replaced. All contexts have one shape, which keeps this fast. */
 export function contextWith(fields: Partial<AmbientContext>): AmbientContext {
-  const { scopes, plain, isOutside, left, atomic, operation, locals, commandOf, reserveUser } = currentContext();
-  return Object.assign({ scopes, plain, isOutside, left, atomic, operation, locals, commandOf, reserveUser }, fields);
+  const { scopes, plain, isOutside, left, separatedFrom, atomic, operation, locals, commandOf, reserveUser } =
+    currentContext();
+  return Object.assign(
+    { scopes, plain, isOutside, left, separatedFrom, atomic, operation, locals, commandOf, reserveUser },
+    fields,
+  );
 }
 
 /** @param count -1 takes back a write that has failed. */
@@ -85,7 +91,14 @@ export function enclosingEntries(): readonly Entry[] {
 export function contextOutside(dataSource: DataSource): AmbientContext {
   const { scopes, plain, isOutside } = currentContext();
   const isOfAnother = (entry: Entry): boolean => entry.dataSource !== dataSource;
-  return { scopes: scopes.filter(isOfAnother), plain: plain.filter(isOfAnother), isOutside, left: enclosingEntries() };
+  const others = scopes.filter(isOfAnother);
+  return {
+    scopes: others,
+    plain: plain.filter(isOfAnother),
+    isOutside,
+    left: enclosingEntries(),
+    separatedFrom: others,
+  };
 }
 
 /** Like AsyncLocalStorage, but `outsideTransaction()` clears it. */

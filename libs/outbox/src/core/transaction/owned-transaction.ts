@@ -13,6 +13,7 @@ import { holdsConnection } from './connection/second-connections.js';
 import { type FirstStatement, sendBegin } from './connection/send-with-begin.js';
 import { sharedRunnerError } from './connection/test-wrappers.js';
 import { ambientScope, runInScope, type Scope } from './scope/scope.js';
+import type { ManagedCall } from './scope/separate-writes.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
 import type { TrackedTransaction } from './tracked-transaction.js';
 import { notCommittedError, unfinishedWorkError } from './transaction-errors.js';
@@ -24,6 +25,8 @@ import { requireKnownRunner } from './typeorm/typeorm-checks.js';
 export type IsolationLevel = 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
 
 interface OwnTransactionOptions {
+  /** Unset for the library's own statements. */
+  readonly call?: ManagedCall;
   readonly firstStatement?: FirstStatement | undefined;
   /** Ends the wait for the callbacks that follow the commit. */
   readonly signal?: AbortSignal | undefined;
@@ -49,6 +52,7 @@ export async function runOwnTransaction<T>(
   try {
     return await runExclusively(dataSource, async () => {
       const root = await open(dataSource, isolation, options);
+      root.call = options.call;
       opened = root.transaction;
       return runAndEnd(root, work);
     });

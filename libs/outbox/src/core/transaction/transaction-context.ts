@@ -1,6 +1,7 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError, ForeignDataSourceError, NoActiveTransactionError } from '../support/errors.js';
+import { currentContext } from './ambient-context.js';
 import { hasSingleConnection } from './connection/check-out.js';
 import { hasLostConnection } from './connection/connection-state.js';
 import { setDatabaseTimeout } from './connection/database-timeout.js';
@@ -10,6 +11,7 @@ import { type TransactionClient, transactionClientFor } from './connection/trans
 import { type IsolationLevel, runOwnTransaction } from './owned-transaction.js';
 import { runJoinedCall } from './scope/joined-call.js';
 import { ambientScope, currentScopes, runInScope, type Scope } from './scope/scope.js';
+import { admitWrite, type ManagedCall } from './scope/separate-writes.js';
 import { committedError, connectionLostError, rolledBackError } from './transaction-errors.js';
 import { enlistDataSource } from './typeorm/ambient-hooks.js';
 import { enclosingPlainTransaction, isOfLeftTransaction, type PlainTransaction } from './typeorm/plain-transaction.js';
@@ -31,6 +33,7 @@ export interface EmitClient extends TransactionClient {
 }
 
 export interface RunOptions {
+  readonly call: ManagedCall;
   /** The isolation level of a new transaction. If it is set, joining an open transaction is an error. */
   readonly isolation?: IsolationLevel;
   /** Applies only if a new transaction is opened. */
@@ -117,7 +120,7 @@ export class TransactionContext {
   }
 
   /** Runs `work` in a savepoint of the open transaction, or in a new one that commits when `work` resolves. */
-  async run<T>(work: (manager: EntityManager) => Promise<T>, options: RunOptions = {}): Promise<T> {
+  async run<T>(work: (manager: EntityManager) => Promise<T>, options: RunOptions): Promise<T> {
     this.prepareForCall();
     const given = options.managers?.find((manager) => this.isActive(manager));
     const plain = this.plainTransactionFor(given, options);
@@ -128,14 +131,24 @@ export class TransactionContext {
     // With `currentManager`, ignore plain transactions: only the other library knows if it has suspended them.
     const scope = this.scopeOf(given ?? this.current() ?? (this.foreignManager ? undefined : plain?.manager));
     if (scope === undefined) {
-      return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work, options);
+      // The methods for webhook endpoints, which use the reserve, have their own transaction by design.
+      const mayStandAlone = options.call.kind === 'handler' || currentContext().reserveUser?.isRunning;
+      const call = {
+        ...options.call,
+        unjoined: mayStandAlone ? undefined : enclosingPlainTransaction(this.dataSource),
+      };
+      return runOwnTransaction(this.dataSource, options.isolation ?? options.isolationIfOpened, work, {
+        ...options,
+        call,
+      });
     }
     return scope.admit('call', {
       open: async (open) => {
         if (options.isolation !== undefined) throw isolationError(options.isolation);
         const { transaction } = open;
         if (hasLostConnection(transaction.runner)) throw connectionLostError();
-        const call = runJoinedCall(open, scope, async () => {
+        const call = runJoinedCall(open, scope, async (joined) => {
+          joined.call = options.call;
           if (options.precedesEmits) await transaction.waitForEmits(transaction.emitsEnded);
           return work(given ?? transaction.runner.manager);
         });
@@ -169,9 +182,7 @@ export class TransactionContext {
     const scope = this.requireScope(manager, caller);
     return scope.admit('emit', {
       open: (open) => {
-        const client = emitClientFor(scope);
-        const inOrder = (): Promise<T> =>
-          scope.transaction.orderEmit((waitForEarlierEmits) => store({ ...client, waitForEarlierEmits }));
+        const inOrder = emitInOrder(scope, `call ${caller}`, store);
         return open.trackEmit(this.beforeEmits.get(open)?.then(inOrder) ?? inOrder(), scope.currentSavepoint);
       },
       committed: () => Promise.reject(committedError(caller)),
@@ -181,10 +192,7 @@ export class TransactionContext {
   /** Lets `store` write the last events of the function that `run()` called, once its other work has finished. */
   withLastEmitClient<T>(store: (client: EmitClient) => Promise<T>): Promise<T> {
     const scope = this.requireScope(undefined, '@EmitsEvent');
-    return scope.close('closing', () => {
-      const client = emitClientFor(scope);
-      return scope.transaction.orderEmit((waitForEarlierEmits) => store({ ...client, waitForEarlierEmits }));
-    });
+    return scope.close('closing', () => emitInOrder(scope, 'emit its event', store)());
   }
 
   /** Rejects an emit that has not reached its transaction. The enclosing call fails too, unless the error is handled. */
@@ -196,7 +204,10 @@ export class TransactionContext {
   }
 
   /** The enclosing `dataSource.transaction()`, if the call is part of it. */
-  private plainTransactionFor(given: EntityManager | undefined, options: RunOptions): PlainTransaction | undefined {
+  private plainTransactionFor(
+    given: EntityManager | undefined,
+    options: Pick<RunOptions, 'joinsPlainTransaction'>,
+  ): PlainTransaction | undefined {
     const plain = enclosingPlainTransaction(this.dataSource);
     if (plain === undefined || ambientScope(this.dataSource) !== undefined) return undefined;
     if (given !== undefined) return given.queryRunner === plain.manager?.queryRunner ? plain : undefined;
@@ -262,13 +273,16 @@ function hasTransaction(runner: QueryRunner | undefined): boolean {
   return runner?.isTransactionActive === true && !runner.isReleased;
 }
 
-function emitClientFor(scope: Scope): Omit<EmitClient, 'waitForEarlierEmits'> {
+/** Returns a function that lets `store` write in the savepoint that the scope has now. */
+function emitInOrder<T>(scope: Scope, what: string, store: (client: EmitClient) => Promise<T>): () => Promise<T> {
   const { transaction, currentSavepoint: savepoint } = scope;
-  return {
-    query: transactionClientFor(scope).query,
-    runner: transaction.runner,
-    onCommit: (onCommit) => transaction.onOutcome(savepoint, { onCommit }),
-  };
+  const { runner } = transaction;
+  const { query } = transactionClientFor(scope);
+  const onCommit = (callback: () => void): void => transaction.onOutcome(savepoint, { onCommit: callback });
+  return () =>
+    transaction.orderEmit((waitForEarlierEmits) =>
+      admitWrite(runner, what, () => store({ query, runner, onCommit, waitForEarlierEmits })),
+    );
 }
 
 function isolationError(isolation: IsolationLevel): ConfigurationError {

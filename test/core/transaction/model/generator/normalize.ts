@@ -15,11 +15,19 @@ interface Place {
   readonly mayBeLate: boolean;
   /** Where the `manager` variable comes from. A `dataSource.transaction()` that may be late is `either`. */
   readonly manager: 'none' | 'call' | 'plain' | 'either';
+  /** A plain `dataSource.transaction()` may enclose the code. */
+  readonly mayBeInPlain: boolean;
   /** The number of concurrent steps that preceded the innermost plain transaction. */
   readonly forksBeforeTransaction: number;
 }
 
-const TOP: Place = { isInCall: false, mayBeLate: false, manager: 'none', forksBeforeTransaction: 0 };
+const TOP: Place = {
+  isInCall: false,
+  mayBeLate: false,
+  mayBeInPlain: false,
+  manager: 'none',
+  forksBeforeTransaction: 0,
+};
 
 /** Numbers the steps, and replaces each step that is a usage error at its place with the nearest valid one. */
 export function normalize(program: Program): Program {
@@ -75,24 +83,27 @@ function validStatement(step: Statement, { isInCall, manager }: Place): Statemen
 
 function validScope({ via }: Scope, place: Place, forks: number): ScopeVia {
   const { isInCall, manager } = place;
-  const isOnSeparateRunner = isInCall && manager === 'plain';
+  // The library refuses the writes of these two.
+  if (via === 'query-runner' && isInCall) return 'data-source-transaction';
+  if (via === 'outbox-transaction' && place.mayBeInPlain && (!isInCall || place.mayBeLate)) return 'emits-event';
   if (via === 'emits-event-with-manager' && manager === 'none') return 'emits-event';
-  if (via === 'inbox-with-manager' && (manager === 'none' || isOnSeparateRunner)) return 'inbox';
+  if (via === 'inbox-with-manager' && manager === 'none') return 'inbox';
   if (via === 'manager-transaction' && manager !== 'call') {
     // TypeORM's own nested transactions corrupt its depth counter when they overlap with other work.
     const isAlone = manager !== 'none' && forks === place.forksBeforeTransaction;
-    return isAlone && !isOnSeparateRunner ? via : 'data-source-transaction';
+    return isAlone ? via : 'data-source-transaction';
   }
   return via;
 }
 
 function placeInside(via: ScopeVia, place: Place, forks: number): Place {
-  if (via === 'manager-transaction') return place;
+  const mayBeInPlain = place.mayBeInPlain || via !== 'query-runner';
+  if (via === 'manager-transaction') return place.manager === 'call' ? place : { ...place, mayBeInPlain };
   if (via === 'query-runner' || (via === 'data-source-transaction' && !place.isInCall)) {
-    return { ...place, manager: 'plain', forksBeforeTransaction: forks };
+    return { ...place, mayBeInPlain, manager: 'plain', forksBeforeTransaction: forks };
   }
   if (via === 'data-source-transaction' && place.mayBeLate) {
-    return { ...place, manager: 'either', forksBeforeTransaction: forks };
+    return { ...place, mayBeInPlain, manager: 'either', forksBeforeTransaction: forks };
   }
   return { ...place, isInCall: true, mayBeLate: false, manager: via === 'emits-event' ? 'none' : 'call' };
 }

@@ -64,7 +64,8 @@ export function clientOf(runner: QueryRunner): PgClient | undefined {
 /** A proxy of a runner, or an object that is derived from it, has the same connection. */
 export function isSameRunner(connected: QueryRunner, other: QueryRunner | undefined): boolean {
   const client = other && clientOf(other);
-  return connected === other || (client !== undefined && client === clientOf(connected) && !other?.isReleased);
+  const hasSameClient = client !== undefined && client === clientOf(connected);
+  return connected === other || (hasSameClient && !connected.isReleased && !other?.isReleased);
 }
 
 /** The Query class of the copy of node-postgres that TypeORM loaded; undefined with pg-native. */

@@ -1,7 +1,8 @@
 import type { DataSource, Driver, QueryRunner } from 'typeorm';
 import { type Around, wrapMethod } from '../../support/wrap-method.js';
 import { ambient, currentContext, enclosingEntries } from '../ambient-context.js';
-import { noteStatement } from '../diagnostics/watched-calls.js';
+import { markHookedOnce } from '../process-state.js';
+import { admitStatement, noteNewRunner } from '../scope/separate-writes.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { ownLockError, secondConnectionError } from '../transaction-errors.js';
 import { type Hook, hook } from '../typeorm/hook.js';
@@ -9,7 +10,7 @@ import { markUnhooked, unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { borrowerOf } from './borrowers.js';
 import { BackendProbe } from './connection-watchdog.js';
 import { databaseTimeoutMs, stallLimitMs } from './database-timeout.js';
-import { clientOf, dataSourceOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
+import { clientOf, hasState, isSameRunner, type PgPool, poolOf } from './pg-client.js';
 import type { Connection } from './pool-connector.js';
 import { standstillOf, waitForPool, watchCheckOuts } from './pool-progress.js';
 import { isReserveBackedPool, Reserve } from './reserve-pool.js';
@@ -25,14 +26,12 @@ type ConnectionRequest = Promise<Connection>;
  * the transaction awaits that code.
  */
 export function secondConnectionHooks(dataSource: DataSource): Hook[] {
-  const watchQuery: Around<QueryRunner> = (query, runner, args) => {
-    const statement = query.apply(runner, args);
-    const holders = holdersBeside(dataSource, runner);
-    if (holders.length === 0) return statement;
-    const sql = String(args[0]);
-    noteStatement(dataSourceOf(runner.manager ?? {}) ?? dataSource, runner, sql);
-    return limitLockWait(dataSource, runner, sql, statement, holders);
-  };
+  const watchQuery: Around<QueryRunner> = (query, runner, args) =>
+    admitStatement(runner, args[0], () => {
+      const statement = query.apply(runner, args);
+      const holders = holdersBeside(dataSource, runner);
+      return holders.length === 0 ? statement : limitLockWait(dataSource, runner, String(args[0]), statement, holders);
+    });
   return [
     hook(dataSource.driver, 'obtainMasterConnection', (obtain, driver, args) => {
       const request = (): ConnectionRequest => obtain.apply(driver, args) as ConnectionRequest; // as PostgresDriver declares it
@@ -45,6 +44,8 @@ export function secondConnectionHooks(dataSource: DataSource): Hook[] {
       const runner = create.apply(driver, args) as QueryRunner; // as Driver declares it
       wrapMethod(runner, 'query', watchQuery);
       markUnhooked(runner);
+      markHookedOnce(runner);
+      noteNewRunner(runner);
       return runner;
     }),
   ];

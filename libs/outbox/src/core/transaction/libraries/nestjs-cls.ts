@@ -41,13 +41,13 @@ function hookHost(prototype: TransactionHost): void {
   wrapMethod(prototype, 'withoutTransaction', (withoutTransaction, host, args) => {
     const joins = args[0] === joining;
     joining = undefined;
-    return suspending(joins ? undefined : enlistedDataSourceOf(host.tx), () => withoutTransaction.apply(host, args));
+    return suspending(joins ? undefined : host.tx, () => withoutTransaction.apply(host, args));
   });
   wrapMethod(prototype, 'withTransaction', (withTransaction, host, args) => {
     const proceed = (): unknown => withTransaction.apply(host, args);
     const dataSource = enlistedDataSourceOf(host.tx);
     const [propagation] = args;
-    if (propagation === 'REQUIRES_NEW') return suspending(dataSource, proceed);
+    if (propagation === 'REQUIRES_NEW') return suspending(host.tx, proceed);
     if (dataSource === undefined || host.isTransactionActive()) return proceed();
     const work = args.find((argument) => typeof argument === 'function');
     const isInScope = ambientScope(dataSource) !== undefined;
@@ -90,7 +90,9 @@ function enlistedDataSourceOf(client: unknown): DataSource | undefined {
   return dataSource !== undefined && enlisted.has(dataSource) ? dataSource : undefined;
 }
 
-function suspending<T>(dataSource: DataSource | undefined, work: () => T): T {
+/** Also for a DataSource without an outbox, whose writes are then separate on purpose. */
+function suspending<T>(client: unknown, work: () => T): T {
+  const dataSource = ambient.getStore() && dataSourceOf(Object(client));
   return dataSource === undefined ? work() : ambient.run(contextOutside(dataSource), work);
 }
 

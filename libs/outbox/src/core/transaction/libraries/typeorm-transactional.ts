@@ -19,7 +19,7 @@ interface Run {
   hasStarted: boolean;
   /** The DataSource of the transactional method. */
   dataSource?: DataSource;
-  /** Whether `get()` reported an open transaction to the package. */
+  /** Whether a transaction of the package or of the library is open, which the method may have to leave. */
   isInTransaction?: boolean;
 }
 
@@ -85,9 +85,9 @@ class StorageHooks {
     if (run === undefined || run.hasStarted) return own;
     run.hasStarted = true;
     run.dataSource = this.found.dataSourceOfKey(key);
-    if (!own && (ambientScope(run.dataSource) === undefined || this.found.isRequired(run.callback))) return own;
+    if (!own && (currentScopes().length === 0 || this.found.isRequired(run.callback))) return own;
     run.isInTransaction = true;
-    return own || run.dataSource?.createEntityManager();
+    return own || ambientScope(run.dataSource) === undefined ? own : run.dataSource?.createEntityManager();
   }
 
   /** Makes `outsideTransaction()` leave the package's transaction too. */

@@ -1,5 +1,4 @@
-import { Logger } from '@nestjs/common';
-import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
+import type { EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../../support/errors.js';
 import { hasSingleConnection } from '../connection/check-out.js';
 import { NO_LIMIT, withWatchdog } from '../connection/connection-watchdog.js';
@@ -8,8 +7,6 @@ import type { Scope } from './scope.js';
 
 /** From the weakest to the strongest. PostgreSQL runs READ UNCOMMITTED as READ COMMITTED. */
 const ISOLATION_LEVELS = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'];
-
-const warnedLevels = new WeakMap<DataSource, Set<string>>();
 
 /** Runs `work` in a savepoint of the open scope, as a call made from `origin`. */
 export function runJoinedCall<T>(open: Scope, origin: Scope, work: (call: Scope) => Promise<T>): Promise<T> {
@@ -56,17 +53,14 @@ async function broadcastRollback({ broadcaster }: QueryRunner): Promise<void> {
 }
 
 /** A savepoint cannot raise the level of its transaction. */
-async function requireIsolation({ runner, dataSource }: TrackedTransaction, requested: string): Promise<void> {
+async function requireIsolation({ runner }: TrackedTransaction, requested: string): Promise<void> {
   const level = requested.trim().replace(/\s+/g, ' ').toUpperCase();
+  if (/^READ (UN)?COMMITTED$/.test(level)) return;
   const strength = ISOLATION_LEVELS.indexOf(level);
-  if (strength <= 0) return;
   const [row]: { transaction_isolation: string }[] = await runner.query('show transaction_isolation');
   const actual = String(row?.transaction_isolation).toUpperCase();
-  if (ISOLATION_LEVELS.indexOf(actual) >= strength) return;
-  const problem = `isolation ${requested} was requested inside a transaction that runs at ${actual}. Set it on the outermost transaction, or start a separate one in outsideTransaction().`;
-  if (level === requested) throw new ConfigurationError(problem);
-  // The manual documents a warning for another spelling, which TypeORM's types do not allow.
-  const warned = warnedLevels.get(dataSource) ?? new Set();
-  if (!warned.has(level)) new Logger('Outbox').warn(`${problem} Until then, the requested level has no effect.`);
-  warnedLevels.set(dataSource, warned.add(level));
+  if (strength > 0 && ISOLATION_LEVELS.indexOf(actual) >= strength) return;
+  throw new ConfigurationError(
+    `isolation ${requested} was requested inside a transaction that runs at ${actual}. Set it on the outermost transaction, or start a separate one in outsideTransaction().`,
+  );
 }

@@ -2,10 +2,10 @@ import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { DataSource, QueryRunner } from 'typeorm';
 import { whenSettled } from '../../support/timing.js';
 import { currentContext, runWith } from '../ambient-context.js';
-import type { TransactionMisuseDetector } from '../diagnostics/transaction-misuse-detector.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { commitInOperationError, overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
 import type { Savepoint } from './savepoint-stack.js';
+import type { ManagedCall } from './separate-writes.js';
 import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 
 /** See Scope. */
@@ -50,8 +50,10 @@ export class Scope {
   private readonly failures: { readonly error: unknown; readonly savepoint: Savepoint }[] = [];
   /** True for a nested `dataSource.transaction()`, which without the library would have its own settings. */
   hasOwnSettings = false;
-  /** Observes the application's function that runs in this scope. */
-  watch: TransactionMisuseDetector | undefined;
+  /** Undefined for a nested `dataSource.transaction()`, and for a transaction of the application, a test or the library. */
+  call: ManagedCall | undefined;
+  /** If it is set, it collects the objects that are saved in this scope. */
+  saved: WeakSet<object> | undefined;
   /** The newest call inside this scope, until it ends. The next call waits for it. */
   private lastCall: { readonly mayStart: Promise<unknown>; readonly ended: Promise<void> } | undefined;
   private resolveEnded: () => void = () => undefined;
@@ -85,6 +87,12 @@ export class Scope {
 
   get root(): Scope {
     return this.parent?.root ?? this;
+  }
+
+  /** The managed transactions that this scope is part of, innermost first. */
+  get calls(): readonly ManagedCall[] {
+    const outer = this.parent?.calls ?? [];
+    return this.call === undefined ? outer : [this.call, ...outer];
   }
 
   /** The savepoint that this scope's work belongs to now. */

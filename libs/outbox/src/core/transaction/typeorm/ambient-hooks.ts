@@ -1,17 +1,17 @@
 import { isProxy } from 'node:util/types';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../../support/errors.js';
-import type { Method } from '../../support/wrap-method.js';
+import { type Method, wrapMethod } from '../../support/wrap-method.js';
 import { outsideTransaction } from '../ambient-context.js';
 import { hasSingleConnection } from '../connection/check-out.js';
 import { dataSourceOf } from '../connection/pg-client.js';
 import { secondConnectionHooks } from '../connection/second-connections.js';
-import { noteSaved, noteWrite } from '../diagnostics/watched-calls.js';
 import { connectTypeormTransactional, hasTypeormTransactional } from '../libraries/typeorm-transactional.js';
 import { enlisted, hasHooks, markHookedOnce } from '../process-state.js';
 import { runNestedTransaction } from '../scope/joined-call.js';
 import { readOnlyRunner } from '../scope/late-statements.js';
 import { ambientScope, currentScopes, type Scope } from '../scope/scope.js';
+import { admitStatement } from '../scope/separate-writes.js';
 import { committedError, rolledBackError } from '../transaction-errors.js';
 import { type Hook, hook } from './hook.js';
 import { PlainTransaction } from './plain-transaction.js';
@@ -42,13 +42,14 @@ const WITHOUT_AMBIENT_RUNNER = ['getRepository', 'getTreeRepository', 'release']
  * @throws ConfigurationError if the installed TypeORM would ignore the hooks.
  */
 export function enlistDataSource(dataSource: DataSource): () => void {
-  const prototype = entityManagerPrototype(dataSource.manager);
+  const prototype = basePrototypeOf(dataSource.manager);
   const builders = writingBuilderPrototypes(dataSource);
   const cacheHook = queryCacheHook(dataSource);
   const hooks = [
     ...managerHooks(prototype),
     ...builders.map((builder) => hook(builder, 'execute', executeInScope)),
     ...dataSourceHooks(dataSource, cacheHook),
+    hook(basePrototypeOf(dataSource), 'createQueryRunner', checkWritesOfRunner),
     cacheHook,
     ...(hasSingleConnection(dataSource) ? [] : secondConnectionHooks(dataSource)),
   ];
@@ -114,6 +115,15 @@ function dataSourceHooks(dataSource: DataSource, cacheHook: Hook): Hook[] {
   ];
 }
 
+/** Covers the runners of every DataSource. Those of an enlisted PostgreSQL driver have the check already. */
+function checkWritesOfRunner(create: Method<DataSource>, source: DataSource, args: unknown[]): unknown {
+  const runner = create.apply(source, args) as QueryRunner; // as DataSource declares it
+  if (markHookedOnce(runner)) {
+    wrapMethod(runner, 'query', (query, self, given) => admitStatement(self, given[0], () => query.apply(self, given)));
+  }
+  return runner;
+}
+
 /** False for a copy with its own driver, whose runners may set a tenant. Instrumentation may wrap the driver in a proxy. */
 function usesDriverOf({ driver }: DataSource, other: DataSource | undefined): boolean {
   return other?.driver === driver || isProxy(other?.driver);
@@ -135,7 +145,9 @@ function withoutAmbientRunner(method: Method<Manager>, manager: Manager, args: u
 function asOperation(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const scope = scopeOf(manager);
   if (scope === undefined) return method.apply(manager, args);
-  noteSaved(scope, args);
+  for (let outer: Scope | undefined = scope; outer; outer = outer.parent) {
+    if (outer.saved) for (const value of args.flat()) outer.saved.add(Object(value));
+  }
   const options = args.length < 2 ? {} : Object(args.at(-1));
   const isOnOwnRunner = manager[OWN_RUNNER] !== undefined;
   const isAtomic = !isOnOwnRunner && options.transaction !== false;
@@ -191,30 +203,22 @@ function managerCommittedError(): Error {
   return committedError('the EntityManager');
 }
 
-function entityManagerPrototype(manager: EntityManager): EntityManager {
+/** The prototype of TypeORM's own class, also for an instance of a subclass. */
+function basePrototypeOf<T extends EntityManager | DataSource>(instance: T): T {
   for (
-    let prototype = Object.getPrototypeOf(manager);
+    let prototype = Object.getPrototypeOf(instance);
     prototype !== null;
     prototype = Object.getPrototypeOf(prototype)
   ) {
-    if (Object.getPrototypeOf(prototype) === Object.prototype) return prototype as EntityManager;
+    if (Object.getPrototypeOf(prototype) === Object.prototype) return prototype as T;
   }
   throw new ConfigurationError('dataSource.manager is not an EntityManager. Provide a TypeORM DataSource.');
-}
-
-/** The target of a query builder. */
-interface Alias {
-  readonly hasMetadata: boolean;
-  readonly metadata: { readonly tablePath: string };
-  readonly tablePath?: string;
 }
 
 /** A query builder that writes. TypeORM declares its runner as protected. */
 interface WritingBuilder {
   queryRunner?: QueryRunner | undefined;
-  readonly dataSource?: DataSource;
-  readonly connection: DataSource;
-  readonly expressionMap: { readonly useTransaction: boolean; readonly mainAlias?: Alias };
+  readonly expressionMap: { readonly useTransaction: boolean };
 }
 
 function writingBuilderPrototypes(dataSource: DataSource): WritingBuilder[] {
@@ -227,7 +231,6 @@ function writingBuilderPrototypes(dataSource: DataSource): WritingBuilder[] {
  * statement and what its subscribers write. The corresponding methods of managers and repositories use these builders.
  */
 function executeInScope(execute: Method<WritingBuilder>, builder: WritingBuilder, args: unknown[]): unknown {
-  if (currentScopes().length > 0) noteWriteElsewhere(builder);
   const scope = builder.queryRunner && scopeOn(builder.queryRunner);
   if (!scope) return execute.apply(builder, args);
   const work = (): Promise<unknown> => Promise.resolve(execute.apply(builder, args));
@@ -242,13 +245,4 @@ function executeInScope(execute: Method<WritingBuilder>, builder: WritingBuilder
       return executeInScope(execute, builder, args);
     },
   });
-}
-
-/** The statements of the call's own DataSource are seen at its query runners. Those of another one are seen only here. */
-function noteWriteElsewhere(builder: WritingBuilder): void {
-  const source = builder.dataSource ?? builder.connection;
-  const alias = builder.expressionMap.mainAlias;
-  const table = alias?.hasMetadata ? alias.metadata.tablePath : alias?.tablePath;
-  const isElsewhere = currentScopes().some(({ dataSource }) => !usesDriverOf(dataSource, source));
-  if (isElsewhere && table !== undefined) noteWrite(source, builder.queryRunner, table);
 }

@@ -4,6 +4,8 @@ import { currentContext, runWith } from '../ambient-context.js';
 import { currentScopes, type Scope } from '../scope/scope.js';
 import { leaveToNode } from '../scope/unhandled-rejections.js';
 
+const plainRunners = new WeakSet<QueryRunner>();
+
 /**
  * A call of TypeORM's `transaction()` outside every scope. It does not affect repositories. It only lets a call of the
  * library find the transaction or, later, its outcome.
@@ -64,6 +66,9 @@ export class PlainTransaction implements Opener {
 
   private async runCallback<T>(manager: EntityManager, work: (manager: EntityManager) => Promise<T>): Promise<T> {
     this.openManager = manager;
+    const runner = manager.queryRunner;
+    const isOutermost = runner !== undefined && !plainRunners.has(runner);
+    if (isOutermost) plainRunners.add(runner);
     const enclosing = plainTransactions().filter(
       ({ dataSource, state }) => state !== 'committed' && (state !== 'rolled-back' || dataSource !== this.dataSource),
     );
@@ -74,6 +79,8 @@ export class PlainTransaction implements Opener {
     } catch (error) {
       this.state = 'rolled-back';
       throw error;
+    } finally {
+      if (isOutermost) plainRunners.delete(runner);
     }
   }
 }
@@ -86,6 +93,11 @@ export function enclosingPlainTransaction(dataSource: DataSource): PlainTransact
 /** Like enclosingPlainTransaction, for any DataSource. */
 export function innermostPlainTransaction(): PlainTransaction | undefined {
   return plainTransactions().find(({ state }) => state !== 'committed');
+}
+
+/** Whether the callback of a `transaction()` is running on the runner, in any async context. */
+export function hasPlainTransaction(runner: QueryRunner): boolean {
+  return plainRunners.has(runner);
 }
 
 export function outermostPlainTransactionOn(runner: QueryRunner): PlainTransaction | undefined {
