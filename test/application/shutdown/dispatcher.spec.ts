@@ -123,16 +123,19 @@ describe('before other modules close', () => {
     expect(mail.sent).toBe(1);
   });
 
-  it('shutdown waits for a listener that has exceeded its timeout', async () => {
+  it('shutdown waits for a listener without a transaction that has exceeded its timeout', async () => {
     const mail = new MailClient();
     const timedOut = gate();
-    const listener = listenerOf(async ({ signal }) => {
-      if (!signal.aborted) await once(signal, 'abort');
-      timedOut.open();
-      await wait(SHUTDOWN_WORK_MS);
-      mail.send();
-    });
-    // The work must end well before the hard limit, six times the timeout, at which its transaction is abandoned.
+    const listener = listenerOf(
+      async ({ signal }) => {
+        if (!signal.aborted) await once(signal, 'abort');
+        timedOut.open();
+        await wait(SHUTDOWN_WORK_MS);
+        mail.send();
+      },
+      { transaction: false },
+    );
+    // The work must end well before the hard limit, six times the timeout.
     const app = await start(mail, { listeners: listenersWithTimeout(1000) }, listener);
     await Promise.all([app.dispatcher.drain(), timedOut.opened.then(() => app.close())]);
     expect(mail.sent).toBe(1);

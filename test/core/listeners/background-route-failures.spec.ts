@@ -19,6 +19,12 @@ class Hooks {
     throw new Error(`unknown address ${email}`);
   }
 
+  @Post('returning')
+  @Inbox('returning', { background: { maxAttempts: 1 } })
+  returnError(): Error {
+    return new Error('no stock');
+  }
+
   @Post('hanging')
   @Inbox('hanging', { background: { maxAttempts: 1, timeoutMs: 10 } })
   hang(): Promise<void> {
@@ -68,6 +74,10 @@ async function errorOf(route: string, type = 'user.joined'): Promise<string | un
 
 it('a background route is given up after timeoutMs', async () => {
   expect(await errorOf('hanging')).toContain('no response within 10 ms, which is timeoutMs');
+});
+
+it('a background route that returns an error fails', async () => {
+  expect(await errorOf('returning')).toContain('no stock');
 });
 
 it('the error of a background route does not show a transformed sensitive value', async () => {

@@ -72,24 +72,20 @@ describe('a listener that outlasts its timeout', () => {
   });
 
   it.each([
-    ['its delay', true, 3_600_000, 60],
-    ['its delay', false, 3_600_000, 60],
-    ['the backoff', false, 1, 10],
-  ])(
-    'spends an attempt for a RetryLaterError, and waits for %s (transaction: %s)',
-    async (_, transaction, delayMs, minutes) => {
-      const { app, mail } = await startMail({ transaction, publishTimeoutMs: 1000, backoff: () => 600_000 });
-      mail.work = async (call) => {
-        await untilAborted(call);
-        throw new RetryLaterError('quota exceeded', delayMs);
-      };
-      await sell(app);
-      expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ retried: 1 });
-      const waitSql =
-        'select attempts, ceil(extract(epoch from available_at - now()) / 60)::int as minutes from outbox_delivery';
-      expect(await query(app, waitSql)).toEqual([{ attempts: 1, minutes }]);
-    },
-  );
+    ['its delay', 3_600_000, 60],
+    ['the backoff', 1, 10],
+  ])('spends an attempt for a RetryLaterError, and waits for %s', async (_, delayMs, minutes) => {
+    const { app, mail } = await startMail({ transaction: false, publishTimeoutMs: 1000, backoff: () => 600_000 });
+    mail.work = async (call) => {
+      await untilAborted(call);
+      throw new RetryLaterError('quota exceeded', delayMs);
+    };
+    await sell(app);
+    expect(await app.get(OutboxDispatcher).dispatchOnce()).toMatchObject({ retried: 1 });
+    const waitSql =
+      'select attempts, ceil(extract(epoch from available_at - now()) / 60)::int as minutes from outbox_delivery';
+    expect(await query(app, waitSql)).toEqual([{ attempts: 1, minutes }]);
+  });
 
   it('opens the circuit breaker, and onCircuitClosed is called only after a successful delivery', async () => {
     const hooks = { onCircuitOpened: vi.fn(), onCircuitClosed: vi.fn() };

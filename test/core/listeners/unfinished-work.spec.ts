@@ -1,12 +1,19 @@
 import { once } from 'node:events';
-import { type CallHandler, UseInterceptors } from '@nestjs/common';
-import { type OnOutboxEventOptions, OutboxDispatcher, OutboxService } from 'nestjs-transactional-outbox';
+import { type CallHandler, Injectable, UseInterceptors } from '@nestjs/common';
+import {
+  InboxAttempt,
+  type ListenerAttempt,
+  OnOutboxEvent,
+  type OnOutboxEventOptions,
+  OutboxDispatcher,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
 import { catchError, of } from 'rxjs';
 import { DataSource, type QueryRunner } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { mayLackPgBouncer, startPgBouncer } from '../../support/pgbouncer.js';
 import { query } from './batch-app.js';
-import { type Setup, sell, useApplications } from './listener-app.js';
+import { ItemSold, type Setup, sell, useApplications } from './listener-app.js';
 import { automatic, recordingListener } from './recording-listener.js';
 
 const { start, logs } = useApplications();
@@ -56,13 +63,16 @@ describe('when the grace period of a shutdown ends', () => {
     return state();
   }
 
-  it('a listener with timeoutMs that returns early is rolled back, and spends no attempt', async () => {
-    expect(await returnAtAbort(LONG)).toEqual(ROLLED_BACK);
-    expect(logs.join('\n')).not.toContain('listener failed');
-  });
+  it.each([{}, LONG])(
+    'a listener with %j that returns early is rolled back, and spends no attempt',
+    async (options) => {
+      expect(await returnAtAbort(options)).toEqual(ROLLED_BACK);
+      expect(logs.join('\n')).not.toContain('listener failed');
+    },
+  );
 
-  it.each([{}, { ...LONG, transaction: false }])('a listener with the options %j keeps its work', async (options) => {
-    expect((await returnAtAbort(options)).rows).toHaveLength(1);
+  it('a listener without a transaction that returns has succeeded', async () => {
+    expect(await returnAtAbort({ ...LONG, transaction: false })).toEqual({ rows: [{ id: 1 }], queued: [] });
   });
 
   async function expectCanceled(
@@ -114,24 +124,66 @@ describe('when the grace period of a shutdown ends', () => {
   });
 });
 
-it('a listener that returns an error succeeds, with one warning', async () => {
-  const { app, listener, dispatch } = await startImport({});
-  app.get(listener.provider).onEvent = () => new RangeError('card 4242');
-  await sell(app);
-  expect(await dispatch()).toMatchObject({ delivered: 2 });
-  expect(logs.filter((line) => line.includes('Recorder.onEvent returned an error (RangeError)'))).toHaveLength(1);
-  expect(logs.join('\n')).not.toContain('card 4242');
+describe('when its lease is lost', () => {
+  async function loseLease(work: (attempt: ListenerAttempt, isLost: Promise<unknown>) => Promise<unknown>) {
+    let isLost: Promise<unknown> | undefined;
+    @Injectable()
+    class Import {
+      @OnOutboxEvent('import', ItemSold, { leaseMs: 1000, publishTimeoutMs: 900 })
+      async onSold(_: ItemSold, @InboxAttempt() attempt: ListenerAttempt): Promise<void> {
+        await query(app, INSERT);
+        await query(observer, 'update outbox_delivery set lease_version = lease_version + 1');
+        await work(attempt, isLost ?? Promise.reject(new Error('the transport was not called')));
+      }
+    }
+    const outbox = automatic();
+    const { transport } = outbox.listeners;
+    const publish = transport.publish.bind(transport);
+    transport.publish = (events, signal) => {
+      isLost = once(signal, 'abort');
+      return publish(events, signal);
+    };
+    const observer = await start({});
+    await query(observer, 'create table imported (id serial)');
+    const app = await start({ outbox, providers: [Import] });
+    await sell(app);
+    await app.get(OutboxDispatcher).dispatchOnce();
+    return query(observer, 'select id from imported');
+  }
+
+  it('a listener that returns on its signal is rolled back', async () => {
+    expect(await loseLease(({ signal }) => once(signal, 'abort'))).toEqual([]);
+  });
+
+  it('a listener that ignores its signal commits', async () => {
+    expect(await loseLease((_, isLost) => isLost)).toHaveLength(1);
+  });
 });
 
-it('a generator that a wrapper hides from the startup gets one warning', async () => {
-  const { app, listener, dispatch } = await startImport({});
-  async function* importRows() {
-    yield 1;
-  }
-  app.get(listener.provider).onEvent = () => importRows();
-  await sell(app);
-  expect(await dispatch()).toMatchObject({ delivered: 2 });
-  expect(logs.filter((line) => line.includes('Recorder.onEvent returned a generator'))).toHaveLength(1);
+it('the signal of a listener aborts only when its run is given up, so a return commits nothing', async () => {
+  const { app, listener, dispatch, state } = await startImport({ publishTimeoutMs: 100 });
+  listener.work = async ({ signal }) => {
+    await query(app, INSERT);
+    await once(signal, 'abort');
+  };
+  expect(await dispatch()).toMatchObject({ delivered: 0, retried: 1 });
+  expect(listener.calls[0]?.signal.reason.message).toContain('600 ms');
+  expect(await state()).toEqual({ rows: [], queued: [{ attempts: 1 }] });
+});
+
+async function* importRows() {
+  yield 1;
+}
+
+it.each([
+  ['an error', () => new RangeError('no stock'), 'RangeError: no stock'],
+  ['a generator that a wrapper hides from the startup', importRows, 'Recorder.onEvent returned a generator'],
+])('a listener that returns %s fails, and is rolled back', async (_, result, text) => {
+  const { app, listener, dispatch, state } = await startImport({});
+  app.get(listener.provider).onEvent = () => query(app, INSERT).then<unknown>(result);
+  expect(await dispatch()).toMatchObject({ delivered: 0, retried: 1 });
+  expect(await state()).toEqual({ rows: [], queued: [{ attempts: 1 }] });
+  expect(logs.find((line) => line.includes('listener failed'))).toContain(text);
 });
 
 it.each([

@@ -11,7 +11,7 @@ const sold = Object.assign(new ItemSold(), { sku: 'lamp' });
 async function compile(provider: Provider) {
   const module = await Test.createTestingModule({ imports: [OutboxTestingModule], providers: [provider] }).compile();
   onTestFinished(() => module.close());
-  return { listeners: module.get(TestListeners), outbox: module.get(RecordingOutbox) };
+  return { module, listeners: module.get(TestListeners), outbox: module.get(RecordingOutbox) };
 }
 
 describe('a listener without a transaction in OutboxTestingModule', () => {
@@ -30,6 +30,14 @@ describe('a listener without a transaction in OutboxTestingModule', () => {
     const error = new DestinationUnavailableError('the mail service is down');
     mail.work = () => Promise.reject(error);
     const { listeners } = await compile(mail.provider);
+    await expect(listeners.deliver(sold)).rejects.toBe(error);
+  });
+
+  it('fails if it returns an error', async () => {
+    const mail = recordingListener('mail', { transaction: false });
+    const error = new Error('mailbox full');
+    const { listeners, module } = await compile(mail.provider);
+    module.get(mail.provider).onEvent = () => error;
     await expect(listeners.deliver(sold)).rejects.toBe(error);
   });
 

@@ -84,17 +84,17 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
   it.each<[string, Program['controllers'], number, string]>([
     ['sets the status 422', route(setting(422)), 422, 'throw an HttpException'],
     ['always has the status 503', route(undefined, HttpCode(503)), 503, 'may come from other code'],
-    [
-      'returns an exception',
-      route(() => new InternalServerErrorException()),
-      platform === 'express' ? 201 : 500,
-      'returned an error (InternalServerErrorException)',
-    ],
   ])('commits with one warning if it %s', async (_, controllers, status, warning) => {
     const app = await start({ controllers });
     expect([await app.send(), await app.send()]).toMatchObject([{ status }, { status }]);
     expect(await app.counts()).toEqual({ shipments: 2, records: 2 });
     expect(linesAbout(app.warnings)).toEqual([expect.stringContaining(warning)]);
+  });
+
+  it('is rolled back if it returns an exception', async () => {
+    const app = await start({ controllers: route(() => new InternalServerErrorException()) });
+    expect(await app.send()).toMatchObject({ status: 500 });
+    expect(await app.counts()).toEqual(NOTHING);
   });
 
   it('commits if it sends 200 early, although the sender gets 500', async () => {

@@ -100,8 +100,8 @@ export interface DestinationOptions {
   readonly leaseMs?: number;
   /**
    * The time limit of a listener or background route. The run is then given up, and its signal aborts. It replaces
-   * `publishTimeoutMs`, and can exceed `leaseMs`. If unset, the signal aborts after 10 seconds, and the run is given up
-   * after one minute, growing to 15 as an event keeps timing out.
+   * `publishTimeoutMs`, and can exceed `leaseMs`. If unset, the limit is one minute, growing to 15 as an event keeps
+   * timing out.
    */
   readonly timeoutMs?: number;
   /**

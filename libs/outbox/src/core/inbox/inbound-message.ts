@@ -12,7 +12,7 @@ import {
 import { describeError } from '../support/log-text.js';
 import { rollbackCheckOf, rollbackOf } from '../transaction/outer-transaction.js';
 import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
-import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry, warnOnce } from './failure.js';
+import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
 import { declaredTypeOf, type InboxSource, isRealType } from './inbox-source.js';
@@ -283,8 +283,8 @@ export class InboundMessage {
             throw new DeliveryError(`${where} set a status that asks for a retry.`);
           }
           this.handler.checkResult?.(result);
-          warnIfError(this.handler, result);
-          warnIfGenerator(this.handler, result);
+          if (result instanceof Error || isNativeError(result)) throw result;
+          refuseGenerator(where, result);
           return result;
         } catch (error) {
           handlerError = error;
@@ -344,24 +344,10 @@ export class InboundMessage {
   }
 }
 
-/** The warning omits the error's message, which can quote the payload. */
-function warnIfError(handler: GuardedHandler, result: unknown): void {
-  if (!(result instanceof Error || isNativeError(result))) return;
-  warnOnce(
-    handler,
-    'returned error',
-    `returned an error (${result.name}) instead of throwing it, so its event counts as processed. Throw the error to make the event fail.`,
-  );
-}
-
 /** The startup cannot recognize a generator that a decorator wraps, or that is compiled for a target before ES2018. */
-function warnIfGenerator(handler: GuardedHandler, result: unknown): void {
+function refuseGenerator(where: string, result: unknown): void {
   if (!isObject(result) || !('next' in result && 'throw' in result)) return;
-  warnOnce(
-    handler,
-    'returned generator',
-    'returned a generator, which nothing iterates, and its event counts as processed. Use an ordinary async method.',
-  );
+  throw new ConfigurationError(`${where} returned a generator, which nothing iterates. Use an ordinary async method.`);
 }
 
 function noTypeError(): InboxRefusedError {

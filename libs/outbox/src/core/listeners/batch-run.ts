@@ -115,7 +115,7 @@ export class BatchRun {
           this.smallerSizes.delete(item.event.id);
         }
       };
-      await runIsolated(() => this.listener.call(context, payloads, apply));
+      await runIsolated(() => this.listener.call(context, payloads, apply, this.signal));
       this.noteRunningCommitted();
       return [];
     } catch (error) {

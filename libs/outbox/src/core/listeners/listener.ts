@@ -40,20 +40,51 @@ export class Listener {
     return this.handler.types?.has(type) ?? true;
   }
 
-  handle(event: ReceivedEvent, attempt: HandlerAttempt | undefined): Promise<'processed' | 'duplicate'> {
-    const apply = this.form.transaction ? applyInTransaction : applyWithoutTransaction;
-    return this.call(new InProcessContext(event, attempt), event.payload, apply);
+  /**
+   * A listener that has read its signal may return early when that aborts, so its transaction is then rolled back. Any other
+   * listener has finished its work when it returns, even if its lease is lost.
+   */
+  handle(
+    event: ReceivedEvent,
+    { number, signal }: HandlerAttempt = firstAttempt(),
+  ): Promise<'processed' | 'duplicate'> {
+    let isSignalRead = false;
+    const context = new InProcessContext(event, {
+      number,
+      get signal() {
+        isSignalRead = true;
+        return signal;
+      },
+    });
+    const applyUnlessAborted: ApplyEvent = (handler, received, call) => {
+      const checked: typeof call = async (input) => {
+        const result = await call(input);
+        if (isSignalRead) signal.throwIfAborted();
+        return result;
+      };
+      return applyInTransaction(handler, received, checked, signal);
+    };
+    return this.call(
+      context,
+      event.payload,
+      this.form.transaction ? applyUnlessAborted : applyWithoutTransaction,
+      signal,
+    );
   }
 
   /** Takes one message through the method's enhancers. @param data the value of `@Payload()`. */
-  async call(context: InProcessContext, data: unknown, apply: ApplyEvent): Promise<'processed' | 'duplicate'> {
+  async call(
+    context: InProcessContext,
+    data: unknown,
+    apply: ApplyEvent,
+    signal: AbortSignal,
+  ): Promise<'processed' | 'duplicate'> {
     const { where } = this.handler;
     if (this.callHandler === undefined) {
       throw new ConfigurationError(
         `${where} is request-scoped, or depends on a provider that is. Put it on a singleton provider or controller. ${REQUEST_SCOPE_RECIPE}`,
       );
     }
-    const { signal } = context.attempt;
     const payloads: unknown[] = this.form.batch !== undefined && Array.isArray(data) ? data : [data];
     const hasSeveralEvents = payloads.length > 1;
     const report = (phrase: string, error: unknown): void => {
@@ -67,7 +98,7 @@ export class Listener {
       lastError = error;
       return Promise.reject(error);
     };
-    const message = new InboundMessage(this.handler, this.senderFor(context, apply, fail));
+    const message = new InboundMessage(this.handler, this.senderFor(context, apply, fail, signal));
     const reportUnfinished = (): void => {
       if (hasCommitted(signal)) report(UNFINISHED_AFTER_COMMIT, signal.reason);
     };
@@ -91,19 +122,19 @@ export class Listener {
     }
   }
 
-  private senderFor(context: InProcessContext, apply: ApplyEvent, fail: Sender['fail']): Sender {
+  private senderFor(context: InProcessContext, apply: ApplyEvent, fail: Sender['fail'], signal: AbortSignal): Sender {
     return {
-      hasTimeout: statedLimitOf(context.attempt.signal) !== undefined,
+      hasTimeout: statedLimitOf(signal) !== undefined,
       isBatch: this.form.batch !== undefined,
       read: () => context.event,
       apply: (handler, event, call) => {
         let isCalled = false;
         const watched: typeof call = (input) => {
           isCalled = true;
-          setCommitCheck(context.attempt.signal, input.manager && commitCheckOf(input.manager));
+          setCommitCheck(signal, input.manager && commitCheckOf(input.manager));
           return this.idleWatch.during(handler.where, input.manager, () => call(input));
         };
-        return apply(handler, event, watched, context.attempt.signal).catch((error: unknown) => {
+        return apply(handler, event, watched).catch((error: unknown) => {
           // The listener may have done part of its work, so a transient error of the database is a failure like any other.
           const isTransient = error instanceof ContentionError || error instanceof DatabaseOutageError;
           throw isCalled && isTransient ? error.cause : error;
@@ -130,7 +161,17 @@ function interceptedError(where: string, cause: unknown): ConfigurationError {
 
 function withKey(consumer: string, { attempt, event }: InProcessContext): ListenerAttempt {
   const idempotencyKey = hash('sha256', JSON.stringify([consumer, event.id]), 'base64url');
-  return { number: attempt.number ?? 1, signal: attempt.signal, idempotencyKey };
+  return {
+    number: attempt.number ?? 1,
+    get signal() {
+      return attempt.signal;
+    },
+    idempotencyKey,
+  };
+}
+
+function firstAttempt(): HandlerAttempt {
+  return { number: 1, signal: new AbortController().signal };
 }
 
 /** Inaccessible inbox tables need an operator, so the destination is reported as down. Other outages only defer. */
@@ -149,7 +190,7 @@ export class InProcessContext {
   constructor(
     readonly event: ReceivedEvent,
     /** The attempt number and the abort signal. */
-    readonly attempt: HandlerAttempt = { number: 1, signal: new AbortController().signal },
+    readonly attempt: HandlerAttempt = firstAttempt(),
   ) {}
 }
 

@@ -274,8 +274,8 @@ async function callTransport(
   };
   const interrupted = (): string => `interrupted, outcome unknown: ${describeReason(lease.reason)}`;
   const onCutOff = (): void => {
-    // As at `timeoutMs`, a listener that returns early on the abort must not commit half of its work.
-    if (stated !== undefined) abandonRunningWork(call.signal);
+    // A listener that returns early on the abort must not commit half of its work.
+    abandonRunningWork(call.signal);
     timers.push(setTimeout(() => giveUp(interrupted()), LAST_WAIT_MS));
   };
   const onInterruption = (): void => {

@@ -94,10 +94,12 @@ export class PublishTimeLimiter {
 }
 
 function grownLimits(destination: ResolvedDestination, { timeouts = 0 }: ClaimedDelivery): PublishTimeLimits {
-  const usual = usualLimits(destination);
-  if (timeouts === 0) return usual;
-  const ms = LONGER_LIMITS_MS[timeouts - 1] ?? LONGEST_LIMIT_MS;
-  return { ...usual, hardLimit: limitOf(ms, `, the default limit of this retry${ADVICE}`) };
+  if (timeouts === 0) return usualLimits(destination);
+  const limit = limitOf(
+    LONGER_LIMITS_MS[timeouts - 1] ?? LONGEST_LIMIT_MS,
+    `, the default limit of this retry${ADVICE}`,
+  );
+  return { kind: 'admitted', timeout: limit, hardLimit: limit };
 }
 
 function statedLimits(destination: ResolvedDestination, timeoutMs: number): PublishTimeLimits {
@@ -113,11 +115,15 @@ function usualLimits(destination: ResolvedDestination): PublishTimeLimits {
   const origin = hasGrowingLimit(destination)
     ? ', the default limit. A retry or redrive gets more time'
     : `, which is ${HARD_LIMIT_FACTOR} times publishTimeoutMs`;
-  return {
-    kind: 'admitted',
-    timeout: limitOf(publishTimeoutMs, advice && `, which is publishTimeoutMs${advice}`),
-    hardLimit: limitOf(HARD_LIMIT_FACTOR * publishTimeoutMs, origin + advice),
-  };
+  const timeout = limitOf(publishTimeoutMs, advice && `, which is publishTimeoutMs${advice}`);
+  const hardLimit = limitOf(HARD_LIMIT_FACTOR * publishTimeoutMs, origin + advice);
+  return { kind: 'admitted', timeout: abortsBeforeHardLimit(destination) ? timeout : hardLimit, hardLimit };
+}
+
+/** A listener that stops on its signal has not finished, so its signal waits until the call no longer counts. */
+function abortsBeforeHardLimit(destination: ResolvedDestination): boolean {
+  if (!isListener(destination) || capabilitiesOf(destination).batch) return true;
+  return destination.recordsInInbox === false && destination.isChosen.publishTimeoutMs;
 }
 
 function hasGrowingLimit(destination: ResolvedDestination): boolean {
