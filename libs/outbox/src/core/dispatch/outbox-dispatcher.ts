@@ -1,4 +1,10 @@
-import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown, type OnModuleDestroy } from '@nestjs/common';
+import {
+  Logger,
+  type OnApplicationBootstrap,
+  type OnApplicationShutdown,
+  type OnModuleDestroy,
+  type OnModuleInit,
+} from '@nestjs/common';
 import type { ModuleRef } from '@nestjs/core';
 import type { DataSource } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
@@ -19,6 +25,7 @@ import { warnAboutUnreadableSchedule } from './diagnostics/unreadable-schedule.j
 import { type DispatchSummary, nothingDispatched } from './dispatch-summary.js';
 import { DispatcherEngine } from './dispatcher-engine.js';
 import { CronTicks } from './schedule/cron-ticks.js';
+import { DeliveryStart } from './schedule/delivery-start.js';
 import { DispatchSchedule } from './schedule/dispatch-schedule.js';
 import { Drain } from './schedule/drain.js';
 import { WakeUp } from './wake-up/wake-up.js';
@@ -59,9 +66,10 @@ export interface OutboxDispatcherParts {
  *
  * retry/retry-rule.ts has the same list for a call that fails.
  */
-export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
+export class OutboxDispatcher implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   private readonly logger = new Logger('OutboxDispatcher');
   private readonly schedule: DispatchSchedule;
+  private readonly deliveryStart: DeliveryStart;
   /** Hooks, and listeners that outlived their publish. */
   private readonly unfinished = new UnfinishedWork();
   private engine: DispatcherEngine | undefined;
@@ -73,11 +81,20 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
 
   constructor(private readonly parts: OutboxDispatcherParts) {
     this.schedule = new DispatchSchedule(parts.scheduleName, parts.options.dispatcher, parts.moduleRef);
+    this.deliveryStart = new DeliveryStart(parts.emitted, this.logger);
+    const { enabled, schedule } = parts.options.dispatcher;
+    if (enabled && schedule !== false) this.deliveryStart.waitForInit();
+    parts.shutdown.startLast(() => this.deliveryStart.hooksEnded());
     parts.shutdown.stopFirst(() => this.stopClaiming(this.engine));
     parts.shutdown.flushBeforeDisconnect(async () => this.wakeUp?.flush());
   }
 
-  /** Starts the loop or the cron job selected by `schedule`. Called by Nest. */
+  /** Called by Nest. */
+  onModuleInit(): void {
+    this.deliveryStart.stopWaiting();
+  }
+
+  /** Prepares the loop or the cron job selected by `schedule`, which delivers after the last such hook. Called by Nest. */
   async onApplicationBootstrap(): Promise<void> {
     await this.parts.ownership.acquireFor(() => this.start());
   }
@@ -93,21 +110,24 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
       const scheduledStore = engine && new PostgresScheduledStore(engine.pool, names, presenceOf(options));
       this.scheduled = scheduledStore && new ScheduledEvents(scheduledStore, emitted, this.logger);
       const runsLoop = engine !== undefined && options.dispatcher.schedule === 'loop';
-      if (runsLoop) {
-        engine.startLoops();
-        this.scheduled?.wake();
-        await this.schedule.start(() => {
-          engine.wake();
-          this.scheduled?.wake();
-          polled.announce();
-        });
-      } else if (engine !== undefined && this.scheduled !== undefined) {
-        const ticks = new CronTicks(engine, this.scheduled, emitted, this.logger);
-        await this.schedule.start(() => {
-          void runDetached(() => ticks.tick());
-          polled.announce();
-        });
-      }
+      const ticks =
+        engine && this.scheduled && !runsLoop ? new CronTicks(engine, this.scheduled, emitted, this.logger) : undefined;
+      let isDelivering = false;
+      let hasMissedTick = false;
+      const wake = (destination?: string): void => {
+        if (!isDelivering) return;
+        if (destination !== SCHEDULED_WAKE_UP) engine?.wake(destination);
+        if (destination === SCHEDULED_WAKE_UP || destination === undefined) this.scheduled?.wake();
+      };
+      const tick = (): void => {
+        hasMissedTick = !isDelivering;
+        if (hasMissedTick) return;
+        if (ticks === undefined) wake();
+        else void runDetached(() => ticks.tick());
+        polled.announce();
+      };
+      // The schedule is registered now, so that the application's hooks find it in the SchedulerRegistry.
+      if (engine !== undefined) await this.schedule.start(tick);
       this.wakeUp = new WakeUp({
         dataSource,
         names,
@@ -119,17 +139,25 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
       this.wakeUp.start(
         runsLoop
           ? {
-              wake: (destination) =>
-                destination === SCHEDULED_WAKE_UP ? this.scheduled?.wake() : engine.wake(destination),
+              wake,
               claimMs: (destination) => engine.claimMs(destination),
               relyOnWakeUps: (areArriving) => this.schedule.relyOnWakeUps(areArriving),
             }
           : undefined,
       );
       if (engine === undefined) return warnAboutUnreadableSchedule(options.dispatcher.schedule, this.logger);
-      this.relay = relay.start(engine.pool);
-      const schedule = options.dispatcher.schedule || 'none, call drain() or dispatchOnce()';
-      this.logger.log(logLine('dispatcher started', { schedule, destinations: engine.destinations.join(', ') }));
+      const deliver = (): void => {
+        isDelivering = true;
+        if (runsLoop) {
+          engine.startLoops();
+          this.scheduled?.wake();
+        } else if (hasMissedTick) tick();
+        this.relay = relay.start(engine.pool);
+        const schedule = options.dispatcher.schedule || 'none, call drain() or dispatchOnce()';
+        this.logger.log(logLine('dispatcher started', { schedule, destinations: engine.destinations.join(', ') }));
+      };
+      if (options.dispatcher.schedule === false) deliver();
+      else this.deliveryStart.waitForHooks(deliver);
     });
   }
 
@@ -184,6 +212,7 @@ export class OutboxDispatcher implements OnApplicationBootstrap, OnModuleDestroy
    * rest. Transports stay open, because a module may call `drain()` in its own `onModuleDestroy`.
    */
   private async stopClaiming(engine: DispatcherEngine | undefined): Promise<void> {
+    this.deliveryStart.stopWaiting();
     const deadlineMs = monotonicMs() + this.parts.options.dispatcher.shutdownGraceMs;
     await Promise.all([engine?.endRuns(), this.schedule.stop(), this.relay?.stop(), this.wakeUp?.leaveLoop()]);
     if (engine !== undefined && !this.hasHandedOver) await this.wakeUp?.notifyOtherProcesses();

@@ -1,16 +1,34 @@
-import { Inject, Logger, Module, type OnApplicationShutdown, type OnModuleDestroy, type Type } from '@nestjs/common';
+import {
+  Inject,
+  Logger,
+  Module,
+  type OnApplicationBootstrap,
+  type OnApplicationShutdown,
+  type OnModuleDestroy,
+  type Type,
+} from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { runDetached } from './background.js';
 import { describeError, logLine } from './log-text.js';
 
-/** Stops the background work of one application. It is called before any other module is destroyed. */
+/** Starts the background work of one application after all other modules, and stops it before any of them is destroyed. */
 export class ShutdownOrder {
+  private readonly starts: (() => void)[] = [];
   private readonly stops: (() => Promise<void>)[] = [];
   private readonly flushes: (() => Promise<void>)[] = [];
   private stopped: Promise<unknown> | undefined;
 
   /** @param onFault receives the error of a stop, which must not keep the application from closing. */
   constructor(private readonly onFault: (error: unknown) => void) {}
+
+  /** @param start runs after the `onApplicationBootstrap` hooks of all other modules. */
+  startLast(start: () => void): void {
+    this.starts.push(start);
+  }
+
+  startAll(): void {
+    for (const start of this.starts.splice(0)) start();
+  }
 
   /** @param stop must start nothing more from the moment that it is called, and resolve within its own deadline. */
   stopFirst(stop: () => Promise<void>): void {
@@ -49,12 +67,17 @@ function createShutdownOrder(): ShutdownOrder {
 class OutboxShutdownOrderModule {}
 
 @Module({ imports: [OutboxShutdownOrderModule], exports: [OutboxShutdownOrderModule] })
-class OutboxShutdownModule implements OnModuleDestroy, OnApplicationShutdown {
+class OutboxShutdownModule implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   constructor(
     @Inject(ShutdownOrder) private readonly order: ShutdownOrder,
     @Inject(ModulesContainer) modules: ModulesContainer,
   ) {
     setDistance(modules, OutboxShutdownModule, Number.NEGATIVE_INFINITY);
+  }
+
+  /** Every version of Nest starts the nearest module last. */
+  onApplicationBootstrap(): void {
+    this.order.startAll();
   }
 
   onModuleDestroy(): Promise<void> {

@@ -1,6 +1,8 @@
 import { wallClockMs } from '../../support/timing.js';
 
 export interface CronJob {
+  /** `getTimeout()` returns the milliseconds until the next tick. */
+  readonly cronTime: { getTimeout(): number };
   start(): void;
   stop(): void | Promise<void>;
 }

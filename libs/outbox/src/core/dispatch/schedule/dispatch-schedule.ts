@@ -95,7 +95,7 @@ export class DispatchSchedule {
       );
     }
     try {
-      return cron.CronJob.from({ cronTime: expression, onTick: tick, name: this.name });
+      return withLateTicks(cron.CronJob.from({ cronTime: expression, onTick: tick, name: this.name }));
     } catch (error) {
       throw new ConfigurationError(
         `"dispatcher.schedule" is "${expression}", which is not a cron expression. Use 'loop', false, or five or six cron fields.`,
@@ -103,6 +103,16 @@ export class DispatchSchedule {
       );
     }
   }
+}
+
+/**
+ * Makes a tick fire at once if its time passes while `cron` computes it. With a negative timeout, older versions of `cron`
+ * stop the job for good, and newer ones may skip the tick.
+ */
+function withLateTicks(job: CronJob): CronJob {
+  const getTimeout = job.cronTime.getTimeout.bind(job.cronTime);
+  job.cronTime.getTimeout = () => Math.max(0, getTimeout());
+  return job;
 }
 
 /** The used members of `@nestjs/schedule`'s SchedulerRegistry; the package is optional, so its types are not imported. */
