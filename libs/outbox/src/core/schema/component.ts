@@ -25,6 +25,16 @@ export interface SchemaComponent extends SchemaPlace {
   readonly steps: readonly SchemaStep[];
   /** For each step, a column that it creates. They tell the version if another tool has emptied the version table. */
   readonly markers?: readonly { readonly table: string; readonly column: string }[];
+  /** The steps whose reversal would lose events that still wait. */
+  readonly waiting: readonly WaitingEvents[];
+}
+
+export interface WaitingEvents {
+  readonly version: number;
+  /** What follows `from` in a query for them. It must be valid at `version`. */
+  readonly rows: string;
+  /** What they are, and how to get rid of them. */
+  readonly advice: string;
 }
 
 export function hasDefaultNames({ name, key, schema }: SchemaComponent): boolean {

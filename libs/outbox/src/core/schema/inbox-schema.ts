@@ -1,7 +1,7 @@
 import { identifier, resolveSchema } from '../config/resolve-tables.js';
 import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/table-names.js';
 import { ConfigurationError } from '../support/errors.js';
-import { componentKey, postgresDialect, type SchemaComponent, sqliteDialect } from './component.js';
+import { componentKey, postgresDialect, type SchemaComponent, sqliteDialect, type WaitingEvents } from './component.js';
 import { processedEvents } from './migrations/inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './migrations/inbox-0001-processed-events-sqlite.js';
 import { appliedSequences } from './migrations/inbox-0002-applied-sequences.js';
@@ -79,6 +79,7 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
       { table: names.sequence, column: 'sequence' },
       { table: names.processed, column: 'aggregate_digest' },
     ],
+    waiting: [parkedMessages(names)],
   };
 }
 
@@ -91,5 +92,15 @@ function sqliteInboxComponent(names: InboxNames): SchemaComponent {
     schema: names.schema,
     versionTable: names.version,
     steps: [processedEventsOnSqlite(names), appliedSequences(names, 'sqlite'), aggregateDigests(names)],
+    waiting: [parkedMessages(names)],
+  };
+}
+
+/** Their broker no longer has them. */
+function parkedMessages({ failed }: InboxNames): WaitingEvents {
+  return {
+    version: 1,
+    rows: `${failed} where parked_at is not null`,
+    advice: 'parked messages. Run the migrations again, and then redrive or discard them with `outbox inbox`',
   };
 }

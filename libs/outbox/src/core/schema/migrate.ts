@@ -156,20 +156,34 @@ async function applySqliteStep(db: Queryable, component: SchemaComponent, step: 
 /**
  * Reverts a step and all later ones: they may be committed and yet missing from TypeORM's history.
  *
- * @throws SchemaVersionError if a table of a later step has rows.
+ * @throws SchemaVersionError if that would lose waiting events, or a table of a later step has rows.
  */
 export async function revertStep(runner: QueryRunner, component: SchemaComponent, step: SchemaStep): Promise<void> {
-  if (component.dialect.name === 'sqlite') return execute(runner, stepDown(component, step));
   const run = { runner, component, step, log: warnInNestLog };
+  if (component.dialect.name === 'sqlite') {
+    await refuseLoss(run, step);
+    return execute(runner, stepDown(component, step));
+  }
   await inTurn(run, async (current) => {
     const steps = component.steps.filter(({ version }) => version >= step.version && version <= current).reverse();
     const changes = steps.flatMap(({ down }) => down);
     await execute(runner, lockTablesSql(namesUsedBy(component, changes), ONE_ATTEMPT));
     for (const reverted of steps) {
       if (reverted.version > step.version) await requireNoRows(run, reverted);
+      await refuseLoss(run, reverted);
       await execute(runner, stepDown(component, reverted));
     }
   });
+}
+
+async function refuseLoss(run: StepRun, { version }: SchemaStep): Promise<void> {
+  const waiting = run.component.waiting.find((one) => one.version === version);
+  if (waiting === undefined) return;
+  const rows: unknown[] = await run.runner.query(`select 1 from ${waiting.rows} limit 1`);
+  if (rows.length === 0) return;
+  throw new SchemaVersionError(
+    `migration ${titleOf(run)} was not reverted, because that would lose ${waiting.advice}.`,
+  );
 }
 
 async function requireNoRows(run: StepRun, later: SchemaStep): Promise<void> {

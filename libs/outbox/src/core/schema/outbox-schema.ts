@@ -1,5 +1,6 @@
 import type { OutboxTableOptions } from '../config/module-options.js';
 import { resolveSchema, resolveTables } from '../config/resolve-tables.js';
+import { DONE, isUnread, mayBeUnread } from '../database/fragments.sql.js';
 import { literal } from '../database/sql.js';
 import { type OutboxNames, outboxNames, quoteIdentifier } from '../database/table-names.js';
 import { ConfigurationError } from '../support/errors.js';
@@ -22,6 +23,9 @@ import { failingReceivers } from './migrations/outbox-0006-failing-receivers.js'
 import { historyAndErasure } from './migrations/outbox-0007-history-and-erasure.js';
 import { orderByDefault } from './migrations/outbox-0008-order-by-default.js';
 import { indexBuildsOf, namesUsedBy, statementsWithout } from './step-plan.js';
+
+const EMPTY_THE_QUEUE =
+  'Run the migrations again, and then deliver them or discard them with `outbox retire <destination>`';
 
 /** The outbox's tables. Never change a released step; add a new one. */
 export function outboxComponent(names: OutboxNames): SchemaComponent {
@@ -56,6 +60,19 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       { table: names.delivery, column: 'is_postponed' },
       { table: names.delivery, column: 'is_erased' },
       { table: names.event, column: 'ordered_for' },
+    ],
+    waiting: [
+      {
+        version: 1,
+        rows: `${names.delivery} where status <> ${DONE}`,
+        advice: `undelivered events or dead letters. ${EMPTY_THE_QUEUE}`,
+      },
+      {
+        version: 3,
+        rows: `${names.event} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}`,
+        advice: 'events that the WAL relay has not read. Run the migrations again, and then `outbox relay switch poll`',
+      },
+      { version: 4, rows: names.scheduled, advice: `scheduled events. ${EMPTY_THE_QUEUE}` },
     ],
   };
 }
