@@ -4,10 +4,13 @@ import {
   AggregateId,
   BackfillService,
   DestinationService,
+  OperationLogService,
   OutboxEvent,
   OutboxHealthService,
   type OutboxRootOptions,
   OutboxService,
+  PartitionService,
+  RetentionService,
 } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { WebhooksModule, webhook } from 'nestjs-transactional-outbox/webhooks';
@@ -17,7 +20,11 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { resolveTables } from '../../../libs/outbox/src/core/config/resolve-tables.js';
 import { outboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
 import { LogScanClient } from '../../../libs/outbox/src/operations/backfill/log-scan-client.js';
-import { sampleEventsSql, sampleScheduledSql } from '../../../libs/outbox/src/operations/backfill/missed-events.sql.js';
+import {
+  OPEN_GAPS,
+  openGapsSql,
+  sampleScheduledSql,
+} from '../../../libs/outbox/src/operations/backfill/missed-events.sql.js';
 import { lowestIdAt } from '../../../libs/outbox/src/operations/partitions/log-layout.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { shellWords } from '../../cli/shell.js';
@@ -35,18 +42,24 @@ class ItemReturned {
 }
 
 const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
 const { start, logs } = useApplications();
 const warnings = () => logs.filter((line) => line.startsWith('listener is missing events'));
 /** The pauses between two checks. The test ends them. */
 let pauses: (() => void)[];
+/** How far the clock of the processes is ahead. */
+let aheadMs: number;
 
 beforeEach(() => {
   pauses = [];
+  aheadMs = 0;
+  const now = Date.now.bind(Date);
+  vi.spyOn(Date, 'now').mockImplementation(() => now() + aheadMs);
   const real = setTimeout;
   vi.spyOn(globalThis, 'setTimeout').mockImplementation(((end: () => void, ms = 0, ...args: []) => {
     // Only a timer with jitter has a fraction. The first pause of a Recurrence is skipped.
     if (Number.isInteger(ms) || !new Error().stack?.includes('Recurrence.repeat')) return real(end, ms, ...args);
-    if (ms >= 7.5 * MINUTE_MS && ms <= 10 * MINUTE_MS) pauses.push(end);
+    if (ms >= 1.5 * MINUTE_MS && ms <= 2 * MINUTE_MS) pauses.push(end);
     return real(end, ms < MINUTE_MS ? 0 : ms);
   }) as never);
 });
@@ -61,13 +74,13 @@ async function startIndex(
     ...setup
   }: Setup & { minutes?: number; index?: RecordingListener } = {},
 ) {
-  const now = Date.now.bind(Date);
-  const earlier = vi.spyOn(Date, 'now').mockImplementation(() => now() - minutes * MINUTE_MS);
+  aheadMs -= minutes * MINUTE_MS;
   const app = await start({
     ...setup,
     outbox: { listeners: true, dispatcher: { pollIntervalMs: 50 }, ...outbox },
     providers: [index.provider, ...(setup.providers ?? [])],
-  }).finally(() => earlier.mockRestore());
+  });
+  aheadMs += minutes * MINUTE_MS;
   const query = (sql: string, ...values: unknown[]) => app.get(DataSource).query(sql, values);
   const untilPaused = () => eventually(() => expect(pauses).toHaveLength(1));
   return {
@@ -86,8 +99,18 @@ async function startIndex(
         destinations,
       );
     },
-    async check() {
+    async health() {
+      const { destinations } = await app.get(OutboxHealthService).check();
+      return destinations.find(({ destination }) => destination === 'index');
+    },
+    outbox(...args: string[]) {
+      const { url } = app.get(DataSource).options as { url: string };
+      return outboxHere(args, { env: { DATABASE_URL: url } });
+    },
+    /** Lets time pass, and runs the next check. */
+    async check(afterMinutes = 11) {
       await untilPaused();
+      aheadMs += afterMinutes * MINUTE_MS;
       pauses.pop()?.();
       await untilPaused();
       return warnings();
@@ -101,48 +124,107 @@ function startShop(): Promise<TestingModule> {
 }
 
 describe('a listener that the emitting process does not know', () => {
-  it('gets one warning, which delivers nothing, and whose advice gives it every event', async () => {
+  const DOWN = { status: 'down', conditions: ['missed events'] };
+
+  it('is down in every process, until the backfill that its health suggests has given it every event', async () => {
     const returns = recordingListener('index', {}, ItemReturned);
-    const { app, index, check, untilPaused } = await startIndex(
-      { startUpChecks: 'refuse' },
-      { providers: [returns.provider] },
-    );
+    const { index, check, health, outbox, untilPaused } = await startIndex({}, { providers: [returns.provider] });
     const shop = await startShop();
     await untilPaused();
     await sell(shop, 3);
     expect(await check()).toEqual([
-      expect.stringMatching(
-        /^listener is missing events destination="index" types="item.sold" atLeast=3\. .*"listeners.classes".*`npx outbox backfill index --type item.sold --type item.returned --emitted-after \S+Z --dry-run`/,
-      ),
+      expect.stringMatching(/^listener is missing events destination="index": .*"listeners.classes"/),
     ]);
     await sell(shop);
     expect([await check(), index.calls]).toEqual([[expect.anything()], []]);
-    expect(await app.get(OutboxHealthService).check()).toMatchObject({ status: 'up' });
+    expect(await health()).toMatchObject(DOWN);
+    expect(await shop.get(OutboxHealthService).check()).toMatchObject({ status: 'down' });
+    expect(await outbox('status', '--strict')).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/missed events.*outbox backfill index --type item.returned --type item.sold/s),
+    });
 
-    await sell(await start({ outbox: { listeners: { classes: [index.provider] } } }));
-    await app
-      .get(BackfillService)
-      .backfill({ destination: 'index', types: ['item.sold', 'item.returned'] }, { by: 'test', reason: 'missed' });
-    await eventually(() => expect(index.calls).toHaveLength(5));
+    const command = shellWords(/`outbox (backfill .*?) --dry-run`/.exec(String((await health())?.reasons))?.[1] ?? '');
+    expect(await outbox(...(command ?? []), '--reason', 'missed', '--yes')).toMatchObject({ out: '4 queued.\n' });
+    await eventually(() => expect(index.calls).toHaveLength(4));
+    expect(await health()).toMatchObject({ status: 'up' });
+    expect(await outbox('status', '--strict')).toMatchObject({ code: 0 });
+  });
+
+  it('stays down after a backfill that leaves events out, and while it is paused', async () => {
+    const { app, store, check, health, outbox, query } = await startIndex();
+    await store(['mail']);
+    await check();
+    const [{ now: emittedAfter }] = await query('select now()');
+    await store(['mail']);
+    const filter = { destination: 'index', types: ['item.sold'], emittedAfter };
+    await app.get(DestinationService).pause('index', byHand);
+    expect(await app.get(BackfillService).backfill(filter, byHand)).toMatchObject({ queued: 1 });
+    expect(await health()).toMatchObject({ status: 'down', conditions: ['paused', 'missed events'] });
+    expect(await outbox('status')).toMatchObject({ code: 1 });
+  });
+
+  it('is up after a dismissal, and down again only for events that it misses later', async () => {
+    const { app, store, check, health, outbox } = await startIndex();
+    await store(['mail']);
+    await check();
+    await store(['mail']);
+    const dismiss = () => outbox('dismiss-missed', 'index', '--reason', 'old code did it', '--yes');
+    expect([await dismiss(), await dismiss()]).toMatchObject([
+      { code: 0, out: 'index is no longer reported as missing events.\n' },
+      { code: 0, out: 'index was not reported as missing events.\n' },
+    ]);
+    expect(await app.get(OperationLogService).list()).toMatchObject([
+      { action: 'dismiss-missed', reason: 'old code did it', details: { destination: 'index' } },
+    ]);
+    await check();
+    expect(await health()).toMatchObject({ status: 'up' });
+    await store(['mail']);
+    await check();
+    expect(await health()).toMatchObject(DOWN);
+  });
+
+  it.each([
+    ['the general period', { olderThanMs: 0 }],
+    ['the period of their aggregate type', { olderThanMs: Infinity, aggregateTypes: { item: { deliveredForMs: 0 } } }],
+  ])('keeps its missed events from %s until they are dismissed', async (_, period) => {
+    const { app, store, check, query } = await startIndex();
+    await store(['mail'], { minutesAgo: 600 });
+    for (const destinations of [['mail'], ['index']]) await store(destinations);
+    await store(['mail'], { type: 'item.returned' });
+    await check();
+    await app.get(RetentionService).prune(period);
+    const missed = { type: 'item.sold', destinations: ['mail'] };
+    expect(await query('select type, destinations from outbox_event')).toEqual([missed, missed]);
+    await app.get(BackfillService).dismissMissed('index', byHand);
+    expect(await app.get(RetentionService).prune(period)).toMatchObject({ events: 2 });
+  });
+
+  it('keeps the partition of a missed event', async () => {
+    const { app, store, check, query } = await startIndex();
+    const partitions = app.get(PartitionService);
+    await partitions.partition();
+    const [from, to] = [9, 8].map((days) => lowestIdAt((Math.floor(Date.now() / DAY_MS) - days) * DAY_MS));
+    await query(`create table missed partition of outbox_event for values from ('${from}') to ('${to}')`);
+    await store(['mail'], { minutesAgo: 9 * 24 * 60 });
+    await store(['mail']);
+    await check();
+    expect((await partitions.maintain({ deliveredForMs: 0 })).kept).toMatchObject([{ name: 'missed' }]);
+    await app.get(BackfillService).dismissMissed('index', byHand);
+    expect((await partitions.maintain({ deliveredForMs: 0 })).dropped).toEqual(['missed']);
   });
 
   it('gets a command that sends what was emitted since its start, and whose preview counts the older events', async () => {
-    const { app, index, check, query, untilPaused } = await startIndex();
+    const { index, check, query, outbox, store } = await startIndex();
     await query(`insert into outbox_event (id, aggregatetype, aggregateid, type, payload, destinations, created_at)
       select ('0190' || lpad(to_hex(n), 28, '0'))::uuid, 'item', 'lamp', 'item.sold', '{"sku": "lamp"}',
         case when n <= 200 then '{mail}' else '{index}' end::text[], now() - case n when 0 then interval '25 minutes' else n * interval '2 hours' end
       from generate_series(0, 210) n`);
-    const shop = await startShop();
-    await untilPaused();
-    await sell(shop, 3);
+    for (let count = 0; count < 3; count += 1) await store(['mail']);
     const [warning] = await check();
-    expect(warning).toMatch(
-      /Earlier events may be missing too. Before the first run .* last time that other code did this work, even if that is later, or remove --emitted-after/,
-    );
 
-    const command = shellWords(/`npx outbox (.*?) --dry-run`/.exec(String(warning))?.[1] ?? '') ?? [];
-    const { url } = app.get(DataSource).options as { url: string };
-    const run = (...flags: string[]) => outboxHere([...command, ...flags], { env: { DATABASE_URL: url } });
+    const command = shellWords(/`outbox (.*?) --dry-run`/.exec(String(warning))?.[1] ?? '') ?? [];
+    const run = (...flags: string[]) => outbox(...command, ...flags);
     expect((await run('--dry-run')).out).toMatch(/leaves out 200 older events .*Dry run: Send 4 events/s);
     expect(JSON.parse((await run('--dry-run', '--json')).out)).toMatchObject({ preview: { count: 4 }, older: 200 });
     expect(await run('--reason', 'missed', '--yes')).toMatchObject({
@@ -155,8 +237,8 @@ describe('a listener that the emitting process does not know', () => {
   });
 
   it.each([
-    ['omits a type that it filters', 'index', /--type item.sold --emitted-after.*The command omits item.returned/],
-    ['keeps a type that another listener filters', 'other', /^(?!.*omits).*--type item.returned/],
+    ['omits a type that it filters', 'index', /backfill index --type item.sold --emitted-after/],
+    ['keeps a type that another listener filters', 'other', /--type item.returned/],
   ])('gets a command that %s', async (_, filtering, expected) => {
     const { store, check } = await startIndex(
       {
@@ -184,38 +266,17 @@ describe('a listener that the emitting process does not know', () => {
     expect(await check()).toEqual([expect.stringContaining('--dry-run --schema shop')]);
   });
 
-  it('is told not to backfill the scheduled events that its retirement has dropped', async () => {
-    const mail = recordingListener('mail');
-    const { app, check, query, untilPaused } = await startIndex({}, { providers: [mail.provider] });
-    await untilPaused();
-    const outbox = app.get(OutboxService);
-    await outbox.transaction(() =>
-      outbox.emit(Object.assign(new ItemSold(), { sku: 'lamp' }), { delayMs: 60 * MINUTE_MS }),
-    );
-    await app.get(DestinationService).retire('index', byHand);
-    // The id of a scheduled event has its due time.
-    await query('update outbox_event_scheduled set due_at = now(), id = $1', v7({ msecs: Date.now() }));
-    await eventually(() => expect(mail.calls).toHaveLength(1));
-    expect(await check()).toEqual([
-      expect.stringContaining('before its name was retired. Do not backfill events that it lost by a retirement.'),
-    ]);
-  });
-
-  it('is reported for a single event, after checks that found none', async () => {
+  it('is reported for a single event, even if another process stores events for it', async () => {
     const { store, check } = await startIndex();
     expect([await check(), await check()]).toEqual([[], []]);
-    await store(['mail']);
-    expect(await check()).toEqual([expect.stringContaining('atLeast=1.')]);
+    for (const destinations of [['index'], ['mail'], ['index']]) await store(destinations);
+    expect(await check()).toHaveLength(1);
   });
 
-  it('is reported after two checks if it got the type before, because one could be a deployment that removes it', async () => {
+  it('is reported only ten minutes after the event, because a deployment may be removing it', async () => {
     const { store, check } = await startIndex();
-    await store(['index']);
-    await check();
     await store([]);
-    expect([await check(), await check()]).toEqual([[], []]);
-    await store([]);
-    expect(await check()).toEqual([expect.stringContaining('atLeast=2.')]);
+    expect([(await check(9)).length, (await check(2)).length]).toEqual([0, 1]);
   });
 
   it('is reported by a process with a cron schedule', async () => {
@@ -234,11 +295,13 @@ describe('a listener that the emitting process does not know', () => {
       { imports: [WebhooksModule.forRoot({ keys: [KEY], events, migrate: 'auto' })] },
     );
     await store(['index']);
-    expect(await check()).toEqual([expect.stringMatching(/^(?!.*backfill).*fan-out.*Import WebhooksModule/)]);
+    expect(await check()).toEqual([
+      expect.stringMatching(/^(?!.*backfill).*fan-out.*import WebhooksModule.*dismiss-missed/),
+    ]);
   });
 });
 
-describe('there is no warning', () => {
+describe('there is no gap', () => {
   it('for the events of the first ten minutes', async () => {
     const { store, check } = await startIndex({}, { minutes: 15 });
     await store(['mail'], { minutesAgo: 6 });
@@ -251,9 +314,10 @@ describe('there is no warning', () => {
     expect(await check()).toEqual([]);
   });
 
-  it('if some events of the type are for the listener, or the others have another type', async () => {
-    const { store, check } = await startIndex();
-    for (const destinations of [['mail'], ['index', 'mail'], []]) await store(destinations);
+  it('for events that it has, that a backfill has given it, or that have another type', async () => {
+    const { app, store, check } = await startIndex();
+    for (const destinations of [['mail'], ['index', 'mail']]) await store(destinations);
+    await app.get(BackfillService).backfill({ destination: 'index', types: ['item.sold'] }, byHand);
     await store(['mail'], { type: 'item.returned' });
     expect(await check()).toEqual([]);
   });
@@ -283,7 +347,7 @@ describe('there is no warning', () => {
     expect(await check()).toEqual([]);
   });
 
-  it('while scheduled events of the type lack the listener', async () => {
+  it('for events that may have been scheduled before the listener existed', async () => {
     const shop = (await startShop()).get(OutboxService);
     const sale = Object.assign(new ItemSold(), { sku: 'lamp' });
     await shop.transaction(() => shop.emit(sale, { delayMs: 60 * MINUTE_MS, cancelKey: 'reminder' }));
@@ -292,7 +356,9 @@ describe('there is no warning', () => {
     expect(await check()).toEqual([]);
     await shop.transaction(() => shop.cancel({ key: 'reminder' }));
     await store(['mail']);
-    expect(await check()).toEqual([expect.stringContaining('atLeast=1.')]);
+    expect([await check(), await check()]).toEqual([[], []]);
+    await store(['mail']);
+    expect(await check()).toHaveLength(1);
   });
 
   it('for stored background requests and webhook messages', async () => {
@@ -355,9 +421,13 @@ it('the check reads a bounded sample of a large log and of many scheduled events
   }
   for (const statistics of ['select', 'analyze']) {
     await dataSource.query(statistics);
-    expect(await mostRowsRead(sampleEventsSql(names), [lowestIdAt(0), lowestIdAt(Date.now()), ['item.sold']])).toBe(
-      10_000,
-    );
+    const values = OPEN_GAPS.values({
+      fromId: lowestIdAt(0),
+      untilId: lowestIdAt(Date.now()),
+      expectations: JSON.stringify([{ listener: 'mail', type: 'item.sold', fromId: lowestIdAt(0) }]),
+      startedAt: new Date(),
+    });
+    expect(await mostRowsRead(openGapsSql(names), values)).toBe(10_000);
     expect(await mostRowsRead(sampleScheduledSql(names), [])).toBeLessThanOrEqual(3000);
   }
 });

@@ -135,6 +135,8 @@ create table outbox_destination (
   recovered_at timestamp with time zone,
   unconfigured_at timestamp with time zone,
   is_external boolean not null default false,
+  missed_types text[],
+  expected_since timestamp with time zone,
   PRIMARY KEY (destination)
 ) with (fillfactor=50);
 

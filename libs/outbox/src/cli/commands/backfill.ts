@@ -43,6 +43,26 @@ export function addBackfill(cli: CommandContext): void {
   withRate(withRecordedChange(withFilter(command, ['emittedBefore', 'emittedAfter']), { repeatable: ['type'] }))
     .option('--allow-out-of-order', 'also send ordered events that follow a newer one of their aggregate')
     .option('--progress', 'show progress');
+  const dismissal = 'accept that a listener has missed events, without a backfill';
+  withRecordedChange(addCommand(cli, cli.program, 'dismiss-missed <destination>', dismissal, dismissMissed));
+}
+
+async function dismissMissed({
+  session,
+  options,
+  args,
+  terminal,
+}: Invocation<RecordedChangeOptions>): Promise<CommandResult> {
+  const change = manualChangeOf(options);
+  const [destination = ''] = args;
+  const { backfills } = await session.outbox();
+  await requireKnownDestination(destination, session);
+  const summary = `Dismiss the events that ${destination} has missed: it does not get them, and retention may delete them.`;
+  return runConfirmed({ summary, data: { destination } }, options, terminal, async () => {
+    const isChanged = await backfills.dismissMissed(destination, change);
+    const text = `${destination} ${isChanged ? 'is no longer' : 'was not'} reported as missing events.`;
+    return { data: { destination, isChanged }, text };
+  });
 }
 
 async function backfill(call: Invocation<BackfillCommandOptions>): Promise<CommandResult> {

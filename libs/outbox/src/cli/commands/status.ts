@@ -34,7 +34,7 @@ interface DestinationStatus extends Omit<DestinationBacklog, 'attempts'>, Omit<A
   readonly error: string | undefined;
 }
 
-const PROBLEMS_WHILE_PAUSED: readonly DestinationCondition[] = ['dead letters', 'expired leases'];
+const PROBLEMS_WHILE_PAUSED: readonly DestinationCondition[] = ['dead letters', 'expired leases', 'missed events'];
 
 export function addStatus(cli: CommandContext): void {
   addCommand(cli, cli.program, 'status', 'show the health and backlog of each destination', status)
@@ -157,6 +157,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   const unconfigured = reasons[conditions.indexOf('unconfigured')];
   const stopped = reasons[conditions.indexOf('stopped')];
   const blocked = reasons[conditions.indexOf('blocked')];
+  const missed = reasons[conditions.indexOf('missed events')];
   const database = reasons[conditions.indexOf('database')];
   const remarks: string[] = database === undefined ? [] : [forSameTables(database, connection)];
   if (pause)
@@ -167,6 +168,7 @@ function remarksOn(row: DestinationStatus, connection: ConnectionOptions): strin
   }
   if (refusedEvent) remarks.push(`${destination}: ${describeRefusedEvent(refusedEvent)}`);
   if (failing) remarks.push(`${destination}: ${failing}`);
+  if (missed) remarks.push(`${destination}: ${forSameTables(missed, connection)}`);
   if (blocked) remarks.push(`${destination}: ${forSameTables(blocked, connection)}`);
   if (unconfigured) remarks.push(`${destination}: ${forSameTables(unconfigured, connection)}`);
   else if (stopped) remarks.push(`${destination}: ${stopped}`);

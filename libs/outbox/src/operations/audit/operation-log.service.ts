@@ -13,7 +13,7 @@ export interface Operation {
    * What was done.
    *
    * The WAL relay also records `relay-wal`, `relay-wal-only`, `relay-poll`, `relay-slot-replaced`, `relay-events-lost`
-   * and `relay-event-passed-over`. Operators also record `backfill` and `retire`. The type omits all of these so that
+   * and `relay-event-passed-over`. Operators also record `backfill`, `dismiss-missed` and `retire`. The type omits all of these so that
    * existing exhaustive switches still compile. Assign the action to a `string` to compare it with one of them.
    */
   readonly action:

@@ -3,10 +3,12 @@ import { checkChange, type ManualChange, operationValues } from '../../core/manu
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { wholeNumber } from '../../core/support/options.js';
+import { auditValues } from '../audit/record-operation.js';
 import { requireDestination } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './backfill.sql.js';
 import { BackfillRun, type BackfillStore, type Selection } from './backfill-run.js';
+import { DISMISS_GAP, dismissGapSql, endFilledGapSql } from './missed-events.sql.js';
 
 const FILTER = ['destination', 'types', 'emittedBefore', 'emittedAfter'] as const;
 
@@ -141,7 +143,8 @@ export class BackfillService {
 
   /**
    * Queues the selected events that were stored before the call. It can be repeated at any time, also after a crash, and
-   * then queues only what is missing. Its memory does not grow with the number of events.
+   * then queues only what is missing. Its memory does not grow with the number of events. If nothing is missing afterwards,
+   * it ends the health condition `missed events`.
    *
    * @throws ConfigurationError before queuing anything, as `preview` does, or for a change without a name or a reason.
    */
@@ -154,7 +157,7 @@ export class BackfillService {
     const selection = await this.untilNow(checked);
     const { count, outOfOrder, orderedTypes, hasUnnumbered } = await this.count(selection);
     const total = allowOutOfOrder ? count : count - outOfOrder;
-    if (total === 0) return { queued: 0, outOfOrder, unsettled: 0 };
+    if (total === 0) return this.endFilledGap(checked, { queued: 0, outOfOrder, unsettled: 0 });
 
     const entry = operationValues(change, { ...checked, ...(allowOutOfOrder && { allowOutOfOrder }) });
     const { rows } = await this.store.reader.query(sql.beginBackfillSql(this.store.names), entry);
@@ -174,7 +177,26 @@ export class BackfillService {
       signal,
     });
     await run.queueAll();
-    return run.result;
+    return this.endFilledGap(checked, run.result);
+  }
+
+  /**
+   * Ends the health condition `missed events` without a backfill. Retention may then delete the events that the listener lacks.
+   *
+   * @returns false if the destination does not have that condition.
+   * @throws ConfigurationError for an unknown destination, or a change without a name or a reason.
+   */
+  async dismissMissed(destination: string, change: ManualChange): Promise<boolean> {
+    const { reader, names } = this.store;
+    checkChange('dismissMissed', change);
+    await requireDestination(reader, names, { action: 'dismissMissed', destination, configured: this.configured });
+    const values = DISMISS_GAP.values({ destination, ...auditValues(change, { destination }) });
+    return (await reader.query(dismissGapSql(names), values)).rows.length > 0;
+  }
+
+  private async endFilledGap({ destination }: BackfillFilter, result: BackfillResult): Promise<BackfillResult> {
+    await this.store.reader.query(endFilledGapSql(this.store.names), [destination]);
+    return result;
   }
 
   private async count(selection: Selection): Promise<PreviewRow> {

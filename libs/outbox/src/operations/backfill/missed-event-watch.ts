@@ -2,18 +2,22 @@ import { Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
 import { isListener } from '../../core/config/resolve-destination.js';
 import type { ResolvedOptions } from '../../core/config/resolved-options.js';
+import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import { type LocalNotifier, Recurrence } from '../../core/support/background.js';
 import { logLine } from '../../core/support/log-text.js';
 import type { ShutdownOrder } from '../../core/support/shutdown.js';
 import { systemRandom, untilAborted, wallClockMs } from '../../core/support/timing.js';
 import { lowestIdAt } from '../partitions/log-layout.js';
+import { queryRows } from '../query-rows.js';
 import { LogScanClient } from './log-scan-client.js';
-import { missedEventAdvice } from './missed-event-advice.js';
-import { sampleEventsSql, sampleScheduledSql } from './missed-events.sql.js';
+import { type Gap, missedEventAdvice } from './missed-event-advice.js';
+import { OPEN_GAPS, openGapsSql, sampleScheduledSql } from './missed-events.sql.js';
 
-/** The time between two checks, and the time that a rolling deployment gets to end. */
-const TEN_MINUTES_MS = 600_000;
+const CHECK_EVERY_MS = 120_000;
+/** The time that a rolling deployment gets to end. */
+const DEPLOYMENT_MS = 600_000;
 
 interface Parts {
   readonly dataSource: DataSource;
@@ -22,28 +26,28 @@ interface Parts {
   readonly polled: LocalNotifier<void>;
 }
 
-interface Sampled {
+interface Scheduled {
   readonly type: string;
   readonly destinations: readonly string[];
-  readonly count: number;
 }
 
 /** One type of one listener. */
 interface Expectation {
   readonly listener: string;
   readonly type: string;
-  /** Since the listener last got such an event. */
-  missed: number;
-  /** The latest sample with this type had an event for the listener. */
-  wasMet: boolean;
+  /** Events with lower ids do not count. */
+  fromId: string;
+  /** At the latest check, events of the type were scheduled without the listener. */
+  wasScheduledWithout: boolean;
 }
 
 /**
- * Warns once about each listener of this process for which another process stores no events, because it does not know
- * the listener. Each check samples the events since the previous one, and changes nothing.
+ * Opens a gap for each listener of this process for which another process stores no events, because it does not know the
+ * listener. Health and retention read the gap from the database.
  *
- * A check waits for the dispatcher's next poll, so that it does not wake a sleeping database. A listener that has been
- * getting a type must miss it in two checks, because a deployment that removes the listener looks the same for a while.
+ * An event counts only if this process has run from ten minutes before it until ten minutes after it, so a deployment that
+ * adds or removes the listener opens none. A check waits for the dispatcher's next poll, so that it does not wake a sleeping
+ * database.
  */
 export class MissedEventWatch implements OnApplicationBootstrap {
   private readonly logger = new Logger('OutboxListeners');
@@ -59,7 +63,7 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     // A role may lack a grant that only this check needs, and the dispatcher reports an outage.
     const events = { onFailed: () => undefined, onRecovered: () => undefined };
     const check = (signal: AbortSignal): Promise<void> => untilAborted(this.check(signal), signal, () => undefined);
-    this.recurrence = new Recurrence(TEN_MINUTES_MS, check, events, systemRandom);
+    this.recurrence = new Recurrence(CHECK_EVERY_MS, check, events, systemRandom);
     shutdown.stopFirst(() => this.recurrence.stop());
   }
 
@@ -68,28 +72,44 @@ export class MissedEventWatch implements OnApplicationBootstrap {
     if (!dispatcher.enabled || dispatcher.schedule === false || startUpChecks === 'off') return;
     this.expectations = expectationsOf(this.parts.options);
     this.startedAtMs = wallClockMs();
-    this.fromMs = this.startedAtMs + TEN_MINUTES_MS;
+    this.fromMs = this.startedAtMs + DEPLOYMENT_MS;
     if (this.expectations.length > 0) this.recurrence.start();
   }
 
   private async check(signal: AbortSignal): Promise<void> {
-    if (this.expectations.length === 0) return;
     await this.nextPoll();
-    const untilMs = wallClockMs();
-    if (signal.aborted || untilMs <= this.fromMs) return;
-    const { names } = this.parts;
-    const types = this.expectations.map(({ type }) => type);
-    const stored = await this.sample(sampleEventsSql(names), [lowestIdAt(this.fromMs), lowestIdAt(untilMs), types]);
-    const unmet = this.expectations.filter((one) => countMissed(stored, one) > 0 && !isMet(stored, one));
-    // Events that were scheduled before the listener existed lack it, although the emitting process may know it now.
-    const scheduled = unmet.length === 0 ? [] : await this.sample(sampleScheduledSql(names), []);
+    if (signal.aborted || wallClockMs() <= this.fromMs) return;
+    const { dataSource, names } = this.parts;
+    const client = new LogScanClient(dataSource);
+    await this.exemptScheduled(client);
+    const untilMs = wallClockMs() - DEPLOYMENT_MS;
+    if (untilMs <= this.fromMs) return;
+    const values = OPEN_GAPS.values({
+      fromId: lowestIdAt(this.fromMs),
+      untilId: lowestIdAt(untilMs),
+      expectations: JSON.stringify(this.expectations),
+      startedAt: new Date(this.startedAtMs),
+    });
+    const gaps = await queryRows<Gap>(client, openGapsSql(names), values);
     this.fromMs = untilMs;
+    for (const gap of gaps) {
+      const line = logLine('listener is missing events', { destination: gap.destination });
+      this.logger.error(`${line}: ${missedEventAdvice(gap, names.schema)}.`);
+    }
+  }
 
-    for (const one of this.expectations) if (isMet(stored, one)) Object.assign(one, { missed: 0, wasMet: true });
-    const unexplained = unmet.filter((one) => !scheduled.some((events) => lacksListener(events, one)));
-    const listeners = new Set(unexplained.flatMap(({ listener, wasMet }) => (wasMet ? [] : listener)));
-    for (const one of unexplained) Object.assign(one, { missed: one.missed + countMissed(stored, one), wasMet: false });
-    for (const listener of listeners) this.warnAbout(listener);
+  /** Events that were scheduled before the listener existed lack it. Once they are due, they look like any other. */
+  private async exemptScheduled(client: SqlClient): Promise<void> {
+    const { names } = this.parts;
+    const { isGranted, isUsed } = await readAccess(client, names);
+    const scheduled = isGranted && isUsed ? await queryRows<Scheduled>(client, sampleScheduledSql(names)) : [];
+    for (const one of this.expectations) {
+      const isScheduledWithout = scheduled.some(
+        ({ type, destinations }) => type === one.type && !destinations.includes(one.listener),
+      );
+      if (isScheduledWithout || one.wasScheduledWithout) one.fromId = lowestIdAt(wallClockMs());
+      one.wasScheduledWithout = isScheduledWithout;
+    }
   }
 
   private nextPoll(): Promise<void> {
@@ -99,25 +119,6 @@ export class MissedEventWatch implements OnApplicationBootstrap {
         resolve();
       });
     });
-  }
-
-  private async sample(sql: string, values: readonly unknown[]): Promise<readonly Sampled[]> {
-    const { rows } = await new LogScanClient(this.parts.dataSource).query(sql, values);
-    return rows as unknown as Sampled[]; // the columns of the statements
-  }
-
-  private warnAbout(listener: string): void {
-    const missing = this.expectations.filter((one) => one.listener === listener && one.missed > 0);
-    this.expectations = this.expectations.filter((one) => one.listener !== listener);
-    const line = logLine('listener is missing events', {
-      destination: listener,
-      types: missing.map(({ type }) => type).join(', '),
-      atLeast: missing.reduce((sum, { missed }) => sum + missed, 0),
-    });
-    const { options, names } = this.parts;
-    this.logger.warn(
-      `${line}. ${missedEventAdvice(listener, options.routes, names.schema, new Date(this.startedAtMs))}`,
-    );
   }
 }
 
@@ -131,19 +132,14 @@ function expectationsOf({
   return listeners.flatMap(({ name }) =>
     routes
       .typesTo(name)
-      .filter((type) => routes.conditionalRoutesOf(type) === undefined && !typesRoutedToNone.has(type))
-      .map((type) => ({ listener: name, type, missed: 0, wasMet: false })),
+      .filter((type) => !isFiltered(routes, type, name) && !typesRoutedToNone.has(type))
+      .map((type) => ({ listener: name, type, fromId: lowestIdAt(0), wasScheduledWithout: false })),
   );
 }
 
-function lacksListener(events: Sampled, { listener, type }: Expectation): boolean {
-  return events.type === type && !events.destinations.includes(listener);
-}
-
-function isMet(stored: readonly Sampled[], expectation: Expectation): boolean {
-  return stored.some((events) => events.type === expectation.type && !lacksListener(events, expectation));
-}
-
-function countMissed(stored: readonly Sampled[], expectation: Expectation): number {
-  return stored.reduce((sum, events) => sum + (lacksListener(events, expectation) ? events.count : 0), 0);
+/** Whether each route of the type to the listener has a `when`. */
+function isFiltered(routes: ResolvedOptions['routes'], type: string, listener: string): boolean {
+  return (
+    routes.conditionalRoutesOf(type)?.every(({ to, when }) => when !== undefined || !to.includes(listener)) ?? false
+  );
 }

@@ -1,15 +1,72 @@
+import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
 import { IS_APPLICATION_EVENT } from './backfill.sql.js';
+import { wasGiven } from './backfill-records.sql.js';
+
+// A listener has a gap while its row has `missed_types`. A check opens the gap, and a backfill or a dismissal ends it.
+
+export const OPEN_GAPS = namedParameters({
+  fromId: 'uuid',
+  untilId: 'uuid',
+  /** JSON: each `listener` and `type`, with the `fromId` of the events that count. */
+  expectations: 'json',
+  startedAt: 'timestamptz',
+});
+export const DISMISS_GAP = namedParameters({ destination: 'text', ...AUDIT_TYPES });
 
 /**
- * Samples the 10,000 newest events with ids from $1 to before $2, by primary key, and counts those of the types $3 by
- * `type` and `destinations`. Locks nothing. No rows: the sample has no such event.
+ * Samples the 10,000 newest events in a range of ids, by primary key, and opens a gap for each listener that lacks one. Locks
+ * those listeners' rows, and returns them. No rows: nothing is missing, or the gaps were open already.
  */
-export function sampleEventsSql(names: OutboxNames): string {
-  return `select e.type, e.destinations, count(*)::int as count
-from (select type, aggregatetype, destinations from ${names.event} where id >= $1 and id < $2 order by id desc limit 10000) e
-where e.type = any ($3::text[]) and ${IS_APPLICATION_EVENT}
-group by 1, 2`;
+export function openGapsSql(names: OutboxNames): string {
+  const p = OPEN_GAPS.placeholders;
+  return `with expected as (
+  select listener, type, "fromId" from json_to_recordset(${p.expectations}) as x(listener text, type text, "fromId" uuid)
+), sample as materialized (
+  select id, type, aggregatetype, destinations, created_at from ${names.event}
+  where id >= ${p.fromId} and id < ${p.untilId} order by id desc limit 10000
+), missing as (
+  select x.listener from expected x join sample e on e.type = x.type left join ${names.destination} t on t.destination = x.listener
+  where t.missed_types is null and e.id >= x."fromId" and e.created_at >= coalesce(t.expected_since, '-infinity')
+    and ${IS_APPLICATION_EVENT} and not ${wasGiven(names, 'e', 'x.listener')}
+)
+insert into ${names.destination} as t (destination, missed_types, expected_since)
+select listener, array_agg(type order by type), ${p.startedAt} from expected where listener in (select listener from missing)
+group by listener order by listener
+on conflict (destination) do update
+set missed_types = excluded.missed_types, expected_since = greatest(t.expected_since, excluded.expected_since)
+where t.missed_types is null
+returning destination, missed_types, expected_since`;
+}
+
+/** Ends the gap of destination $1 if it lacks no event any more. Reads the log only if there is a gap. Returns no rows. */
+export function endFilledGapSql(names: OutboxNames): string {
+  return `update ${names.destination} t set missed_types = null
+where t.destination = $1 and t.missed_types is not null and (select true from ${names.event} e
+  where e.type = any (t.missed_types) and e.created_at >= t.expected_since and ${IS_APPLICATION_EVENT}
+    and not ${wasGiven(names, 'e', 't.destination')} limit 1) is null`;
+}
+
+/** Ends a gap, so that only later events can open the next. Locks the destination's row; zero rows: it has no gap. */
+export function dismissGapSql(names: OutboxNames): string {
+  const p = DISMISS_GAP.placeholders;
+  return `with ${operationId(names)}, changed as (
+  update ${names.destination} set missed_types = null, expected_since = now()
+  where destination = ${p.destination} and missed_types is not null returning destination
+), ${recordOperation(names, 'dismiss-missed', p)}
+select destination from changed`;
+}
+
+/** A condition: some listener has a gap. It saves checking each event. */
+export function hasGaps(names: OutboxNames): string {
+  return `exists (select from ${names.destination} where missed_types is not null)`;
+}
+
+/** A condition: a listener with a gap lacks the event `e`. Its age is ignored, because the gap may be older than is known. */
+export function isMissed(names: OutboxNames): string {
+  return `(${hasGaps(names)} and ${IS_APPLICATION_EVENT} and (select true from ${names.destination} g
+    where e.type = any (g.missed_types) and not ${wasGiven(names, 'e', 'g.destination')} limit 1) is not null)`;
 }
 
 /**

@@ -51,7 +51,7 @@ select n.destination, (select last_value > ${POLL} from ${names.relayMode}) as i
   (extract(epoch from clock_timestamp() - t.failing_since) * 1000)::float8 as failing_ms,
   coalesce(t.is_down, false) as is_down,
   case when t.destination is not null then coalesce(t.unconfigured_at <= now(), false) end as is_unconfigured,
-  coalesce(t.is_external, false) as is_external,
+  coalesce(t.is_external, false) as is_external, t.missed_types, t.expected_since,
   endpoints.count as endpoint_count, endpoints.names as endpoint_names,
   s.expired_leases, s.is_in_flight, s.most_attempts, s.failed_attempts, s.event_error,
   ${ownFault(names)} as own_fault,

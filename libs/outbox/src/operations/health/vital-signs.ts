@@ -58,6 +58,9 @@ export interface VitalSigns {
   readonly isReadFromWal: boolean;
   /** Whether the destination has the option `externalEndpoints`. */
   readonly isExternal?: boolean;
+  /** Set while the listener lacks events of these types. */
+  readonly missedTypes?: readonly string[];
+  readonly expectedSince?: Date;
   /** Dead letters; 1,000 stands for that many or more. */
   readonly dead: number;
 }

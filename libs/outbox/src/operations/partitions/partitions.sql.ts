@@ -1,6 +1,7 @@
 import { DEAD, DONE, isUnread, mayBeUnread, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { isArchivedDelivery } from '../backfill/backfill-records.sql.js';
+import { hasGaps, isMissed } from '../backfill/missed-events.sql.js';
 
 /**
  * Reads the partitions of the event log $1 (qualified) with their bounds on `id`. A log without partitions yields one
@@ -58,7 +59,8 @@ where l.oid = to_regclass($1) and l.relowner <> (select relowner from pg_class w
 export function countPartitionContentsSql(names: OutboxNames, partition = names.event): string {
   return `select
   (count(*) filter (where d.status = ${PENDING})
-    + (select count(*) from ${partition} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}))::int as undelivered,
+    + (select count(*) from ${partition} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')})
+    + (select count(*) from ${partition} e where ${isMissed(names)}))::int as undelivered,
   count(*) filter (where d.status = ${DEAD})::int as dead_letters,
   (count(*) filter (where d.status = ${DONE})
     + (select count(*) from ${names.archive} a where a.event_id >= $1 and a.event_id < $2 and ${isArchivedDelivery('a')}
@@ -75,7 +77,8 @@ from ${names.delivery} d where d.event_id >= $1 and d.event_id < $2`;
 export function mustPartitionStaySql(names: OutboxNames, partition = names.event): string {
   return `select exists (select from ${names.delivery} d where d.event_id >= $1 and d.event_id < $2)
   or exists (select from ${partition} e where e.created_at >= now() - $3 * interval '1 millisecond')
-  or ${mayBeUnread(names)} and exists (select from ${partition} e where ${isUnread(names, 'e')}) as must_stay`;
+  or ${mayBeUnread(names)} and exists (select from ${partition} e where ${isUnread(names, 'e')})
+  or ${hasGaps(names)} and exists (select from ${partition} e where ${isMissed(names)}) as must_stay`;
 }
 
 /**

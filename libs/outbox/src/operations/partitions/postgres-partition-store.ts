@@ -39,7 +39,7 @@ const LOWEST_ID = '00000000-0000-0000-0000-000000000000';
 
 /** Counts the rows that prevent a partition from being dropped. */
 export interface PartitionContents {
-  /** Deliveries that are pending, in flight or retrying. */
+  /** Deliveries that are pending, in flight or retrying, and events that a listener has missed. */
   readonly undelivered: number;
   readonly deadLetters: number;
   /** Kept or archived deliveries that retention has not removed yet. */

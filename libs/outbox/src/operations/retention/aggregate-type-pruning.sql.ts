@@ -3,6 +3,7 @@ import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { isOrderedEvent } from '../../core/emit/store/insert-deliveries.sql.js';
 import { IS_WEBHOOK_MESSAGE } from '../backfill/backfill.sql.js';
+import { isMissed } from '../backfill/missed-events.sql.js';
 import { READ_TABLE_STATES_SQL } from '../recovery/recovery.sql.js';
 import { heldTypesSql } from './retention-hold.sql.js';
 
@@ -64,7 +65,7 @@ export const PRUNE_PLACES = namedParameters({
 
 /**
  * Deletes the expired events among the sorted `places`, with their kept and archived deliveries. An event stays while a delivery
- * is pending, dead or finished too recently, while it may be unread in the WAL, or while another transaction has locked it.
+ * is pending, dead or finished too recently, while it may be unread in the WAL or a listener misses it, or while another transaction has locked it.
  * An ordered one also stays during a `RetentionHold`. The rest of its chain then stays too, and so does the chain `heldChain`.
  *
  * Uses the primary key, `…_event` and `…_archived`, and locks the expired events. Must not run beside a replay or a backfill.
@@ -79,7 +80,7 @@ export function prunePlacesSql(names: OutboxNames): string {
 ), checked as materialized (
   select a.*, a.chain <> ${p.heldChain} and coalesce((
     select true from ${names.event} e
-    where e.id = a.id and not ${isUnread(names, 'e')}
+    where e.id = a.id and not ${isUnread(names, 'e')} and not ${isMissed(names)}
       and (not ${isOrderedEvent('e')} or e.aggregatetype <> all (array(${heldTypesSql(names)})))
       and (select true from ${names.delivery} d
         where d.event_id = e.id and (d.status <> ${DONE} or d.done_at >= ${expiry}) limit 1) is null

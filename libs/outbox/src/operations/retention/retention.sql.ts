@@ -1,5 +1,6 @@
 import { APPLICATION_CANCEL, DONE, isUnread } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
+import { isMissed } from '../backfill/missed-events.sql.js';
 
 // These statements use now(), because an index cannot serve a comparison with the volatile clock_timestamp().
 
@@ -40,7 +41,7 @@ select count(*)::int as pruned from pruned`;
 
 /**
  * Removes at most $2 events older than $1 ms from one table of the log. An event stays while it has a delivery in any
- * state, or may be unread in the WAL.
+ * state, may be unread in the WAL, or is missed by a listener.
  *
  * Starts after the ctid $3, so that it skips the dead rows of earlier batches; the planner uses that or the BRIN index
  * on created_at. `place` is the cursor: the last ctid, or null if nothing was removed.
@@ -52,7 +53,7 @@ export function pruneEventsSql(names: OutboxNames, table = names.event): string 
     and not exists (select from ${names.delivery} d where d.event_id = e.id)
     and not exists (select from ${names.archive} a where a.event_id = e.id
       and (a.outcome <> 'discarded' or a.done_at >= now() - $1 * interval '1 millisecond'))
-    and not ${isUnread(names, 'e')}
+    and not ${isUnread(names, 'e')} and not ${isMissed(names)}
   limit $2 for update skip locked
 ), pruned as (
   delete from ${table} where id = any (array(select id from old))

@@ -7,9 +7,11 @@ import type { SchemaStep } from '../component.js';
  *
  * `ordered_for` lists the destinations at which an event keeps its order. Null means all if it has a sequence, and
  * otherwise none. A trigger gives a delivery its place at the commit, and a function tells a claim whether an aggregate is free.
+ *
+ * `missed_types` is set while a listener lacks events of these types. It is expected to have all from `expected_since` on.
  */
 export function orderByDefault(names: OutboxNames): SchemaStep {
-  const { delivery, event, scheduled, schema } = names;
+  const { delivery, destination, event, scheduled, schema } = names;
   const place = `${schema}.${names.index('delivery', 'place')}()`;
   const mayLead = `${schema}.${names.index('delivery', 'may_lead')}(text, bigint, bigint)`;
   return {
@@ -20,6 +22,7 @@ export function orderByDefault(names: OutboxNames): SchemaStep {
       `alter table ${event} add column ordered_for text[]`,
       `alter table ${scheduled} add column ordered_for text[]`,
       `alter table ${delivery} add column is_checked boolean not null default false`,
+      `alter table ${destination} add column missed_types text[], add column expected_since timestamptz`,
       // It runs as its owner, because a role that emits may only insert. The path also serves a user's trigger on the queue.
       `create or replace function ${place} returns trigger language plpgsql security definer
 set search_path = pg_catalog, ${schema}, public, pg_temp set enable_seqscan = off set enable_sort = off set jit = off
@@ -35,6 +38,7 @@ when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= no
     down: [
       `drop function ${mayLead}`,
       `drop function ${place} cascade`,
+      `alter table ${destination} drop column missed_types, drop column expected_since`,
       `alter table ${delivery} drop column is_checked`,
       `alter table ${scheduled} drop column ordered_for`,
       `alter table ${event} drop column ordered_for`,
