@@ -101,6 +101,7 @@ function parkedMessages({ failed }: InboxNames): WaitingEvents {
   return {
     version: 1,
     rows: `${failed} where parked_at is not null`,
-    advice: 'parked messages. Run the migrations again, and then redrive or discard them with `outbox inbox`',
+    advice:
+      'parked messages. Run the migrations again, and then redrive or discard those that `outbox inbox parked` lists',
   };
 }

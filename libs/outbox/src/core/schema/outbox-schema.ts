@@ -25,7 +25,7 @@ import { orderByDefault } from './migrations/outbox-0008-order-by-default.js';
 import { indexBuildsOf, namesUsedBy, statementsWithout } from './step-plan.js';
 
 const EMPTY_THE_QUEUE =
-  'Run the migrations again, and then deliver them or discard them with `outbox retire <destination>`';
+  'Run the migrations again, and then deliver them or discard them with `outbox retire <destination> --reason revert`';
 
 /** The outbox's tables. Never change a released step; add a new one. */
 export function outboxComponent(names: OutboxNames): SchemaComponent {
@@ -70,7 +70,8 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       {
         version: 3,
         rows: `${names.event} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}`,
-        advice: 'events that the WAL relay has not read. Run the migrations again, and then `outbox relay switch poll`',
+        advice:
+          'events that the WAL relay has not read. Run the migrations again, and then `outbox relay switch poll --reason revert`',
       },
       { version: 4, rows: names.scheduled, advice: `scheduled events. ${EMPTY_THE_QUEUE}` },
     ],
