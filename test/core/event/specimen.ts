@@ -16,7 +16,7 @@ export class Line {
 }
 
 /** An event with every kind of value that emit accepts. */
-@OutboxEvent('order.placed', { aggregate: 'order', version: 2, ordered: true })
+@OutboxEvent('order.placed', { aggregate: 'order', version: 2, upcast: {}, ordered: true })
 export class Specimen extends OrderPlaced {
   @AggregateId()
   key: string;

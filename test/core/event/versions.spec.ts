@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { Controller, Post } from '@nestjs/common';
 import { EventPattern, Transport } from '@nestjs/microservices';
+import { Test } from '@nestjs/testing';
 import { IsInt, IsString } from 'class-validator';
 import { AggregateId, type EventClass, Inbox, InboxEvent, OutboxEvent } from 'nestjs-transactional-outbox';
+import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { resolveRoutes } from '../../../libs/outbox/src/core/config/resolve-routing.js';
 import { startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
@@ -15,7 +17,7 @@ class V1 {
   @AggregateId() @IsInt() euros: number;
 }
 
-@OutboxEvent('priced', { aggregate: 'item', version: 2 })
+@OutboxEvent('priced', { aggregate: 'item', version: 2, upcast: {} })
 class V2 {
   @AggregateId() @IsInt() cents: number;
 }
@@ -28,6 +30,9 @@ class V2 {
 class V3 extends V2 {
   @IsString() currency: string;
 }
+
+@OutboxEvent('priced', { aggregate: 'item', version: 3 })
+class Bare extends V2 {}
 
 const described = (event: object): object => ({ class: event.constructor.name, ...event });
 
@@ -42,6 +47,18 @@ class Receiver {
   @Post('newest')
   @Inbox('newest')
   newest(@InboxEvent(V3) event: V3): object {
+    return described(event);
+  }
+
+  @Post('first')
+  @Inbox('first')
+  first(@InboxEvent(V1) event: V1): object {
+    return described(event);
+  }
+
+  @Post('gap')
+  @Inbox('gap')
+  gap(@InboxEvent(V1, Bare) event: object): object {
     return described(event);
   }
 
@@ -70,8 +87,7 @@ it.each([
   ['/newest', 1, { euros: 2 }, { class: 'V3', cents: 200, currency: 'EUR' }],
   ['/newest', 2, { cents: 2 }, { class: 'V3', cents: 2, currency: 'EUR' }],
   ['/newest', 3, { cents: 2, currency: 'USD' }, { class: 'V3', cents: 2, currency: 'USD' }],
-  ['/single', 1, { cents: 2 }, { class: 'V2', cents: 2 }],
-  ['/single', 3, { cents: 2 }, { class: 'V2', cents: 2 }],
+  ['/single', 2, { cents: 2 }, { class: 'V2', cents: 2 }],
 ])('%s receives version %i in the right class, once', async (path, version, data, expected) => {
   const id = randomUUID();
   expect((await send(path, version, data, id)).json).toEqual(expected);
@@ -82,10 +98,32 @@ it.each([
   ['/both', { cents: 2 }],
   ['/newest', { cents: 2, currency: 'EUR' }],
   ['/single', { price: '2' }],
+  ['/first', { euros: 200 }],
 ])('%s defers a version that it does not know yet', async (path, data) => {
   const { status, headers, json } = await send(path, 4, data);
   expect([status, headers.get('retry-after'), json?.message]).toEqual([503, '5', expect.stringContaining('version 4')]);
   expect((await app.counts()).records).toBe(0);
+});
+
+it.each([
+  ['/single', 1],
+  ['/gap', 2],
+])('%s rejects version %i, which no class converts, although its fields are valid', async (path, version) => {
+  const { status, json } = await send(path, version, { cents: 2 });
+  expect([status, json?.message]).toEqual([422, expect.stringContaining(`no class or upcast for version ${version}`)]);
+});
+
+it("the start fails if a handler's only class is above version 1 and has no upcast", async () => {
+  @Controller()
+  class Prices {
+    @Post()
+    @Inbox('prices')
+    receive(@InboxEvent(Bare) event: Bare): object {
+      return event;
+    }
+  }
+  const module = Test.createTestingModule({ imports: [OutboxTestingModule], controllers: [Prices] });
+  await expect(module.compile()).rejects.toThrow(/Prices.receive takes Bare, .* Add "upcast"/);
 });
 
 it.skipIf(rabbitmq.mayLack)('a broker keeps an unknown version until a consumer for it is deployed', async () => {

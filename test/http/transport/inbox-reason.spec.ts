@@ -187,3 +187,24 @@ it('the problems stay one line of text in the log and the CLI', async () => {
   expect(errors).toEqual([expect.stringContaining(expected)]);
   expect((await outboxHere(['failures', '--url', app.database.url])).out).toContain(expected);
 });
+
+it('with requireInbox, an event that waits for a newer handler names its version at the sender', async () => {
+  const { url } = await startReceiver({ controllers: validating() });
+  const transport = new HttpTransport({ url: `${url}/events`, secret: SECRET, requireInbox: true });
+  const app = await startOutboxApp({
+    outbox: {
+      destinations: { users: { transport } },
+      routes: [{ events: ['user.joined', OrderNoted], to: ['users'] }],
+    },
+  });
+  onTestFinished(() => app.close());
+  @OutboxEvent('user.joined', { aggregate: 'user', version: 2 })
+  class Newer extends UserJoined {
+    override age = 10;
+  }
+  await app.outbox.transaction(() => app.outbox.emit(new Newer()));
+  await app.dispatcher.drain();
+  expect(await app.database.query('select last_error from outbox_delivery')).toEqual([
+    { last_error: expect.stringContaining('version 2 of "user.joined" is newer') },
+  ]);
+});

@@ -59,6 +59,11 @@ export function keepsOrder({ isOrdered, sequence }: Partial<Pick<ReceivedEvent, 
   return isOrdered ?? sequence !== undefined;
 }
 
+/** Why an event waits for a deployment of its handler. An HTTP sender recognizes this text. */
+export function describeNewerVersion({ type, version }: Pick<ReceivedEvent, 'type' | 'version'>): string {
+  return `version ${version} of "${type}" is newer than the handler's classes. Deploy a handler for it.`;
+}
+
 /** A new event id: UUID version 7 (RFC 9562), so that ids of one process sort by the time they were made. */
 export function newEventId(): string {
   return v7();

@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
-import { chooseVersion, type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
-import type { ReceivedEvent } from '../event/envelope.js';
+import { type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
+import { describeNewerVersion, type ReceivedEvent } from '../event/envelope.js';
 import { isObject, type JsonObject } from '../event/json.js';
 import { applySchema } from '../event/validation/apply-schema.js';
 import { receivesField } from '../event/validation/declared-fields.js';
@@ -64,27 +64,30 @@ const UNKNOWN_VERSION_RETRY_MS = 5000;
  * Builds and validates an instance of the class for the event's version. Undefined if the handler has no class for it.
  *
  * @throws InboxRefusedError (422) with one line for each field that is wrong; it never contains a value.
- * @throws RetryLaterError instead if the event is newer than every class, so that it waits for a deployment.
+ * @throws RetryLaterError if the event is newer than every class, so that it waits for a deployment.
  */
 export function instanceFor(handler: GuardedHandler, event: ReceivedEvent): Promise<object> | undefined {
-  const { type, version } = event;
-  const classes = handler.classesOf(type);
-  if (classes === undefined) return undefined;
-  return validInstance(classes, event).catch((error: unknown) => {
-    if (!(error instanceof InboxRefusedError) || classes.some((known) => known.version >= version)) throw error;
-    throw new RetryLaterError(
-      `version ${version} of "${type}" is newer than the handler's classes. Deploy a handler for it.`,
-      UNKNOWN_VERSION_RETRY_MS,
+  const classes = handler.classesOf(event.type);
+  return classes && validInstance(classes, event);
+}
+
+/** The class of the event's version, or one that converts it. Fields can change their meaning, so no other class may read it. */
+function chooseClass(classes: readonly EventDefinition[], { type, version }: ReceivedEvent): EventDefinition {
+  const chosen =
+    classes.find((one) => one.version === version) ?? classes.find(({ upcast }) => upcast?.[version] !== undefined);
+  if (chosen !== undefined) return chosen;
+  if (classes.some((known) => known.version > version)) {
+    throw new InboxRefusedError(
+      `the handler has no class or upcast for version ${version} of "${type}". Add an upcast from that version.`,
+      422,
     );
-  });
+  }
+  throw new RetryLaterError(describeNewerVersion({ type, version }), UNKNOWN_VERSION_RETRY_MS);
 }
 
 async function validInstance(classes: readonly EventDefinition[], event: ReceivedEvent): Promise<object> {
-  const { type, version } = event;
-  const definition = chooseVersion(classes, version);
-  if (definition === undefined) {
-    throw new InboxRefusedError(`the handler has no class or upcast for version ${version} of "${type}".`, 422);
-  }
+  const { type } = event;
+  const definition = chooseClass(classes, event);
   const { eventClass, schema, parsed, upcast } = definition;
   const invalid = (problems: readonly string[]): Error =>
     new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, { problems });

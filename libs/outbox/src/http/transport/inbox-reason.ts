@@ -1,4 +1,5 @@
-import { isObject, peekJson } from '../../core/event/json.js';
+import { describeNewerVersion } from '../../core/event/envelope.js';
+import { isObject, memberAt, peekJson } from '../../core/event/json.js';
 import { UNMARKED_PAYLOADS } from '../../core/event/values-to-mask.js';
 import { storableText } from '../../core/support/log-text.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
@@ -19,6 +20,12 @@ export function inboxReasonOf({ head, bodyStart }: ExchangeResult, { envelope }:
   // A problem can quote a sensitive value that the receiver has changed, which masking would not recognize.
   const problems = UNMARKED_PAYLOADS.has(Object(envelope.payload)) ? shorten(body.problems) : '';
   return problems === '' ? String(body.code) : `${body.code}: ${problems}`;
+}
+
+/** The message of an inbox route that waits for a newer handler. No other text of the body is returned. */
+export function newerVersionOf({ bodyStart }: ExchangeResult, { envelope }: OutgoingEvent): string | undefined {
+  const expected = describeNewerVersion(envelope);
+  return memberAt(peekJson(bodyStart.toString()), 'message') === expected ? expected : undefined;
 }
 
 function shorten(problems: unknown): string {

@@ -157,11 +157,12 @@ export function conflictOf(one: ListenerForm, other: ListenerForm): string | und
 }
 
 /**
- * Checks that a method's parameters and decorators suit its `batch`, `transaction` and `background` options.
+ * Checks that a method's parameters and decorators suit its `batch`, `transaction` and `background` options, and that its
+ * classes read earlier versions.
  * @throws ConfigurationError
  */
 export function checkListener(method: HandlerMethod): void {
-  const problem = problemOf(method);
+  const problem = problemOf(method) ?? missingUpcastOf(method);
   if (problem !== undefined) throw new ConfigurationError(`${method.where} ${problem}`);
   if (expectsArrayWithoutBatch(method)) {
     new Logger('OutboxListeners').warn(
@@ -174,6 +175,19 @@ function expectsArrayWithoutBatch(method: HandlerMethod): boolean {
   const parameters = inboxDecoratorsOf(method.controller.prototype, method.name);
   const takesArray = parameters.some(({ name, type }) => name === '@InboxEvent' && type === Array);
   return method.isInProcess && takesArray && consumerOf(method)?.form?.batch === undefined;
+}
+
+/** Events of the earlier version can still be queued, and would become dead letters. */
+function missingUpcastOf({ controller, name }: HandlerMethod): string | undefined {
+  const classes = (inboxParametersOf(controller.prototype, name) ?? []).flatMap(
+    (one) => findEventDefinition(one) ?? [],
+  );
+  const only = classes.find(
+    ({ type, version, upcast }) =>
+      version > 1 && upcast === undefined && classes.every((other) => other.type !== type || other.version === version),
+  );
+  if (only === undefined) return undefined;
+  return `takes ${only.eventClass.name}, which is version ${only.version} of "${only.type}" and cannot read earlier versions. Add "upcast" to its @OutboxEvent: { ${only.version - 1}: (old) => … } converts them, and {} rejects them.`;
 }
 
 function problemOf(handler: HandlerMethod): string | undefined {
