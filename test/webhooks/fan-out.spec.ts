@@ -111,6 +111,24 @@ describe.each([false, true])('with batch: %s', (batch) => {
     expect(await invoices()).toEqual(['b1']);
   });
 
+  it('a stored event whose aggregate id is the text "undefined" still gets its messages', async () => {
+    const { subscribe, pay, dispatch, invoices, query } = await startApp({ batch });
+    await subscribe();
+    await pay(['a1']);
+    await query("update outbox_event set aggregateid = 'undefined'");
+    await dispatch();
+    expect(await invoices()).toEqual(['undefined']);
+  });
+
+  it('an undeclared Date reaches the data as a timestamp', async () => {
+    const map = ({ customerId, email }: InvoicePaid) => ({ tenant: customerId, data: email });
+    const { subscribe, outbox, dispatch, messages } = await startApp({ batch, map });
+    await subscribe();
+    await outbox.transaction(() => outbox.emit(Object.assign(paid('a1'), { email: new Date(0) })));
+    await dispatch();
+    expect(await messages()).toMatchObject([{ data: '1970-01-01T00:00:00.000Z' }]);
+  });
+
   it('an endpoint gets an event from before its creation only by a replay', async () => {
     const { app, outbox, subscribe, pay, dispatch, invoices, query, replay } = await startApp({ batch });
     await pay(['a-earlier']);

@@ -6,7 +6,7 @@ import { useApplications } from '../listeners/listener-app.js';
 import { automatic, recordingListener } from '../listeners/recording-listener.js';
 
 const CUT = 'Thanks 😀'.slice(0, 8);
-const { start, logs } = useApplications();
+const { start } = useApplications();
 
 async function startComments() {
   @OutboxEvent('comment.added', { aggregate: 'comment', aggregateId: 'id' })
@@ -22,18 +22,17 @@ async function startComments() {
     outbox.transaction(() =>
       outbox.emit(createEvent(CommentAdded, { id: 'one', preview: '', data: {}, ...fields }), { headers }),
     );
-  return { app, listener, emit, changeWarnings: () => logs.filter((line) => line.includes('a different value')) };
+  return { app, listener, emit };
 }
 
 describe('a string that is cut inside an emoji', () => {
-  it('is stored as pg stores it in a text column, without a warning', async () => {
-    const { app, listener, emit, changeWarnings } = await startComments();
+  it('is stored as pg stores it in a text column', async () => {
+    const { app, listener, emit } = await startComments();
     await emit({ preview: CUT, data: { lines: [CUT], custom: '😀' } });
     await drain(app);
     const [{ text }] = await app.get(DataSource).query('select $1::text as text', [CUT]);
     expect(text).toBe('Thanks \uFFFD');
     expect(listener.calls).toMatchObject([{ event: { preview: text, data: { lines: [text], custom: '😀' } } }]);
-    expect(changeWarnings()).toEqual([]);
   });
 
   it('is kept in that form as the result of a handler', async () => {
@@ -50,17 +49,4 @@ describe('a string that is cut inside an emoji', () => {
     await expect(emit({}, { 'tenant-id': CUT })).rejects.toThrow('headers["tenant-id"]: contains a lone surrogate');
     await expect(emit({ preview: `${CUT}\0` })).rejects.toThrow('payload.preview: contains the NUL character');
   });
-});
-
-it('a date in a free-form object gets advice that needs no decorator', async () => {
-  const at = new Date();
-  const warned = await startComments();
-  await warned.emit({ data: { at } });
-  expect(warned.changeWarnings()).toEqual([expect.stringMatching(/before the emit.*toISOString\(\).*"data\.at"/)]);
-
-  const { app, listener, emit, changeWarnings } = await startComments();
-  await emit({ data: { at: at.toISOString() } });
-  await drain(app);
-  expect(listener.calls.at(-1)).toMatchObject({ event: { data: { at: at.toISOString() } } });
-  expect(changeWarnings()).toHaveLength(1);
 });

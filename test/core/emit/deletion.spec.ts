@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { AggregateId, createEvent, type EmitOptions, EmitsEvent, OutboxEvent } from 'nestjs-transactional-outbox';
+import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { expect, it, onTestFinished } from 'vitest';
-import { captureLog } from '../../support/capture-log.js';
 import { Order, startOutboxApp } from '../../support/outbox-app.js';
 
 @OutboxEvent('order.deleted', { aggregate: 'order' })
@@ -47,33 +47,41 @@ it('a deletion emits with a saved copy of the id, and is rolled back if it uses 
   expect(await app.database.query('select aggregateid from outbox_event')).toEqual([{ aggregateid: id }]);
 });
 
-it('a cleared key that is converted to text is still stored, with one warning for the event type', async () => {
+it('a deletion is rolled back if it converts the cleared key to text', async () => {
   const app = await startOutboxApp({ events: [OrderDeleted], providers: [Deletions] });
   onTestFinished(() => app.close());
-  const warnings = captureLog('warn');
-  for (const order of await app.orders.save([1, 2].map((amountCents) => ({ id: randomUUID(), amountCents })))) {
-    await app.module.get(Deletions).removeAndConvert(order);
-  }
-  expect(await app.database.query(`select from outbox_event where aggregateid = 'undefined'`)).toHaveLength(2);
-  expect(warnings).toEqual([expect.stringMatching(/placeholder.*remove\(\).*event="OrderDeleted" property="orderId"/)]);
+  const order = await app.orders.save({ id: randomUUID(), amountCents: 1 });
+  await expect(app.module.get(Deletions).removeAndConvert(order)).rejects.toThrow(
+    /OrderDeleted.orderId is the text "undefined".*remove\(\)/,
+  );
+  expect(await app.orders.count()).toBe(1);
 });
 
-it.each<[string, EmitOptions, string[]]>([
-  ['null', {}, ['id']],
-  ['NaN', {}, ['id']],
-  ['[object Object]', {}, ['id']],
-  [' ', {}, ['id']],
-  ['7', { dedupeKey: 'undefined' }, ['dedupeKey']],
-  ['7', { cancelKey: 'undefined', delayMs: 1000 }, ['cancelKey']],
-  ['nullable', { dedupeKey: '0' }, []],
-])('the aggregate id %j with the options %j gets a warning about %j', async (id, options, properties) => {
-  @OutboxEvent('post.removed', { aggregate: 'post' })
-  class PostRemoved {
-    @AggregateId() id: string;
-  }
-  const app = await startOutboxApp({ events: [PostRemoved] });
+function emitWith(text: string): Promise<string[]>[] {
+  const emit = (orderId: string, options?: EmitOptions): Promise<string[]> =>
+    new RecordingOutbox().emit(createEvent(OrderDeleted, { orderId }), options);
+  return [emit(text), emit('7', { dedupeKey: text }), emit('7', { cancelKey: text, delayMs: 1000 })];
+}
+
+it.each([undefined, null, Number.NaN, {}, Promise.resolve()].map(String))(
+  '%s is refused as an id or a key',
+  async (text) => {
+    const refusal = { status: 'rejected', reason: { message: expect.stringContaining(`is the text "${text}"`) } };
+    expect(await Promise.allSettled(emitWith(text))).toMatchObject([refusal, refusal, refusal]);
+  },
+);
+
+it.each(['None', 'Null', 'nullable', '0', ' '])('%j is accepted as an id or a key', async (text) => {
+  expect((await Promise.all(emitWith(text))).flat()).toHaveLength(3);
+});
+
+it('cancel() finds a stored event whose key is the text "undefined"', async () => {
+  const app = await startOutboxApp({ events: [OrderDeleted] });
   onTestFinished(() => app.close());
-  const warnings = captureLog('warn');
-  await app.outbox.transaction(() => app.outbox.emit(createEvent(PostRemoved, { id }), options));
-  expect(warnings).toEqual(properties.map((name) => expect.stringContaining(`property="${name}"`)));
+  const { outbox } = app;
+  await outbox.transaction(() =>
+    outbox.emit(createEvent(OrderDeleted, { orderId: '7' }), { cancelKey: 'a', delayMs: 60_000 }),
+  );
+  await app.database.query("update outbox_event_scheduled set cancel_key = 'undefined'");
+  expect(await outbox.transaction(() => outbox.cancel({ key: 'undefined' }))).toBe(true);
 });

@@ -1,5 +1,5 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import { IsEmail, IsInt, Max, ValidateNested } from 'class-validator';
+import { IsEmail, IsInt, Max, ValidateBy, ValidateNested } from 'class-validator';
 import {
   AggregateId,
   InvalidEventError,
@@ -9,7 +9,7 @@ import {
   UnroutedEventError,
   UnserializablePayloadError,
 } from 'nestjs-transactional-outbox';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { noted, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
 
 const LIMIT_BYTES = 6 * 1024 * 1024;
@@ -132,6 +132,41 @@ describe('the validation of emit(), before any SQL,', () => {
     expect(error).toBeInstanceOf(InvalidEventError);
     expect(error.message).toContain('to must be an email');
     expect(error.message).toMatch(/lines\.\S*quantity must not be greater than 10/);
+  });
+
+  it('stops copying objects that each refer twice to the next when the limit is reached', async () => {
+    let copies = 0;
+    const leaf = {
+      toJSON() {
+        copies += 1;
+        if (copies > LIMIT_BYTES / 100) throw new RangeError('copied beyond the limit');
+        return 'x'.repeat(100);
+      },
+    };
+    const text = Array.from({ length: 30 }).reduce((next) => ({ left: next, right: next }), leaf);
+    expect((await refusal(Object.assign(new TextWritten(), { text }))).message).toMatch(
+      /payload has \d+ bytes or more/,
+    );
+  });
+
+  it('does not validate an event that is too large', async () => {
+    const validate = vi.fn(() => true);
+    class Note {
+      @ValidateBy({ name: 'counted', validator: { validate } })
+      text = 'x'.repeat(LIMIT_BYTES / 4);
+    }
+    const lines = Array.from({ length: 5 }, () => new Note());
+    expect(await refusal(Object.assign(new MailSent(), { lines }))).toBeInstanceOf(LimitExceededError);
+    expect(validate).not.toHaveBeenCalled();
+  });
+
+  it('stops measuring a huge id, header or Buffer', async () => {
+    const huge = 'x'.repeat(2 * LIMIT_BYTES);
+    expect((await refusal(about(huge))).message).toContain('aggregateId has 65536 characters or more');
+    expect((await refusal(about('it'), { huge })).message).toMatch(/headers has \d+ bytes or more/);
+    const text = Object.assign(Buffer.from(huge), { toJSON: vi.fn() });
+    expect(await refusal(Object.assign(new TextWritten(), { text }))).toBeInstanceOf(LimitExceededError);
+    expect(text.toJSON).not.toHaveBeenCalled();
   });
 
   it('rejects an event type that has no route', async () => {

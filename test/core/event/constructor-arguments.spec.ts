@@ -84,7 +84,9 @@ describe('an event class whose constructor requires arguments', () => {
     );
   });
 
-  it('is accepted by emit() even if a nested plain object would fail validation in the handler', async () => {
+  it('is rejected by emit() for an invalid nested plain object only if a listener takes the class', async () => {
+    const { listeners } = await listenTo(InvoiceIssued);
+    await expect(listeners.deliver(issued([{ cents: 0.5 }]))).rejects.toThrow('an integer number. Nothing was stored');
     await expect(new RecordingOutbox().emit([issued([{ cents: 0.5 }])])).resolves.toHaveLength(1);
   });
 });

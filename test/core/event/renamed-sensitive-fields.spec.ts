@@ -1,8 +1,9 @@
 import { EventLogService, OutboxEvent, OutboxService, Sensitive } from 'nestjs-transactional-outbox';
 import { expect, it, vi } from 'vitest';
-import { TYPE, useSchemaListener } from './schema-listener.js';
+import { useApplications } from '../listeners/listener-app.js';
+import { TYPE } from './schema-listener.js';
 
-const listen = useSchemaListener();
+const applications = useApplications();
 const EMAIL = 'Ann@example.com';
 
 class User {
@@ -50,12 +51,12 @@ async function start(base: new () => object, sensitive: string[]) {
   class Joined extends base {
     id = '7';
   }
-  const { app, warnings } = await listen(Joined);
+  const app = await applications.start({ outbox: { destinations: {}, routes: [{ events: [Joined], to: [] }] } });
   const outbox = app.get(OutboxService);
   return {
     app,
     emit: (fields = {}) => outbox.transaction(() => outbox.emit(Object.assign(new Joined(), fields))),
-    warnings: () => warnings().filter((line) => line.includes('sensitive')),
+    warnings: () => applications.logs.filter((line) => line.includes('sensitive') && line.includes('event="Joined"')),
   };
 }
 

@@ -14,7 +14,6 @@ import {
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { captureLog } from '../../support/capture-log.js';
 import type { OutboxApp } from '../../support/outbox-app.js';
 import { closeWalApp, startWalApp } from '../../support/wal-app.js';
 import { type InboxApp, SECRET, startInboxApp } from '../inbox/inbox-app.js';
@@ -105,7 +104,7 @@ describe('an emitted payload', { timeout: 120_000 }, () => {
   });
 
   it('is rejected by emit() if a nested plain object fails the validation of its class', async () => {
-    for (const data of [1, new Date()]) {
+    for (const data of [1, { at: new Date() }]) {
       await expect(emit(eventWith({ lines: [{ count: 0 }], data }))).rejects.toThrow(
         'lines.0.count must not be less than 1',
       );
@@ -114,11 +113,16 @@ describe('an emitted payload', { timeout: 120_000 }, () => {
     expect(received?.event).toMatchObject({ lines: [expect.any(Line)] });
   });
 
-  it('causes one warning if the class does not declare how to restore a value', async () => {
-    const warnings = captureLog('warn');
-    const event = eventWith({ data: { when: new Date() } });
-    await deliver(await emit([event, event]));
-    expect(warnings.filter((line) => line.includes('data.when'))).toHaveLength(1);
+  it('keeps the JSON form of a date inside a plain object', async () => {
+    for (const [received] of await deliver(await emit(eventWith({ data: { when: new Date(0) } })))) {
+      expect(received?.event).toMatchObject({ data: { when: '1970-01-01T00:00:00.000Z' } });
+    }
+  });
+
+  it('is rejected by emit() if a listener would get a string for a date', async () => {
+    await expect(emit(eventWith({ data: new Date() }))).rejects.toThrow(
+      'Specimen.data would reach a listener as a string',
+    );
   });
 
   it('becomes a dead letter if SQL wrote a number that JavaScript would round', async () => {

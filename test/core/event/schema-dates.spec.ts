@@ -13,8 +13,8 @@ const zod = (value: z.ZodType) => z.object({ id: z.string(), value });
 const zod3 = (value: z3.ZodType) => z3.object({ id: z3.string(), value });
 const valibot = (value: v.GenericSchema) => v.object({ id: v.string(), value });
 
-function eventWith(schema: object) {
-  @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'id' })
+function eventWith(schema: object, parsed?: boolean) {
+  @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'id', parsed })
   class UserCreated {
     static readonly schema = schema;
     id = '7';
@@ -82,7 +82,7 @@ describe('a schema that expects a Date', () => {
   it('transforms once, even if it changes its input in place', async () => {
     const toCents = (price: { amount: number }) => Object.assign(price, { amount: price.amount * 100 });
     const { emit } = await listen(
-      eventWith(zod(z.preprocess(toCents, z.object({ amount: z.number(), at: z.date() })))),
+      eventWith(zod(z.preprocess(toCents, z.object({ amount: z.number(), at: z.date() }))), false),
     );
     expect(await emit({ value: { amount: 1, at: AT } })).toMatchObject({ value: { amount: 100, at: AT } });
   });

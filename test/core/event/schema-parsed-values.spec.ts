@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto';
 import { IsDate, IsInt } from 'class-validator';
-import { eventSchema, OutboxEvent } from 'nestjs-transactional-outbox';
+import { eventSchema, OutboxEvent, type StandardSchema } from 'nestjs-transactional-outbox';
 import { createZodDto } from 'nestjs-zod';
 import * as v from 'valibot';
 import { describe, expect, it, vi } from 'vitest';
@@ -37,12 +38,12 @@ describe.each<[string, BaseOf]>([
     expect(await queue(body)).toEqual(body);
   });
 
-  it('is transformed again without the option, and one warning names the field and the option', async () => {
-    const { emit, warnings } = await listen(eventWith(baseOf(price)));
-    await emit({ id: '7', amount: 0 });
-    expect(await emit({ id: '7', amount: 1250 })).toMatchObject({ amount: 125_000 });
-    await emit({ id: '7', amount: 1 });
-    expect(warnings()).toEqual([expect.stringMatching(/parsed: true.*property="amount"/)]);
+  it('is refused without the option if a transform would change it, and the error names the field and the option', async () => {
+    const { emit, stored } = await listen(eventWith(baseOf(price)));
+    await expect(emit({ id: '7', amount: 1250 })).rejects.toThrow(
+      /would change amount .*"parsed: true".*"parsed: false"/,
+    );
+    expect(await stored()).toEqual([]);
   });
 
   it('is refused without the option if its type has changed, and the error names the option', async () => {
@@ -51,42 +52,42 @@ describe.each<[string, BaseOf]>([
   });
 });
 
-describe('the warning about a repeated transform', () => {
-  it('is also logged if the schema rejects its own output', async () => {
+describe('an emit whose value a transform would change', () => {
+  it('is also refused if the schema rejects its own output', async () => {
     const lines = z.array(z.object({ amount: z.number().max(5000).transform(toCents) }));
-    const { emit, warnings } = await listen(eventWith(createZodDto(z.object({ id: z.string(), lines }))));
-    await emit({ id: '7', lines: [{ amount: 1250 }] });
-    expect(warnings()).toEqual([expect.stringContaining('property="lines.*.amount"')]);
+    const { emit } = await listen(eventWith(createZodDto(z.object({ id: z.string(), lines }))));
+    await expect(emit({ id: '7', lines: [{ amount: 1250 }] })).rejects.toThrow('would change lines.*.amount');
   });
 
   it('does not give a transform its own output', async () => {
     const findId = vi.fn((_name: string) => 'c-1');
     const schema = z.object({ id: z.string().transform((name) => findId(name)) });
-    const { emit, warnings } = await listen(eventWith(createZodDto(schema)));
-    expect(await emit({ id: 'Ann' })).toEqual({ id: 'c-1' });
-    expect(findId).not.toHaveBeenCalledWith('c-1');
-    expect(warnings()).toEqual([expect.stringContaining('property="id"')]);
+    const { emit } = await listen(eventWith(createZodDto(schema)));
+    await expect(emit({ id: 'Ann' })).rejects.toThrow('would change id');
+    expect(findId.mock.calls).toEqual([['Ann']]);
   });
 
-  it('is not logged with "parsed: false"', async () => {
-    const { emit, warnings } = await listen(eventWith(createZodDto(price), false));
+  it('is accepted with "parsed: false"', async () => {
+    const { emit } = await listen(eventWith(createZodDto(price), false));
     expect(await emit({ id: '7', amount: 12.5 })).toMatchObject({ amount: 1250 });
-    expect(warnings()).toEqual([]);
+  });
+
+  it('is still delivered if it is already stored', async () => {
+    const { queue } = await listen(eventWith(createZodDto(price)));
+    expect(await queue({ id: '7', amount: 12.5 })).toMatchObject({ amount: 1250 });
   });
 
   it.each([
     ['a boolean', z.preprocess((text) => text === 'true', z.boolean()), false, true],
     ['a list', z.any().transform((text) => text.split?.(',') ?? []), [], ['a']],
     ['an escaped text', z.string().transform((text) => text.trim().replaceAll('&', '&amp;')), 'a ', '&amp;'],
-  ])('is logged when %s is first damaged, also after a harmless value', async (_, value, harmless, damaged) => {
-    const { emit, warnings } = await listen(eventWith(eventSchema(z.object({ id: z.string(), value }))));
+  ])('is refused when %s would be damaged, also after a harmless value', async (_, value, harmless, damaged) => {
+    const { emit } = await listen(eventWith(eventSchema(z.object({ id: z.string(), value }))));
     await emit({ id: '7', value: harmless });
-    expect(warnings()).toEqual([]);
-    await emit({ id: '7', value: damaged });
-    expect(warnings()).toContainEqual(expect.stringMatching(/parsed: true.*property="value"/));
+    await expect(emit({ id: '7', value: damaged })).rejects.toThrow('would change value');
   });
 
-  it('is not logged for transforms that do no harm twice', async () => {
+  it('is accepted if the transform does no harm twice', async () => {
     const schema = z.object({
       id: z.string().toLowerCase(),
       at: z.coerce.date(),
@@ -94,9 +95,69 @@ describe('the warning about a repeated transform', () => {
       size: z.string().transform(BigInt),
       token: z.number().default(Math.random),
     });
-    const { emit, warnings } = await listen(eventWith(eventSchema(schema)));
-    await emit({ id: 'A', at: '2026-03-01', count: 1.5, size: '1' });
-    expect(warnings()).toEqual([]);
+    const { emit } = await listen(eventWith(eventSchema(schema)));
+    expect(await emit({ id: 'A', at: '2026-03-01', count: 1.5, size: '1' })).toMatchObject({
+      id: 'a',
+      count: 2,
+      size: 1n,
+    });
+  });
+});
+
+describe('a value that the schema generates', () => {
+  const id = z.string();
+  const token = z.uuid().default(() => randomUUID());
+  const jsonOf = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
+
+  it.each<[string, StandardSchema<unknown, object>, object]>([
+    ['an id', z.object({ id, token }), {}],
+    ['a date', z.object({ id, token: z.date().default(() => new Date()) }), {}],
+    ['a time in seconds', z.object({ id, token: z.int().default(() => Math.floor(Date.now() / 1000)) }), {}],
+    ['a nested id', z.object({ id, lines: z.array(z.object({ token })) }), { lines: [{}, { token: randomUUID() }] }],
+    [
+      'an id in a union',
+      z.discriminatedUnion('kind', [
+        z.object({ id, kind: z.literal('a'), size: z.int().default(1) }),
+        z.object({ id, kind: z.literal('b'), token }),
+      ]),
+      { kind: 'b' },
+    ],
+    ['an id of zod 3', z3.object({ id: z3.string(), token: z3.string().default(() => randomUUID()) }), {}],
+    ['an id of valibot', v.object({ id: v.string(), token: v.optional(v.string(), () => randomUUID()) }), {}],
+  ])('is stored by the emit, so that every handler gets it: %s', async (_, schema, fields) => {
+    const { emit, stored } = await listen(eventWith(eventSchema(schema)));
+    const received = await emit({ id: '7', ...fields });
+    expect(JSON.stringify(received)).toContain('"token"');
+    expect((await stored())[0].payload).toEqual(jsonOf(received));
+  });
+
+  it('is stored as the input of a transform, without the keys that the transform adds', async () => {
+    const schema = price.extend({ token }).transform(({ token, ...rest }) => ({ ...rest, reference: token, tax: 1 }));
+    const { emit, stored } = await listen(eventWith(eventSchema(schema), false));
+    const received = await emit({ id: '7', amount: 2 });
+    const [{ payload }] = await stored();
+    expect(payload).toEqual({ id: '7', amount: 2, token: expect.any(String) });
+    expect(received).toEqual({ id: '7', amount: 200, reference: payload.token, tax: 1 });
+  });
+
+  it.each([
+    ['would be transformed', z.number().transform(toCents).default(500), 500],
+    ['would be transformed twice', z.number().default(5).transform(toCents), 500],
+    ['would be invalid', z.string().min(1).default(''), ''],
+  ])('is left to the handler if it is constant, and %s if it were stored', async (_, value, expected) => {
+    const { emit, stored } = await listen(eventWith(eventSchema(z.object({ id, value }))));
+    expect(await emit({ id: '7' })).toEqual({ id: '7', value: expected });
+    expect((await stored())[0].payload).toEqual({ id: '7' });
+  });
+
+  it.each([
+    ['in a record', z.record(id, z.object({ token })), { a: {} }, 'value.a.token'],
+    ['in a transform', z.object({}).transform(() => ({ at: new Date() })), {}, 'value.at'],
+  ])('fails every emit if it cannot be stored: %s', async (_, value, emitted, path) => {
+    const { emit, queue } = await listen(eventWith(eventSchema(z.object({ id, value })), false));
+    const body = { id: '7', value: emitted };
+    for (const _attempt of [1, 2, 3]) await expect(emit(body)).rejects.toThrow(`another value for ${path}.`);
+    expect(await queue(body)).toHaveProperty(path);
   });
 });
 
@@ -124,14 +185,11 @@ describe('an event with "parsed: true"', () => {
     await expect(emit({ ...body, users: [{ passwordHash: 'x' }] })).rejects.toThrow('users.0.passwordHash');
   });
 
-  it('never runs a transform, and gets a warning for a Date that only a transform declares', async () => {
+  it('never runs a transform, and is refused for a Date that only a transform declares', async () => {
     const toDate = vi.fn((text: string) => new Date(text));
-    const { emit, warnings } = await listen(
-      eventWith(eventSchema(price.extend({ at: z.string().transform(toDate) })), true),
-    );
-    await emit({ id: '7', amount: 1250, at: new Date(0) });
+    const { emit } = await listen(eventWith(eventSchema(price.extend({ at: z.string().transform(toDate) })), true));
+    await expect(emit({ id: '7', amount: 1250, at: new Date(0) })).rejects.toThrow(/Priced.at .*@Type/);
     expect(toDate).not.toHaveBeenCalled();
-    expect(warnings()).toEqual([expect.stringMatching(/@IsDate.*property="at"/)]);
   });
 
   it('arrives with a Date wherever the output of its schema has one', async () => {

@@ -63,6 +63,7 @@ describe.each(Object.entries(BASES))('an event class from %s', (_, Base) => {
   @OutboxEvent('order.paid', {
     ...AGGREGATE,
     sensitive: ['email'],
+    parsed: false,
     version: 2,
     upcast: { 1: (old) => ({ ...old, cents: 5 }) },
   })

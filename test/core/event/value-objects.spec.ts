@@ -1,14 +1,25 @@
+import { Injectable } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
-import { Transform, Type } from 'class-transformer';
-import { IsInt, IsString, ValidateNested } from 'class-validator';
-import { AggregateId, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
-import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
+import { Exclude, Expose, Transform, Type } from 'class-transformer';
+import { IsInt, IsOptional, IsString, ValidateNested } from 'class-validator';
+import {
+  AggregateId,
+  createEvent,
+  type EventClass,
+  InboxEnvelope,
+  OnOutboxEvent,
+  OutboxEvent,
+  OutboxService,
+  type ReceivedEvent,
+} from 'nestjs-transactional-outbox';
+import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
 import ts from 'typescript';
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { closedAfterTest } from '../../brokers/shared/server-harness.js';
 import { importExample } from '../../docs/load-example.js';
-import { captureLog } from '../../support/capture-log.js';
+import { useApplications } from '../listeners/listener-app.js';
 
+const AT = new Date(0);
 const compute = vi.fn();
 
 class Money {
@@ -33,14 +44,6 @@ class Hidden {
   }
 }
 
-class Computed {
-  readonly #cents = 5;
-
-  get euros() {
-    return compute(this.#cents);
-  }
-}
-
 class Serializable extends Hidden {
   constructor(cents: number) {
     if (!Number.isInteger(cents)) throw new RangeError('not an amount');
@@ -52,7 +55,6 @@ class Serializable extends Hidden {
   }
 }
 
-/** Each event has a new class, because a class gets one warning. */
 function eventWith<Value>(value: Value, decorators: PropertyDecorator[] = [], toJson?: (value: Value) => object) {
   @OutboxEvent('paid', { aggregate: 'order' })
   class Paid {
@@ -72,98 +74,129 @@ class Refunded extends Hidden {
   @AggregateId() id = '1';
 }
 
-async function warningsOf(event: object) {
-  const module = await Test.createTestingModule({ imports: [OutboxTestingModule] }).compile();
-  const outbox = closedAfterTest(module).get(OutboxService);
-  const warnings = captureLog('warn');
-  expect(await outbox.transaction(() => outbox.emit([event, event]))).toHaveLength(2);
+class Line {
+  sku = 'a';
+  due?: Date;
+}
+
+class Priced {
+  add(): number {
+    return 1;
+  }
+}
+
+const lineAt = (due: Date): Line => Object.assign(new Line(), { due });
+const toCents = Transform(({ value }) => value * 100);
+
+function listenerOf(eventClass: EventClass, seen: object[] = []): EventClass {
+  @Injectable()
+  class Listener {
+    @OnOutboxEvent('books', eventClass)
+    on(event: object): void {
+      seen.push(event);
+    }
+  }
+  return Listener;
+}
+
+/** Emits an event, and returns what a listener of its class gets. */
+async function deliver(event: object, payload?: object): Promise<object | undefined> {
+  const seen: object[] = [];
+  const providers = [listenerOf(event.constructor as EventClass, seen)];
+  const module = closedAfterTest(
+    await Test.createTestingModule({ imports: [OutboxTestingModule], providers }).compile(),
+  );
+  const outbox = module.get(RecordingOutbox);
+  await outbox.emit(event);
+  await module.get(TestListeners).deliver({ ...outbox.events[0], ...(payload && { payload }) });
   expect(compute).not.toHaveBeenCalled();
-  return warnings;
+  return seen[0];
 }
 
 it.each([
-  ['an undeclared object with a getter', eventWith(new Money()), 'value.euros'],
-  ['an inherited getter in a list', eventWith([new Price()]), 'value.0.euros'],
-  ['an undeclared object with a private field', eventWith(new Hidden(5)), 'value.cents'],
-  ['a declared object with a private field', eventWith(new Hidden(5), [Type(() => Hidden)]), 'value.cents'],
-  ['an object with only private fields', eventWith(new Computed(), [Type(() => Computed)]), 'value.euros'],
-  ['a private field that toJSON() reads', eventWith(new Serializable(5), [Type(() => Serializable)]), 'value'],
-  ["the event's own private field", new Refunded(5), 'cents'],
-  ['a toJSON() that needs a Date', eventWith(new Date(0), [], (at) => ({ value: at.toISOString() })), 'value'],
-  ['a toJSON() that keeps an undeclared Date', eventWith(new Date(0), [], (value) => ({ value })), 'value'],
-  ['a toJSON() that renames a field', eventWith(5, [], (cents) => ({ cents })), 'toJSON()'],
-])('%s is stored, with one warning', async (_, event, property) => {
-  expect(await warningsOf(event)).toEqual([expect.stringContaining(`property="${property}"`)]);
+  ['an undeclared Date', eventWith(AT), 'value would reach a listener as a string. Declare it with @Type(() => Date)'],
+  ['a list of dates', eventWith([AT]), 'value[0] would reach a listener as a string'],
+  ['an object with a getter', eventWith(new Money()), 'as a plain object. Declare it with @Type(() => Money)'],
+  ['an object with a method', eventWith(new Priced()), '@Type(() => Priced)'],
+  ['an inherited getter in a list', eventWith([new Price()]), 'value[0] would'],
+  ['an undeclared object with a Date', eventWith(lineAt(AT)), 'value would reach a listener as a plain object'],
+  ['an undeclared Date of a declared object', eventWith(lineAt(AT), [Type(() => Line)]), 'value.due would'],
+  ['an undeclared object with toJSON()', eventWith(new Serializable(5)), 'Declare it with @Transform()'],
+  ['a declared object with a private field', eventWith(new Hidden(5), [Type(() => Hidden)]), 'value.cents would'],
+  [
+    'a private field that toJSON() reads',
+    eventWith(new Serializable(5), [Type(() => Serializable)]),
+    'could not convert the JSON',
+  ],
+  ["the event's own private field", new Refunded(5), 'Refunded.cents would'],
+  ['a Date that toJSON() converts', eventWith(AT, [], (at) => ({ value: at.toISOString() })), 'value would'],
+  ['a transform that throws', eventWith(5, [Transform(({ value }) => value.trim())]), 'could not convert the JSON'],
+  ['a transform that a pipe may have applied', eventWith(1250, [toCents]), '"parsed: false"'],
+  ['a field that is exposed to a group', eventWith(5, [Expose({ groups: ['admin'] })]), 'limits it to groups'],
+  ['a required field that toJSON() omits', eventWith('a', [IsString()], () => ({})), 'string. Nothing was stored'],
+])('%s is refused only if a listener takes the class', async (_, event, message) => {
+  await expect(deliver(event)).rejects.toThrow(message);
+  expect(await new RecordingOutbox().emit(event)).toHaveLength(1);
 });
 
-it.each([
-  ['a declared object with a getter', eventWith(new Money(), [Type(() => Money)])],
+it.each<[string, object, unknown]>([
+  ['a declared object with a getter', eventWith(new Money(), [Type(() => Money)]), new Money()],
+  ['a declared Date', eventWith(AT, [Type(() => Date)]), AT],
+  ['a timestamp for a declared Date', eventWith(AT.toISOString(), [Type(() => Date)]), AT],
+  ['a declared Buffer', eventWith(Buffer.from('a'), [Type(() => Buffer)]), Buffer.from('a')],
+  ['a Date inside a plain object', eventWith([{ at: AT }]), [{ at: AT.toISOString() }]],
+  ['an undeclared object that has only fields', eventWith(new Line()), { sku: 'a' }],
+  ['an extra Date of a nested plain object', eventWith({ seenAt: AT }, [Type(() => Line)]), expect.any(Line)],
+  ['a private field with its default', eventWith(new Hidden(), [Type(() => Hidden)]), expect.any(Hidden)],
   [
     'a private field that is restored',
     eventWith(new Serializable(5), [Transform(({ value }) => new Serializable(value.cents))]),
+    expect.objectContaining({ cents: 5 }),
   ],
-  ['a toJSON() that omits a field', eventWith('secret', [], () => ({}))],
-  [
-    'a toJSON() that omits a nested field',
-    eventWith([{ id: 1, secret: 2 }], [], (list) => ({ value: list.map(({ id }) => ({ id })) })),
-  ],
-  [
-    'an object in toJSON() that only a handler validates',
-    eventWith({ cents: 0.5 }, [Type(() => Money), ValidateNested()], (value) => ({ value })),
-  ],
-])('%s is stored without a warning', async (_, event) => {
-  expect(await warningsOf(event)).toEqual([]);
+  ['a transform that does no harm twice', eventWith(' A ', [Transform(({ value }) => value.trim())]), 'A'],
+  ['an excluded field', eventWith(AT, [Exclude()]), undefined],
+  ['a toJSON() that omits a field', eventWith(AT, [], () => ({})), undefined],
+  ['a toJSON() that masks a field', eventWith('secret', [], () => ({ value: '***' })), '***'],
+])('%s is delivered', async (_, event, value) => {
+  expect(Reflect.get(Object(await deliver(event)), 'value')).toEqual(value);
 });
 
-it("a getter that throws on the handler's instance causes a warning, and no error", async () => {
-  class Account {
-    get balance() {
-      throw new TypeError('not loaded');
-    }
+it('a transform applies once with "parsed: false"', async () => {
+  @OutboxEvent('paid', { aggregate: 'order', parsed: false })
+  class Paid {
+    @AggregateId() id = '1';
+    @toCents amount = 12.5;
   }
-  class AccountView {
-    balance = '1.00';
-
-    toJSON() {
-      return { ...this };
-    }
-  }
-  expect(await warningsOf(eventWith(new AccountView(), [Type(() => Account)]))).toHaveLength(1);
+  expect(await deliver(new Paid())).toMatchObject({ amount: 1250 });
 });
 
-it("a field that toJSON() omits is not validated if the handler's instance has its keys in another order", async () => {
-  class Card {
-    brand = 'visa';
-    @IsString() token?: string;
-
-    toJSON() {
-      return { ...this, token: undefined };
-    }
-  }
-  class Payment {
-    @ValidateNested() @Type(() => Card) card!: Card;
-    @ValidateNested() @Type(() => Money) amount!: Money;
-  }
-  const card = Object.assign(Object.create(Card.prototype), { last4: '4242', brand: 'visa', token: 'secret' });
-  const payment = Object.assign(new Payment(), { card, amount: { cents: 1 } });
-  expect(await warningsOf(eventWith(payment, [ValidateNested(), Type(() => Payment)]))).toHaveLength(1);
+it('a Date of a copied entity keeps its JSON form if the class has no such field', async () => {
+  const event = Object.assign(eventWith(1), { createdAt: AT });
+  expect(await deliver(event)).toMatchObject({ createdAt: AT.toISOString() });
 });
 
-it('an emit does not construct an event that has toJSON() and only primitive fields', async () => {
+it('a class whose compiler has removed its fields is checked, except for the keys of a copied entity', async () => {
+  class Paid {
+    declare id: string;
+    declare due: Date;
+  }
+  OutboxEvent('paid', { aggregate: 'order', aggregateId: 'id' })(Paid);
+  await expect(deliver(createEvent(Paid, { id: '1', due: AT }))).rejects.toThrow('Paid.due would');
+  const entity = Object.assign(new Line(), { id: '1', due: AT });
+  expect(await deliver(createEvent(Paid, entity))).toMatchObject({ due: AT.toISOString() });
+});
+
+it('an emit does not construct an event that has only primitive fields', async () => {
   let constructed = 0;
   @OutboxEvent('counted', { aggregate: 'order' })
   class Counted {
     @AggregateId() id = '1';
     number = ++constructed;
-
-    toJSON() {
-      return { ...this };
-    }
   }
-  expect(await warningsOf(new Counted())).toEqual([]);
-  const before = constructed;
-  await warningsOf(new Counted());
-  expect(constructed).toBe(before + 1);
+  await deliver(new Counted());
+  constructed = 0;
+  await deliver(new Counted());
+  expect(constructed).toBe(2); // by the test, and for the listener
 });
 
 it.each(['ES2021', 'ES2022'] as const)('a private field is compared if the target is %s', async (target) => {
@@ -171,7 +204,61 @@ it.each(['ES2021', 'ES2022'] as const)('a private field is compared if the targe
   const { Amount } = await importExample<{ Amount: new (n: number) => object }>(
     ts.transpile(source, { target: ts.ScriptTarget[target] }),
   );
-  expect(await warningsOf(eventWith(new Amount(5), [Type(() => Amount)]))).toEqual([
-    expect.stringContaining('value.n'),
-  ]);
+  await expect(deliver(eventWith(new Amount(5), [Type(() => Amount)]))).rejects.toThrow('value.n would');
+});
+
+describe('a field with @Expose({ name })', () => {
+  const renamed = Expose({ name: 'order_id' });
+
+  it.each([
+    ['optional', [renamed, IsOptional()]],
+    ['required', [renamed, IsString()]],
+  ])('arrives if it is %s', async (_, decorators) => {
+    expect(await deliver(eventWith('7', decorators))).toEqual({ id: '1', value: '7' });
+  });
+
+  it('arrives in a nested class that exposes only some fields, with its type', async () => {
+    @Exclude()
+    class Shipment {
+      @Expose({ name: 'shipped_at' }) @Type(() => Date) at = new Date();
+    }
+    const event = eventWith({ at: AT }, [Type(() => Shipment), ValidateNested()]);
+    expect(await deliver(event)).toEqual({ id: '1', value: { at: AT } });
+  });
+
+  it('is read under that name from the payload of another sender', async () => {
+    const received = await deliver(eventWith('7', [renamed]), { id: '1', order_id: '8' });
+    expect(received).toEqual({ id: '1', value: '8' });
+  });
+
+  it('is refused if another field has that name', async () => {
+    const event = Object.assign(eventWith('7', [Expose({ name: 'id' })]), { id: '2' });
+    await expect(deliver(event)).rejects.toThrow('Paid.id would reach a listener');
+  });
+});
+
+describe('an undeclared Date in an application', () => {
+  const { start } = useApplications();
+  const event = eventWith(AT);
+  const Paid = event.constructor as EventClass;
+
+  async function emit(options: Parameters<typeof start>[0]): Promise<string[]> {
+    const outbox = (await start(options)).get(OutboxService);
+    return outbox.transaction(() => outbox.emit(event));
+  }
+
+  it('is refused if the listener runs in another process', async () => {
+    await expect(emit({ outbox: { listeners: { classes: [listenerOf(Paid)] } } })).rejects.toThrow('Paid.value would');
+  });
+
+  it('is accepted if the listener takes only the envelope', async () => {
+    @Injectable()
+    class Audit {
+      @OnOutboxEvent('audit', Paid)
+      on(@InboxEnvelope() { id }: ReceivedEvent): string {
+        return id;
+      }
+    }
+    expect(await emit({ outbox: { listeners: true }, providers: [Audit] })).toHaveLength(1);
+  });
 });

@@ -1,4 +1,5 @@
 import { warnAboutExcludedData } from '../core/event/diagnostics/excluded-properties.js';
+import { INHERITS_AGGREGATE } from '../core/event/handlers.js';
 import {
   AggregateId,
   createEvent,
@@ -16,6 +17,7 @@ const INSERT_LIMITS = { messages: 1000, characters: 4_000_000 };
 
 /** One request to one endpoint. The body is stored as text, so that every attempt sends the same bytes. */
 export class WebhookMessage {
+  static readonly [INHERITS_AGGREGATE] = true;
   @AggregateId() aggregateId: string;
   endpointId: string;
   /** Masked as a whole, because `map` can put a sensitive value anywhere. */

@@ -22,6 +22,7 @@ import {
   type ReceivedEvent,
 } from '../event/envelope.js';
 import { runForEvent } from '../event/event-context.js';
+import { INHERITS_AGGREGATE } from '../event/handlers.js';
 import { isObject } from '../event/json.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
@@ -31,7 +32,6 @@ import type { OptionNames } from '../support/options.js';
 import { DAY_MS, wallClockMs } from '../support/timing.js';
 import { traceHeadersAfter } from '../telemetry/inbox-telemetry.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
-import { warnAboutPlaceholderId, warnAboutPlaceholderKeys } from './diagnostics/placeholder-ids.js';
 import type { CancelTarget, Schedule, StorableEvent, StoreOptions } from './store/event-store.js';
 import { readAsReceived, validateEvent } from './validate-event.js';
 
@@ -75,6 +75,11 @@ export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
 };
 
 const MAX_ID_CHARACTERS = 255;
+/** Counting characters takes memory, so it ends after this many UTF-16 units. */
+const MOST_COUNTED = 65_536;
+/** What `String()` makes of a missing value, an object or a promise. */
+const PLACEHOLDER = /^(?:undefined|null|NaN|\[object (?:Object|Promise)\])$/;
+const REMOVE_ADVICE = "TypeORM's remove() clears the key of an entity, so read it before.";
 const LONGEST_MS = 36_525 * DAY_MS;
 const YEAR_10000_MS = Date.UTC(10_000, 0);
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
@@ -86,11 +91,10 @@ const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
  */
 export function storeOptionsOf(events: readonly object[], options: EmitOptions): StoreOptions | undefined {
   const schedule = scheduleOf(options);
-  warnAboutPlaceholderKeys(events, options);
   const { dedupeKey, dedupeWindowMs: windowMs = DAY_MS } = options;
   requireDuration('dedupeWindowMs', windowMs, 1);
   if (dedupeKey === undefined) return schedule && { schedule };
-  requireKey('dedupeKey', dedupeKey);
+  requirePresent('"dedupeKey"', requireKey('dedupeKey', dedupeKey));
   // Scoped by type, so that an order id used as the key of two different events suppresses neither.
   const scope = [...new Set(events.map((event) => definitionOf(event).type))].sort();
   const digest = createHash('sha256')
@@ -120,7 +124,7 @@ function scheduleOf({ delayMs, deliverAt, cancelKey }: EmitOptions): Schedule | 
   else if (delayMs !== undefined) throw new InvalidEventError('Set either "delayMs" or "deliverAt", not both.');
   else if (!(types.isDate(deliverAt) && deliverAt.getTime() >= 0 && deliverAt.getTime() < YEAR_10000_MS))
     throw invalid('deliverAt', deliverAt, 'a valid Date in the years 1970 to 9999');
-  if (cancelKey !== undefined) requireKey('cancelKey', cancelKey);
+  if (cancelKey !== undefined) requirePresent('"cancelKey"', requireKey('cancelKey', cancelKey));
   return { delayMs, deliverAt: deliverAt && new Date(deliverAt), cancelKey };
 }
 
@@ -134,6 +138,13 @@ function requireKey(name: string, key: unknown): string {
     throw invalid(name, key, 'a non-empty string without NUL or lone surrogates');
   requireLength(name, key);
   return key;
+}
+
+function requirePresent(name: string, id: string): void {
+  if (!PLACEHOLDER.test(id)) return;
+  throw new InvalidEventError(
+    `${name} is the text "${id}", which unrelated events would share. Pass the real value. ${REMOVE_ADVICE}`,
+  );
 }
 
 function invalid(name: string, value: unknown, expected: string): InvalidEventError {
@@ -162,8 +173,9 @@ export function runCallback<T>(name: string, callback: () => T): T {
 /** Counts as PostgreSQL does: an emoji is one character, although JavaScript stores it in two units. */
 function requireLength(field: string, value: string): void {
   if (value.length <= MAX_ID_CHARACTERS) return;
-  const characters = [...value].length;
-  if (characters > MAX_ID_CHARACTERS) throw new LimitExceededError(field, characters, MAX_ID_CHARACTERS, 'characters');
+  const characters = [...value.slice(0, MOST_COUNTED)].length;
+  const unit = value.length > MOST_COUNTED ? 'characters or more' : 'characters';
+  if (characters > MAX_ID_CHARACTERS) throw new LimitExceededError(field, characters, MAX_ID_CHARACTERS, unit);
 }
 
 /** Calls `prepareEvent` for the events of one call, each with its own headers and cause. */
@@ -224,10 +236,12 @@ async function prepareEvent(
       `no route names the event type "${definition.type}" (${definition.eventClass.name}), so it would not be delivered. ${adviseOnRoute(definition.type, options)}`,
     );
   }
+  // Measure first: validation needs many times the memory of the event.
+  const content = contentOf(event, definition, options, idFor(emit));
   const validation = validateEvent(event, definition.type);
   try {
-    const content = contentOf(event, definition, options, idFor(emit));
-    const { received, validate } = readAsReceived(event, content.payload, definition);
+    const hasListener = options.listenerClasses.has(definition.eventClass);
+    const { received, validate } = readAsReceived(event, content.payload, definition, { hasListener });
     const headers = headersJson(event, emit, options, trace);
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = sensitivePaths(event, received);
@@ -240,8 +254,10 @@ async function prepareEvent(
       orderedFor: orderedFor(definition, routed, options.destinations),
     };
     await validation;
-    await validate?.();
-    return storable;
+    const completed = await validate?.();
+    if (completed === undefined) return storable;
+    const { text, bytes } = toPayloadJson(completed, options.maxPayloadBytes);
+    return { ...storable, payload: text, payloadBytes: bytes };
   } catch (error) {
     await validation; // a validation failure is the likely cause of any other error
     throw error;
@@ -255,7 +271,6 @@ function contentOf(
   id: string,
 ): Omit<StorableEvent, 'headers' | 'destinations'> {
   const aggregateId = aggregateIdOf(event, definition);
-  requireLength('aggregateId', aggregateId);
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
@@ -293,16 +308,18 @@ function aggregateIdOf(event: object, definition: EventDefinition): string {
   const isUsable = (typeof id === 'string' && id !== '') || typeof id === 'bigint' || Number.isSafeInteger(id);
   if (!isUsable) {
     throw new InvalidEventError(
-      `${definition.eventClass.name}.${String(property)} has @AggregateId() and is ${id === '' ? 'empty' : String(id)}. Use a non-empty string, a safe integer or a bigint.${id === undefined ? " TypeORM's remove() clears the key of an entity, so read it before." : ''}`,
+      `${definition.eventClass.name}.${String(property)} has @AggregateId() and is ${id === '' ? 'empty' : String(id)}. Use a non-empty string, a safe integer or a bigint.${id === undefined ? ` ${REMOVE_ADVICE}` : ''}`,
     );
   }
   const text = String(id);
+  requireLength('aggregateId', text);
   if (text.includes('\u0000') || !text.isWellFormed()) {
     throw new InvalidEventError(
       `${definition.eventClass.name}.${String(property)} contains NUL or a lone surrogate, which PostgreSQL cannot store.`,
     );
   }
-  warnAboutPlaceholderId(definition, property, text);
+  if (!(INHERITS_AGGREGATE in definition.eventClass))
+    requirePresent(`${definition.eventClass.name}.${String(property)}`, text);
   return text;
 }
 
@@ -345,9 +362,7 @@ function toCheckedJson(headers: EventHeaders): string {
     if (typeof value !== 'string')
       throw new InvalidEventError(`header "${name}" is not a string. Header values must be strings.`);
   }
-  const { text, bytes } = toHeadersJson(headers);
-  if (bytes > MAX_HEADER_BYTES) throw new LimitExceededError('headers', bytes, MAX_HEADER_BYTES, 'bytes');
-  return text;
+  return toHeadersJson(headers, MAX_HEADER_BYTES).text;
 }
 
 /**

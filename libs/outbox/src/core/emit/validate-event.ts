@@ -1,22 +1,22 @@
-import { Logger } from '@nestjs/common';
 import type { EventDefinition } from '../event/definition.js';
 import { warnAboutUnknownSensitivePaths } from '../event/diagnostics/unknown-sensitive-paths.js';
 import type { StandardSchema } from '../event/event-schema.js';
 import { isComposite } from '../event/json.js';
 import { declaresField } from '../event/validation/declared-fields.js';
-import { type Instantiated, instantiate } from '../event/validation/instantiate.js';
+import { type Instantiated, instantiate, mayConvert } from '../event/validation/instantiate.js';
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { findViolations, type Violation } from '../event/validation/violations.js';
 import { InvalidEventError } from '../support/errors.js';
-import { logLine } from '../support/log-text.js';
-import { compareReceived, findFlatChanges } from './compare-received.js';
+import { compareReceived } from './compare-received.js';
+import { mayLoseValues, refuseLostValues } from './lost-values.js';
 import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
-const REPORTED = new WeakSet<EventDefinition>();
+const MOST_LISTED = 100;
 
 interface AsReceived {
   readonly received?: object;
-  readonly validate?: () => Promise<void>;
+  /** Resolves with another payload to store, if the schema has added defaults. */
+  readonly validate?: () => Promise<unknown>;
 }
 
 /**
@@ -28,84 +28,82 @@ export async function validateEvent(event: object, type: string): Promise<void> 
   rejectViolations(type, await findViolations(event));
 }
 
+interface ReadOptions {
+  /** Whether a listener takes the event's class. Any other receiver may use another class or language. */
+  readonly hasListener: boolean;
+}
+
 /**
- * Reads the payload back as a handler of the same class would. A value that arrives in another form is logged, not
- * rejected, because the receiver may use another class or language.
+ * Reads the payload back as a handler of the same class would.
  *
- * @returns the handler's instance, if the event has nested values and can be read back, and a function that rejects with
- *   InvalidEventError if a nested plain object breaks the rules of the class that `@Type` names.
+ * @returns the handler's instance, if it can differ from the event, and a function that validates what the handler would.
+ * @throws InvalidEventError if a listener would not get a field's value.
  */
-export function readAsReceived(event: object, json: string, definition: EventDefinition): AsReceived {
+export function readAsReceived(
+  event: object,
+  json: string,
+  definition: EventDefinition,
+  options: ReadOptions,
+): AsReceived {
   const { schema, parsed } = definition;
+  const { hasListener } = options;
   // Startup has not seen a class that is routed by the name of its type.
   warnAboutUnknownSensitivePaths(definition);
-  if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition);
+  if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition, options);
   if (schema !== undefined) checkParsedKeys(schema, json, definition);
-  if (!Object.values(event).some(isComposite)) {
-    const paths = findFlatChanges(event, json);
-    return paths.length === 0 ? {} : { validate: async () => warnAboutChange(definition, paths) };
-  }
-  const { instance: received, requiresArguments } = readBack(definition, json) ?? {};
-  if (received === undefined) return { validate: async () => warnAboutUnreadable(definition, json) };
-  const { changed, indirect, hasNewInstances } = compareReceived(event, received);
-  const validate = async (): Promise<void> => {
-    // An instance whose constructor got no arguments may break its rules although the event is valid, so only handlers check it.
-    const violations = hasNewInstances && !requiresArguments ? await findViolations(received) : [];
-    rejectViolations(
-      definition.type,
-      violations.filter(({ path }) => !overlaps(path, changed)),
-    );
-    warnAboutChange(definition, [...changed, ...indirect]);
-  };
+  if (!Object.values(event).some(isComposite) && !(hasListener && mayLoseValues(event))) return {};
+  const { instance: received, requiresArguments } = readBack(definition, json, options) ?? {};
+  if (received === undefined) return {};
+  if (hasListener) refuseLostValues(definition, { sent: event, stored: JSON.parse(json), received });
+  const { changed, hasNewInstances } = compareReceived(event, received);
+  // Another class may accept a changed value, or an instance whose constructor got no arguments.
+  const needsValidation = hasListener ? hasNewInstances || changed.size > 0 : hasNewInstances && !requiresArguments;
+  if (!needsValidation) return { received };
+  const isCertain = ({ path }: Violation): boolean => hasListener || !overlaps(path, changed);
+  const validate = async (): Promise<void> =>
+    rejectViolations(definition.type, (await findViolations(received)).filter(isCertain));
   return { received, validate };
 }
 
 /** The schema checks its own fields. Those that the class adds are read back as in a class without a schema. */
-function readWithSchema(schema: StandardSchema, event: object, json: string, definition: EventDefinition): AsReceived {
-  const nested = Object.entries(event).filter(
-    ([key, value]) => isComposite(value) && declaresField(definition.eventClass, key),
+function readWithSchema(
+  schema: StandardSchema,
+  event: object,
+  json: string,
+  definition: EventDefinition,
+  { hasListener }: ReadOptions,
+): AsReceived {
+  const own = Object.entries(event).filter(([key]) => declaresField(definition.eventClass, key));
+  const mayDiffer = own.some(
+    ([key, value]) => isComposite(value) || (hasListener && mayConvert(definition.eventClass, key)),
   );
-  const received = nested.length === 0 ? undefined : readBack(definition, json)?.instance;
-  const { changed = [], indirect = [] } = received ? compareReceived(Object.fromEntries(nested), received) : {};
-  const validate = async (): Promise<void> => {
-    const added = await validateWithSchema(schema, json, definition);
-    const isAdded = (path: string): boolean => added.some((key) => path.startsWith(`${key}.`));
-    warnAboutChange(definition, [...changed, ...indirect].filter(isAdded));
+  // A decorator that fails on one of the schema's fields does not fail a handler.
+  const received = mayDiffer ? readBack(definition, json, { hasListener: false })?.instance : undefined;
+  const sent = Object.fromEntries(own);
+  const validate = async (): Promise<unknown> => {
+    const { added, completed } = await validateWithSchema(schema, json, definition);
+    if (hasListener && received !== undefined) {
+      const stored = Object.entries(JSON.parse(json)).filter(([key]) => added.includes(key));
+      refuseLostValues(definition, { sent, stored: Object.fromEntries(stored), received });
+    }
+    return completed;
   };
   return { received, validate };
 }
 
-function warnAboutChange(definition: EventDefinition, paths: readonly string[]): void {
-  if (paths.length === 0 || REPORTED.has(definition)) return;
-  REPORTED.add(definition);
-  // A class-validator rule would replace a schema that validates the event.
-  const decorators = `${definition.schema && !definition.parsed ? '' : '@IsDate(), '}@Type() or @Transform()`;
-  new Logger('Outbox').warn(
-    logLine(
-      `a handler of this class receives a different value; declare it with ${decorators}, or convert it before the emit, as with date.toISOString()`,
-      {
-        event: definition.eventClass.name,
-        // The path is empty if the result of the event's own `toJSON()` differs.
-        property: paths.find(Boolean)?.slice(0, -1) ?? 'toJSON()',
-      },
-    ),
-  );
-}
-
-/** Names a field that no handler of this class could read, such as a declared value object that rejects its own JSON. */
-function warnAboutUnreadable(definition: EventDefinition, json: string): void {
-  if (REPORTED.has(definition)) return;
-  const paths = Object.entries(Object(JSON.parse(json))).flatMap(([key, value]) =>
-    readBack(definition, JSON.stringify({ [key]: value })) === undefined ? `${key}.` : [],
-  );
-  warnAboutChange(definition, paths);
-}
-
-function readBack({ eventClass, schema }: EventDefinition, json: string): Instantiated | undefined {
+function readBack(
+  { eventClass, schema }: EventDefinition,
+  json: string,
+  { hasListener }: ReadOptions,
+): Instantiated | undefined {
   try {
     return instantiate(eventClass, Object(withDeclaredDates(schema, JSON.parse(json), 'output')));
-  } catch {
-    return undefined; // A class that is only emitted need not be readable.
+  } catch (error) {
+    if (!hasListener) return undefined; // A class that is only emitted need not be readable.
+    throw new InvalidEventError(
+      `a listener could not convert the JSON of ${eventClass.name} back, so nothing was stored. Correct the @Transform(), @Type() or setter that threw; see the cause.`,
+      error,
+    );
   }
 }
 
@@ -115,6 +113,6 @@ function overlaps(path: string, others: ReadonlySet<string>): boolean {
 
 function rejectViolations(type: string, violations: readonly Violation[]): void {
   if (violations.length === 0) return;
-  const messages = violations.map(({ message }) => message);
+  const messages = violations.slice(0, MOST_LISTED).map(({ message }) => message);
   throw new InvalidEventError(`event ${type} is not valid: ${messages.join('; ')}. Nothing was stored.`);
 }

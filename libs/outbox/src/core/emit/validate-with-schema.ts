@@ -1,46 +1,84 @@
 import type { EventDefinition } from '../event/definition.js';
-import { warnAboutRepeatedTransform } from '../event/diagnostics/repeated-transform.js';
 import type { StandardSchema } from '../event/event-schema.js';
-import { applySchema } from '../event/validation/apply-schema.js';
+import { type AppliedSchema, applySchema } from '../event/validation/apply-schema.js';
 import { declaresField } from '../event/validation/declared-fields.js';
 import { keysOutsideOutput } from '../event/validation/schema-shape.js';
 import { droppedKeys, PropertyWarning, shownPath } from '../event/validation/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
+import { changedPaths } from './repeated-transform.js';
+import { findUnstablePath, withDefaults } from './schema-defaults.js';
 
 const MOST_LISTED = 10;
 const DROPPED_KEY = new PropertyWarning('a key that the schema removes from its output is stored and sent');
 
+interface Validated {
+  /** The keys that belong to the class and not to the schema. */
+  readonly added: readonly string[];
+  /** The payload with the schema's defaults. Undefined if it lacks none. */
+  readonly completed: unknown;
+}
+
 /**
- * Validates the JSON that will be stored, and discards the schema's output, so that a handler's transforms apply once.
+ * Validates the JSON that will be stored. Of the schema's output it keeps only the defaults, so that a handler's transforms
+ * apply once, and every handler gets the same values.
  *
  * A key that the schema strips would still be stored. The output alone does not show which keys those are, because a
  * transform can rename them. So a key counts as stripped if the schema has neither read it nor passed it on.
  *
- * @returns the keys that belong to the class and not to the schema.
- * @throws InvalidEventError for an issue or a stripped key.
+ * @throws InvalidEventError for an issue, a stripped key, or a value that handlers may get wrong.
  */
 export async function validateWithSchema(
   schema: StandardSchema,
   json: string,
   definition: EventDefinition,
-): Promise<readonly string[]> {
-  const payload: unknown = JSON.parse(json);
+): Promise<Validated> {
+  const emitted: unknown = JSON.parse(json);
+  const apply = (payload: unknown): Promise<AppliedSchema> => requireValid(schema, payload, definition);
+  const first = await apply(emitted);
+  const hasNewKeys = droppedKeys(first.output, emitted).length > 0;
+  const payload = hasNewKeys ? await withDefaults(schema, emitted) : emitted;
+  const { output, added, input, unread } = payload === emitted ? first : await apply(payload);
+  readEverything([output, ...added.map((key) => input[key])]);
+  const isOfSchema = (path: string): boolean => !added.includes(path);
+  rejectStrayKeys(definition, [...unread].filter(isOfSchema));
+  const [changed] = definition.parsed === undefined ? changedPaths(payload, output) : [];
+  if (changed !== undefined) {
+    throw invalid(
+      definition,
+      `its schema would change ${shownPath(definition, changed)} for handlers`,
+      ' In @OutboxEvent, set "parsed: true" if a request pipe has already applied the schema, and "parsed: false" if not.',
+    );
+  }
+  const unstable =
+    hasNewKeys && (await findUnstablePath(schema, payload, output, async () => (await apply(payload)).output));
+  if (unstable) {
+    throw invalid(
+      definition,
+      `its schema would give each handler another value for ${shownPath(definition, unstable)}`,
+      ' Emit that value, instead of generating it in the schema.',
+    );
+  }
+  DROPPED_KEY.logOnce(definition, droppedKeys(input, output).filter(isOfSchema));
+  return { added, completed: payload === emitted ? undefined : payload };
+}
+
+async function requireValid(
+  schema: StandardSchema,
+  payload: unknown,
+  definition: EventDefinition,
+): Promise<AppliedSchema> {
   const applied = await applySchema(schema, payload, definition.eventClass, {
     isField: declaresField,
     trackedDepth: Infinity,
   });
-  const { output, problems, added, input, unread } = applied;
-  if (problems !== undefined) {
-    const advice =
-      ' If you emit the output of the schema, set "parsed: true" in @OutboxEvent, which turns this validation off.';
-    throw invalid(definition, problems.slice(0, MOST_LISTED).join('; '), definition.parsed === undefined ? advice : '');
-  }
-  readEverything([output, ...added.map((key) => input[key])]);
-  const isOfSchema = (path: string): boolean => !added.includes(path);
-  rejectStrayKeys(definition, [...unread].filter(isOfSchema));
-  DROPPED_KEY.logOnce(definition, droppedKeys(input, output).filter(isOfSchema));
-  warnAboutRepeatedTransform(definition, payload, output);
-  return added;
+  if (applied.problems === undefined) return applied;
+  const advice =
+    ' If you emit the output of the schema, set "parsed: true" in @OutboxEvent, which turns this validation off.';
+  throw invalid(
+    definition,
+    applied.problems.slice(0, MOST_LISTED).join('; '),
+    definition.parsed === undefined ? advice : '',
+  );
 }
 
 /** @throws InvalidEventError if an event that holds the schema's output has a key that cannot come from there. */

@@ -11,6 +11,15 @@ interface PayloadJson {
   readonly value: unknown;
 }
 
+/** The state of one copy. */
+interface Copying {
+  readonly name: string;
+  readonly maxBytes: number;
+  readonly ancestors: Set<object>;
+  /** The JSON of what has been copied has at least this size. */
+  leastBytes: number;
+}
+
 /**
  * Turns a payload into JSON and rejects values that JSON would silently change or drop, or that jsonb cannot store.
  *
@@ -22,10 +31,10 @@ interface PayloadJson {
  *
  * @param name what the value is called in errors, the root of the path.
  * @throws UnserializablePayloadError with the path of the offending value.
- * @throws LimitExceededError above `maxBytes`.
+ * @throws LimitExceededError above `maxBytes`, before much more than that has been copied.
  */
 export function toPayloadJson(payload: unknown, maxBytes: number, name = 'payload'): PayloadJson {
-  const value = plainCopy(payload, name, '', new Set());
+  const value = plainCopy(payload, name, '', { name, maxBytes, ancestors: new Set(), leastBytes: 0 });
   const text = JSON.stringify(value);
   if (text === undefined) throw new UnserializablePayloadError(name, 'undefined is not a JSON value. Emit an object.');
   const bytes = Buffer.byteLength(text, 'utf8');
@@ -34,12 +43,20 @@ export function toPayloadJson(payload: unknown, maxBytes: number, name = 'payloa
 }
 
 /** Like `toPayloadJson`, but refuses lone surrogates in values too, because a header can be an id. */
-export function toHeadersJson(headers: Readonly<Record<string, string>>): PayloadJson {
+export function toHeadersJson(headers: Readonly<Record<string, string>>, maxBytes: number): PayloadJson {
+  const json = toPayloadJson(headers, maxBytes, 'headers');
   for (const [name, value] of Object.entries(headers)) requireStorableText(value, pathOf('headers', name));
-  return toPayloadJson(headers, Number.MAX_SAFE_INTEGER, 'headers');
+  return json;
 }
 
-function plainCopy(value: unknown, path: string, key: string, ancestors: Set<object>): unknown {
+function countBytes(copying: Copying, bytes: number): void {
+  copying.leastBytes += bytes;
+  const { name, leastBytes, maxBytes } = copying;
+  if (leastBytes > maxBytes) throw new LimitExceededError(name, leastBytes, maxBytes, 'bytes or more');
+}
+
+function plainCopy(value: unknown, path: string, key: string, copying: Copying): unknown {
+  countBytes(copying, typeof value === 'string' ? value.length + 1 : 1);
   switch (typeof value) {
     case 'string':
       return requireStorableText(value.toWellFormed(), path);
@@ -54,14 +71,17 @@ function plainCopy(value: unknown, path: string, key: string, ancestors: Set<obj
     case 'bigint':
       throw new UnserializablePayloadError(path, 'BigInt has no JSON form. Emit it as a string.');
     case 'object':
-      return value === null ? null : copyObject(value, path, key, ancestors);
+      return value === null ? null : copyObject(value, path, key, copying);
     default:
       throw new UnserializablePayloadError(path, `a ${typeof value} has no JSON form. Remove it.`);
   }
 }
 
-function copyObject(value: object, path: string, key: string, ancestors: Set<object>): unknown {
+function copyObject(value: object, path: string, key: string, copying: Copying): unknown {
+  const { ancestors } = copying;
   if (ancestors.has(value)) throw circularReference(path);
+  // The toJSON() of a Buffer allocates an array with an item for each byte.
+  if (ArrayBuffer.isView(value) && value.byteLength > copying.maxBytes) countBytes(copying, value.byteLength);
   if (ancestors.size >= MAX_DEPTH)
     throw new UnserializablePayloadError(
       `${path.slice(0, 100)}…`,
@@ -75,19 +95,19 @@ function copyObject(value: object, path: string, key: string, ancestors: Set<obj
     const toJson = readMember(value, 'toJSON', path);
     if (typeof toJson === 'function') {
       const replaced: unknown = guarded(path, () => toJson.call(value, key));
-      if (typeof replaced !== 'object' || replaced === null) return plainCopy(replaced, path, key, ancestors);
+      if (typeof replaced !== 'object' || replaced === null) return plainCopy(replaced, path, key, copying);
       if (replaced !== value && ancestors.has(replaced)) throw circularReference(path);
       // Like JSON.stringify, call toJSON only once: it may return another instance of the same class.
-      return copyMembers(replaced, path, ancestors);
+      return copyMembers(replaced, path, copying);
     }
-    return copyMembers(value, path, ancestors);
+    return copyMembers(value, path, copying);
   } finally {
     ancestors.delete(value);
   }
 }
 
-function copyMembers(value: object, path: string, ancestors: Set<object>): unknown {
-  if (guarded(path, () => Array.isArray(value))) return copyItems(value as readonly unknown[], path, ancestors);
+function copyMembers(value: object, path: string, copying: Copying): unknown {
+  if (guarded(path, () => Array.isArray(value))) return copyItems(value as readonly unknown[], path, copying);
   const kind = guarded(path, () => Object.prototype.toString.call(value));
   if (kind !== '[object Object]') {
     throw new UnserializablePayloadError(
@@ -98,10 +118,11 @@ function copyMembers(value: object, path: string, ancestors: Set<object>): unkno
   const copy: Record<string, unknown> = {};
   for (const key of guarded(path, () => Object.keys(value))) {
     const memberPath = pathOf(path, key);
-    requireStorableText(key, memberPath);
     const member = readMember(value, key, memberPath);
     if (member === undefined) continue;
-    const copied = plainCopy(member, memberPath, key, ancestors);
+    countBytes(copying, key.length + 3);
+    requireStorableText(key, memberPath);
+    const copied = plainCopy(member, memberPath, key, copying);
     // An assignment is faster, but it would call an inherited setter, such as that of "__proto__".
     if (key in copy) Object.defineProperty(copy, key, { value: copied, enumerable: true });
     else copy[key] = copied;
@@ -113,11 +134,11 @@ function pathOf(parent: string, key: string): string {
   return /^[\p{ID_Start}_$][\p{ID_Continue}$]*$/u.test(key) ? `${parent}.${key}` : `${parent}[${JSON.stringify(key)}]`;
 }
 
-function copyItems(items: readonly unknown[], path: string, ancestors: Set<object>): unknown[] {
+function copyItems(items: readonly unknown[], path: string, copying: Copying): unknown[] {
   const copy: unknown[] = [];
   for (let index = 0; index < items.length; index += 1) {
     const itemPath = `${path}[${index}]`;
-    copy.push(plainCopy(readMember(items, index, itemPath), itemPath, String(index), ancestors));
+    copy.push(plainCopy(readMember(items, index, itemPath), itemPath, String(index), copying));
   }
   return copy;
 }

@@ -99,7 +99,8 @@ export class LimitExceededError extends OutboxError {
     readonly field: string,
     readonly actual: number,
     readonly limit: number,
-    unit: 'characters' | 'bytes',
+    /** `or more` means that counting stopped at `actual`. */
+    unit: `${'characters' | 'bytes'}${'' | ' or more'}`,
   ) {
     super(
       `${field} has ${actual} ${unit}, but the limit is ${limit}. Shorten it or raise the limit where one can be configured.`,

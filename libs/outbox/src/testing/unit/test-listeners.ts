@@ -1,7 +1,8 @@
 import { type EmitOptions, perEventOptionsOf } from '../../core/emit/prepare-event.js';
-import { definitionOf } from '../../core/event/definition.js';
+import { definitionOf, type EventClass, findEventDefinition } from '../../core/event/definition.js';
 import { newEventId, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/handlers.js';
+import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import { fromStoredEvent } from '../../core/inbox/routes/background-event.js';
 import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import type { Listener } from '../../core/listeners/listener.js';
@@ -88,6 +89,7 @@ export class TestListeners {
     private readonly inboxes: readonly InProcessHandlers[],
     private readonly options: RecordingOutboxOptions,
     private readonly queue: MemoryEventQueue,
+    private readonly hasListener: RecordingOutbox['hasListener'],
   ) {}
 
   /**
@@ -147,6 +149,7 @@ export class TestListeners {
     { id, ...options }: EmitOptions & { readonly id?: string },
   ): Promise<ReceivedEvent[]> {
     const sender = new RecordingOutbox(this.options);
+    sender.hasListener = this.hasListener;
     const recorded = isRecorded(event) ? [event] : await sender.emit([event], options).then(() => sender.events);
     return recorded.map(({ destinations: _destinations, deliverAt: _deliverAt, ...envelope }) => ({
       ...envelope,
@@ -180,6 +183,15 @@ export class TestListeners {
       `No @OnOutboxEvent method handles "${type}". Add the listener to the providers of the testing module.`,
     );
   }
+}
+
+/** Whether a listener of these inboxes gets instances of the class. */
+export function listensTo(inboxes: readonly InboxHandlers[], eventClass: EventClass): boolean {
+  const definition = findEventDefinition(eventClass);
+  if (definition === undefined) return false;
+  return inboxes.some(({ all }) =>
+    all.some(({ method, handler }) => method.isInProcess && handler.classesOf(definition.type)?.includes(definition)),
+  );
 }
 
 /** Sets `isOrdered` as a claim does. A recorded event has no class, so that of the listener stands in. */

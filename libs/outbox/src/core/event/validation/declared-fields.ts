@@ -36,6 +36,15 @@ export function hasHiddenFields(eventClass: EventClass, known: readonly string[]
   return known.some((key) => !instanceFieldsOf(eventClass).has(key));
 }
 
+/** Whether a key is a field of the class. Undefined if the compiler or a schema may have hidden it. */
+export function isFieldOf(type: EventClass, key: string): boolean | undefined {
+  const fields = instanceFieldsOf(type);
+  if (fields.has(key) || isDecorated(type, key)) return true;
+  const id = aggregateIdProperty(type);
+  const showsFields = typeof id === 'string' && !(id in type.prototype) ? fields.has(id) : fields.size > 0;
+  return showsFields && !('schema' in type) ? false : undefined;
+}
+
 export function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
   return Reflect.getMetadataKeys(eventClass.prototype, key).length > 0;
 }

@@ -7,6 +7,8 @@ import {
   Type,
 } from 'class-transformer';
 // @ts-expect-error The package has no declaration at this path.
+import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
+// @ts-expect-error The package has no declaration at this path.
 import { TransformOperationExecutor } from 'class-transformer/cjs/TransformOperationExecutor.js';
 import type { EventClass } from '../definition.js';
 import { copyJson, isObject, isPlainObject, type JsonObject } from '../json.js';
@@ -47,7 +49,16 @@ class LosslessExecutor extends Executor {
     return instance;
   }
 
+  /** An emit stores a field under its own name, so that name stands in for a missing one of `@Expose({ name })`. */
   override getKeys(type: unknown, value: JsonObject, isMap?: boolean): string[] {
+    const keys = this.getKeysInParts(type, value, isMap);
+    if (keys.every((key) => key in value)) return keys;
+    const storedKey = (key: string): string =>
+      key in value ? key : (defaultMetadataStorage.findExposeMetadataByCustomName(type, key)?.propertyName ?? key);
+    return [...new Set(keys.map(storedKey))];
+  }
+
+  private getKeysInParts(type: unknown, value: JsonObject, isMap?: boolean): string[] {
     if (Object.keys(value).length <= KEYS_PER_CALL) return super.getKeys(type, value, isMap);
     const entries = Object.entries(value);
     const keys: string[] = [];
@@ -85,6 +96,26 @@ function seesDecorators(): boolean {
 }
 
 const IS_EXECUTOR_USABLE = seesDecorators();
+
+/** Whether a decorator of class-transformer may change this field on its way to a handler. */
+export function mayConvert(type: object, key: string): boolean {
+  return (
+    !IS_EXECUTOR_USABLE ||
+    hasTransform(type, key) ||
+    (defaultMetadataStorage.findExposeMetadata(type, key) ?? defaultMetadataStorage.findTypeMetadata(type, key)) !==
+      undefined
+  );
+}
+
+export function hasTransform(type: object, key: string): boolean {
+  return defaultMetadataStorage.findTransformMetadatas(type, key, TransformationType.PLAIN_TO_CLASS).length > 0;
+}
+
+/** Whether `@Expose()` limits the field to groups, of which a handler has none, or gives its name to another field. */
+export function isHiddenByExpose(type: object, key: string): boolean {
+  const owner: string = defaultMetadataStorage.findExposeMetadataByCustomName(type, key)?.propertyName ?? key;
+  return owner !== key || defaultMetadataStorage.findExposeMetadata(type, key)?.options?.groups?.length > 0;
+}
 
 export interface Instantiated {
   readonly instance: object;

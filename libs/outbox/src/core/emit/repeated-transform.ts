@@ -1,24 +1,13 @@
 import { types } from 'node:util';
-import type { EventDefinition } from '../definition.js';
-import { isPlainObject } from '../json.js';
-import { parseTimestamp } from '../validation/instantiate.js';
-import { PropertyWarning } from '../validation/schema-warnings.js';
-
-const REPEATED_TRANSFORM = new PropertyWarning(
-  `the schema transforms a value again for handlers. If the emitted value is already parsed, as by a request pipe, set "parsed: true" in @OutboxEvent; otherwise set "parsed: false"`,
-);
+import { isPlainObject } from '../event/json.js';
+import { parseTimestamp } from '../event/validation/instantiate.js';
 
 /**
- * Warns if a transform, such as one from euros to cents, may give a wrong result for a value that is already parsed. The
- * payload does not show whether it is. The schema is not run on its own output to find out, because a transform may query
- * the database or call a service.
+ * The paths at which a transform, such as one from euros to cents, has changed a value but kept its type. A request pipe may
+ * have applied it already, which the payload does not show. The transform is not run on its own output to find out, because
+ * it may query the database or call a service.
  */
-export function warnAboutRepeatedTransform(definition: EventDefinition, payload: unknown, output: object): void {
-  if (definition.parsed === undefined) REPEATED_TRANSFORM.logOnce(definition, changedPaths(payload, output));
-}
-
-/** The paths at which a value has changed but kept its type, so that the schema would accept it again. */
-function changedPaths(input: unknown, output: unknown, path: readonly string[] = []): string[] {
+export function changedPaths(input: unknown, output: unknown, path: readonly string[] = []): string[] {
   if (input === output) return [];
   if (Array.isArray(input) && Array.isArray(output)) {
     if (input.length !== output.length) return [path.join('.')];

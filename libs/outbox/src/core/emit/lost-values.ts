@@ -1,0 +1,183 @@
+import { isDeepStrictEqual, types } from 'node:util';
+import { type EventClass, type EventDefinition, fieldSourceOf } from '../event/definition.js';
+import { isComposite, isPlainObject, type JsonObject, jsonOf } from '../event/json.js';
+import { isFieldOf } from '../event/validation/declared-fields.js';
+import { hasTransform, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
+import { InvalidEventError, UnexpectedStateError } from '../support/errors.js';
+import { changedPaths } from './repeated-transform.js';
+
+/** One value as it is emitted, stored, and given to a listener. */
+interface Journey<Value = unknown> {
+  readonly sent: Value;
+  readonly stored: unknown;
+  readonly received: Value;
+}
+
+/** What a class has beside its public fields. */
+interface Members {
+  readonly hasBehavior: boolean;
+  readonly privateGetters: readonly string[];
+}
+
+const MEMBERS = new WeakMap<object, Members>();
+
+/** Whether an event whose fields are all primitive needs `refuseLostValues`. */
+export function mayLoseValues(event: object): boolean {
+  if ('toJSON' in event || membersOf(event).privateGetters.length > 0) return true;
+  return Object.keys(event).some((key) => mayConvert(event.constructor, key));
+}
+
+/**
+ * Compares the fields of the event's class, and of the classes in them. A plain object keeps its JSON form, because it has no
+ * place for a decorator. What `toJSON()` or `@Exclude()` leaves out is left out on purpose.
+ *
+ * @throws InvalidEventError for the first field whose value a listener would not get.
+ */
+export function refuseLostValues(definition: EventDefinition, { sent, stored, received }: Journey<object>): void {
+  // An entity that was copied into the event brings keys that the listener knows nothing of.
+  const source: JsonObject = Object(fieldSourceOf(sent));
+  const isField = (key: string): boolean => isFieldOf(definition.eventClass, key) ?? !(key in source);
+  const event = { sent: Object(sent), stored, received: Object(received) };
+  new ValueCheck(definition).compareMembers(event, definition.eventClass.name, isField);
+}
+
+class ValueCheck {
+  constructor(private readonly definition: EventDefinition) {}
+
+  compareMembers(journey: Journey<JsonObject>, path: string, isField: (key: string) => boolean): void {
+    const { sent, received } = journey;
+    const stored: JsonObject = Object(journey.stored);
+    const type: object = Object.getPrototypeOf(received).constructor;
+    for (const key of Object.keys(sent)) {
+      if (!Object.hasOwn(stored, key) || key in Object.prototype || !isField(key)) continue;
+      const member = { sent: sent[key], stored: stored[key], received: received[key] };
+      if (
+        isHiddenByExpose(type, key) &&
+        !isDeepStrictEqual(
+          jsonOf(() => member.received),
+          member.stored,
+        )
+      ) {
+        throw lost(
+          `${path}.${key}`,
+          'another value',
+          'Remove the @Expose() that limits it to groups, or gives its name to another field',
+        );
+      }
+      if (hasTransform(type, key) && isRestored(member)) this.refuseRepeatedTransform(member, `${path}.${key}`);
+      else this.compare(member, `${path}.${key}`);
+    }
+    if (isPlainObject(sent)) return;
+    const getter = membersOf(received).privateGetters.find((key) => differs(journey, (value) => value[key]));
+    if (getter !== undefined) throw lostPrivateField(`${path}.${getter}`);
+  }
+
+  private compare(journey: Journey, path: string): void {
+    const { sent, stored, received } = journey;
+    if (received === undefined || received instanceof Map || received instanceof Set) return;
+    if (!isComposite(sent)) this.refuseRepeatedTransform(journey, path);
+    else if (Array.isArray(sent) && Array.isArray(stored) && Array.isArray(received)) {
+      for (const [index, item] of sent.entries()) {
+        this.compare({ sent: item, stored: stored[index], received: received[index] }, `${path}[${index}]`);
+      }
+    } else if (isRestored(journey)) {
+      if (isComposite(received)) this.compareObjects({ sent, stored, received }, path);
+    } else {
+      const form = isComposite(received) ? 'a plain object' : `a ${typeof received}`;
+      const step = types.isDate(sent)
+        ? 'Declare it with @Type(() => Date), or emit a string'
+        : `Declare it with ${'toJSON' in sent ? '@Transform()' : `@Type(() => ${sent.constructor.name})`}, or emit plain values`;
+      throw lost(path, form, step);
+    }
+  }
+
+  private compareObjects(journey: Journey<JsonObject>, path: string): void {
+    const { sent, stored, received } = journey;
+    if (isPlainObject(received) || types.isDate(received) || ArrayBuffer.isView(received)) return;
+    const type: EventClass = Object.getPrototypeOf(received).constructor;
+    const isSameClass = sent instanceof type;
+    this.compareMembers(journey, path, (key) => isSameClass || isFieldOf(type, key) !== false);
+    const isWhole = isSameClass && 'toJSON' in sent && Object.keys(sent).every((key) => key in Object(stored));
+    if (isWhole && differs(journey, (value) => value)) throw lostPrivateField(path);
+  }
+
+  private refuseRepeatedTransform({ stored, received }: Journey, path: string): void {
+    if (this.definition.parsed === false || changedPaths(stored, received).length === 0) return;
+    throw lost(
+      path,
+      'another value',
+      'Remove the decorator that converts it, or set "parsed: false" in @OutboxEvent if no request pipe has converted it yet',
+    );
+  }
+}
+
+function isRestored({ sent, received }: Journey): boolean {
+  return (isComposite(received) && !isPlainObject(received)) || !needsClass(sent);
+}
+
+/** An instance may arrive as a plain object if neither it nor an instance in it has a method or a getter. */
+function needsClass(value: unknown): boolean {
+  if (!isComposite(value) || isPlainObject(value)) return false;
+  if ('toJSON' in value || (!Array.isArray(value) && membersOf(value).hasBehavior)) return true;
+  return Object.values(value).some(needsClass);
+}
+
+/** The sent value is read twice, because a result that depends on the time or on chance proves nothing. */
+function differs({ sent, received }: Journey<JsonObject>, read: (value: JsonObject) => unknown): boolean {
+  const [before, after, again] = [sent, received, sent].map((value) => jsonOf(() => settled(read(value))));
+  return !isDeepStrictEqual(before, after) && isDeepStrictEqual(before, again);
+}
+
+function settled(value: unknown): unknown {
+  if (types.isPromise(value)) value.catch(() => undefined); // an unhandled rejection would end the process
+  return value;
+}
+
+function membersOf(instance: object): Members {
+  const prototype: object | null = Object.getPrototypeOf(instance);
+  if (prototype === null || Object.getPrototypeOf(prototype) === null)
+    return { hasBehavior: false, privateGetters: [] };
+  const known = MEMBERS.get(prototype);
+  if (known !== undefined) return known;
+  const inherited = membersOf(prototype);
+  const own = Object.entries(Object.getOwnPropertyDescriptors(prototype));
+  const members: Members = {
+    hasBehavior:
+      inherited.hasBehavior ||
+      own.some(([key, { get, value }]) => key !== 'constructor' && (get ?? value) instanceof Object),
+    privateGetters: [
+      ...own.flatMap(([key, { get }]) => (get !== undefined && readsPrivateField(get) ? key : [])),
+      ...inherited.privateGetters.filter((key) => !Object.hasOwn(prototype, key)),
+    ],
+  };
+  MEMBERS.set(prototype, members);
+  return members;
+}
+
+/**
+ * Whether a getter starts by reading a `#private` field, which throws a TypeError on a foreign object. An emit calls no other
+ * getter, because that could load a lazy relation.
+ */
+function readsPrivateField(get: () => unknown): boolean {
+  const stop = (): never => {
+    throw new UnexpectedStateError('the getter uses a public member');
+  };
+  try {
+    settled(get.call(new Proxy({}, { get: stop, has: stop, set: stop })));
+    return false;
+  } catch (error) {
+    return Object(error).name === 'TypeError';
+  }
+}
+
+function lostPrivateField(path: string): InvalidEventError {
+  return lost(
+    path,
+    'another value, because a #private field is not stored',
+    `Use TypeScript's "private" for that field`,
+  );
+}
+
+function lost(path: string, form: string, step: string): InvalidEventError {
+  return new InvalidEventError(`${path} would reach a listener as ${form}. ${step}. Nothing was stored.`);
+}
