@@ -1,5 +1,5 @@
 import { type Type } from '@nestjs/common';
-import { AggregateRoot, CommandBus, EventBus, EventsHandler, Saga } from '@nestjs/cqrs';
+import { AggregateRoot, CommandBus, EventsHandler } from '@nestjs/cqrs';
 import type { TestingModule } from '@nestjs/testing';
 import {
   InboxModule,
@@ -10,11 +10,9 @@ import {
 } from 'nestjs-transactional-outbox';
 import { DurableHandler, OutboxEventPublisher } from 'nestjs-transactional-outbox/cqrs';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
-import { NEVER } from 'rxjs';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { loadExample } from '../docs/load-example.js';
-import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { eventually } from '../support/eventually.js';
 import { ModuleHarness } from '../support/module-harness.js';
@@ -37,11 +35,6 @@ class Audit extends Projection {}
 
 @EventsHandler(SkippableStep)
 class Forgotten extends Projection {}
-
-class Workflow {
-  @Saga()
-  readonly run = () => NEVER;
-}
 
 class Order extends AggregateRoot {}
 
@@ -73,7 +66,7 @@ beforeAll(async () => {
       }),
       AccountsModule,
     ],
-    providers: [Audit, Forgotten, Workflow],
+    providers: [Audit, Forgotten],
   });
 });
 beforeEach(() => void handle.mockReset());
@@ -128,21 +121,6 @@ it.each([
 ])('rejects a commit that would lose events: %s', async (message, order) => {
   await transaction(() => expect(commit(order)).rejects.toThrow(message));
   expect(order.getUncommittedEvents()).toHaveLength(1);
-});
-
-it('a durable handler still receives events from the EventBus', () => {
-  app.get(EventBus).publish(step('f', 1));
-  expect(handle.mock.calls).toEqual([[step('f', 1)]]);
-});
-
-it('each application warns once about a saga, however many modules provide the publisher', async () => {
-  const warnings = captureLog('warn');
-  const providers = [OutboxEventPublisher, { provide: OutboxService, useValue: {} }];
-  for (const applications of [1, 2]) {
-    const imports = [class Orders {}, class Invoices {}].map((module) => ({ module, providers }));
-    await harness.start({ imports, providers: [Workflow] });
-    expect(warnings.filter((line) => line.includes('sagas of Workflow'))).toHaveLength(applications);
-  }
 });
 
 it('rejects a misplaced decorator', () => {

@@ -1,6 +1,6 @@
-import { Injectable, type Provider, type Type } from '@nestjs/common';
-import { CommandBus, CqrsModule, EventBus, EventsHandler } from '@nestjs/cqrs';
-import { OnOutboxEvent, OutboxDispatcher, OutboxModule } from 'nestjs-transactional-outbox';
+import { type Provider, type Type } from '@nestjs/common';
+import { CommandBus, CqrsModule, EventsHandler } from '@nestjs/cqrs';
+import { OutboxDispatcher, OutboxModule } from 'nestjs-transactional-outbox';
 import { DurableHandler } from 'nestjs-transactional-outbox/cqrs';
 import { drain, makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
@@ -94,32 +94,4 @@ it.each([
     readonly handle = vi.fn();
   }
   expect(() => DurableHandler('wrong', options as object)(Handler)).toThrow(message);
-});
-
-it('a handler without @DurableHandler misses an emitted event, as the guide warns', async () => {
-  @EventsHandler(guide.MoneyDeposited)
-  class Forgotten {
-    readonly handle = vi.fn();
-  }
-  const { app, send, openAndDeposit } = await start(Forgotten);
-  await openAndDeposit();
-  await drain(app);
-  expect(send).toHaveBeenCalledOnce();
-  expect(app.get(Forgotten).handle).not.toHaveBeenCalled();
-});
-
-it('forwarding to the EventBus runs a durable handler twice, as the guide warns', async () => {
-  @Injectable()
-  class Forwarder {
-    constructor(private readonly bus: EventBus) {}
-
-    @OnOutboxEvent('forwarder', guide.MoneyDeposited)
-    forward(event: object) {
-      this.bus.publish(event);
-    }
-  }
-  const { app, send, openAndDeposit } = await start(Forwarder);
-  await openAndDeposit();
-  await drain(app);
-  expect(send).toHaveBeenCalledTimes(2);
 });

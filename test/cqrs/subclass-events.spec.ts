@@ -83,7 +83,11 @@ it('a committed event reaches the same handlers as on the EventBus', async () =>
 
   const app = await start(Changes, Closures);
   const events = [Changed, Renamed, Rebranded, Closed].map((eventClass) => new eventClass({ key: 'a' }));
-  app.get(EventBus).publishAll(events);
+  const withoutOutbox = await harness.start({
+    imports: [CqrsModule, InboxModule.forRoot({ migrate: 'auto' }), await harness.typeOrm(await harness.database())],
+    providers: [Changes, Closures],
+  });
+  withoutOutbox.get(EventBus).publishAll(events);
   const onTheBus = calls.splice(0);
   for (const event of events) await commit(app, event);
   expect(calls).toStrictEqual(onTheBus);

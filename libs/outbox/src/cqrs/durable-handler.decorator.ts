@@ -1,4 +1,3 @@
-import 'reflect-metadata';
 import type { Type } from '@nestjs/common';
 import {
   aggregateIdProperty,
@@ -9,9 +8,8 @@ import {
 import type { OnOutboxEventOptions } from '../core/inbox/nest/listener-options.js';
 import { Listener } from '../core/inbox/nest/on-outbox-event.decorator.js';
 import { InboxEventOf } from '../core/inbox/nest/parameter.decorators.js';
+import { busIdOf, LISTENER, namedEvents } from '../core/listeners/event-bus/handler-metadata.js';
 import { ConfigurationError } from '../core/support/errors.js';
-
-const LISTENER = 'handleOutboxEvent';
 
 /**
  * Delivers outbox events to an `@EventsHandler` class. `handle()` is retried if it fails, and by default runs in an inbox transaction.
@@ -58,19 +56,6 @@ function requireEvents(handler: Type): readonly EventClass[] {
   );
 }
 
-export function isDurable(provider: Type): boolean {
-  return Object.hasOwn(provider.prototype, LISTENER);
-}
-
-/** Set by `@EventsHandler` on the handler and on each event class; `@nestjs/cqrs` does not export the keys. */
-const EVENTS_HANDLER_METADATA = '__eventsHandler__';
-const EVENT_METADATA = '__event__';
-
-/** The classes that `@EventsHandler` names. */
-export function namedEvents(handler: Type): readonly EventClass[] {
-  return Reflect.getMetadata(EVENTS_HANDLER_METADATA, handler) ?? [];
-}
-
 /**
  * The outbox events that the EventBus would give to a handler. A subclass inherits the id of its base class, unless
  * some `@EventsHandler` names the subclass. So the result is final only when every class is defined.
@@ -84,9 +69,4 @@ function handledEvents(handler: Type): readonly EventClass[] {
     .filter((subclass) => aggregateIdProperty(subclass) !== undefined)
     .filter((subclass) => !namedTypes.has(findEventDefinition(subclass)?.type));
   return [...named.filter((event) => findEventDefinition(event) !== undefined), ...inheriting];
-}
-
-/** The id by which the EventBus matches events to handlers; undefined if no handler takes the class. */
-export function busIdOf(eventClass: object): string | undefined {
-  return Reflect.getMetadata(EVENT_METADATA, eventClass)?.id;
 }

@@ -1,16 +1,9 @@
-import { Inject, Injectable, Logger, type OnModuleInit, type Type } from '@nestjs/common';
-import { ModulesContainer } from '@nestjs/core';
+import { Inject, Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { OutboxService } from '../core/emit/outbox.service.js';
 import type { EmitOptions } from '../core/emit/prepare-event.js';
 import { findEventDefinition } from '../core/event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../core/support/errors.js';
-import { busIdOf, isDurable, namedEvents } from './durable-handler.decorator.js';
-
-const SAGA_METADATA = '__saga__';
-
-/** The sagas that each application has warned about, because several of its modules may provide the publisher. */
-const reportedSagas = new WeakMap<ModulesContainer, Set<Type>>();
 
 /** The members of an `AggregateRoot` that the publisher uses. */
 export interface CommittableAggregate {
@@ -30,37 +23,14 @@ export interface CommitOptions extends EmitOptions {
 
 /** Commits the events of a `@nestjs/cqrs` aggregate through the outbox. List it in a module's `providers`. */
 @Injectable()
-export class OutboxEventPublisher implements OnModuleInit {
-  /** Maps the EventBus id of an event class to the name of a handler that lacks `@DurableHandler`. */
-  private readonly busHandlers = new Map<unknown, string>();
-
-  constructor(
-    @Inject(OutboxService) private readonly outbox: OutboxService,
-    @Inject(ModulesContainer) private readonly modules: ModulesContainer,
-  ) {}
-
-  /** Finds the handlers and sagas that committed events would bypass. */
-  onModuleInit(): void {
-    const reported = reportedSagas.get(this.modules) ?? new Set();
-    reportedSagas.set(this.modules, reported);
-    for (const { instance } of [...this.modules.values()].flatMap(({ providers }) => [...providers.values()])) {
-      const provider: Type | undefined = Object.getPrototypeOf(instance ?? {})?.constructor;
-      if (typeof provider !== 'function') continue;
-      for (const event of isDurable(provider) ? [] : namedEvents(provider))
-        this.busHandlers.set(busIdOf(event), provider.name);
-      if (!Reflect.hasMetadata(SAGA_METADATA, provider) || reported.has(provider)) continue;
-      reported.add(provider);
-      new Logger('Outbox').warn(
-        `The sagas of ${provider.name} do not receive events committed through the outbox. Execute their commands from a @DurableHandler.`,
-      );
-    }
-  }
+export class OutboxEventPublisher {
+  constructor(@Inject(OutboxService) private readonly outbox: OutboxService) {}
 
   /**
    * Stores the uncommitted events in the transaction. If it rejects, the aggregate keeps them.
    *
    * @returns the event ids, in order.
-   * @throws the errors of `emit()`; ConfigurationError for `autoCommit`, or if a handler lacks `@DurableHandler`.
+   * @throws the errors of `emit()`; ConfigurationError for `autoCommit`.
    */
   async commit(aggregate: CommittableAggregate, { manager, ...options }: CommitOptions = {}): Promise<string[]> {
     if (aggregate.autoCommit) {
@@ -69,7 +39,12 @@ export class OutboxEventPublisher implements OnModuleInit {
       );
     }
     const events = [...aggregate.getUncommittedEvents()];
-    for (const event of events) this.requireDeliverable(event);
+    const plain = events.find((event) => findEventDefinition(event.constructor) === undefined);
+    if (plain !== undefined) {
+      throw new InvalidEventError(
+        `${plain.constructor.name} has no @OutboxEvent, so nothing was stored. Add the decorator.`,
+      );
+    }
     // Clear before the await, so that an overlapping commit neither repeats these events nor loses newer ones.
     aggregate.uncommit();
     try {
@@ -80,16 +55,5 @@ export class OutboxEventPublisher implements OnModuleInit {
       aggregate.getUncommittedEvents().unshift(...events);
       throw error;
     }
-  }
-
-  private requireDeliverable({ constructor: eventClass }: object): void {
-    if (findEventDefinition(eventClass) === undefined) {
-      throw new InvalidEventError(`${eventClass.name} has no @OutboxEvent, so nothing was stored. Add the decorator.`);
-    }
-    const handler = this.busHandlers.get(busIdOf(eventClass));
-    if (handler === undefined) return;
-    throw new ConfigurationError(
-      `${handler} would miss ${eventClass.name}, so nothing was stored. Add @DurableHandler('name') above its @EventsHandler.`,
-    );
   }
 }

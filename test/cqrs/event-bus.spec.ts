@@ -1,0 +1,158 @@
+import { Injectable, type ModuleMetadata, type Provider } from '@nestjs/common';
+import { AggregateRoot, CommandHandler, CqrsModule, EventBus, EventsHandler, ofType, Saga } from '@nestjs/cqrs';
+import { AggregateId, OutboxEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { DurableHandler, OutboxEventPublisher } from 'nestjs-transactional-outbox/cqrs';
+import { drain, OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
+import { map, type Observable } from 'rxjs';
+import { DataSource } from 'typeorm';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { eventually } from '../support/eventually.js';
+import { ModuleHarness } from '../support/module-harness.js';
+
+@OutboxEvent('account.opened', { aggregate: 'account' })
+class Opened {
+  @AggregateId()
+  readonly id = 'a';
+}
+
+/** Another service emits it. */
+@OutboxEvent('payment.received', { aggregate: 'payment' })
+class Paid {
+  @AggregateId()
+  readonly id = 'p';
+}
+
+class Viewed {}
+class Welcome {}
+class Account extends AggregateRoot {}
+
+const calls: string[] = [];
+
+@DurableHandler('wallets')
+@EventsHandler(Opened, Viewed)
+class Wallets {
+  handle(event: object): void {
+    calls.push(`handler of ${event.constructor.name}`);
+  }
+}
+
+@Injectable()
+class Onboarding {
+  @Saga()
+  readonly welcome = (events: Observable<object>) =>
+    events.pipe(
+      ofType(Opened),
+      map(() => new Welcome()),
+    );
+}
+
+@CommandHandler(Welcome)
+class Welcoming {
+  constructor(private readonly outbox: OutboxService) {}
+
+  async execute(): Promise<void> {
+    await this.outbox.transaction(async () => calls.push('saga'));
+  }
+}
+
+const harness = new ModuleHarness();
+beforeEach(() => void calls.splice(0));
+afterEach(() => harness.end());
+
+async function production(): Promise<ModuleMetadata['imports']> {
+  const outbox = OutboxModule.forRoot({ listeners: true, migrate: 'auto', dispatcher: { schedule: false } });
+  return [await harness.typeOrm(await harness.database()), outbox];
+}
+
+async function startWith(imports: ModuleMetadata['imports'] = [], ...others: Provider[]) {
+  const providers = [Wallets, Onboarding, Welcoming, OutboxEventPublisher, ...others];
+  const app = await harness.start({ imports: [CqrsModule, ...imports], providers });
+  return { app, outbox: app.get(OutboxService), bus: app.get(EventBus) };
+}
+
+describe.each([
+  ['OutboxModule', production],
+  ['OutboxTestingModule', async () => [OutboxTestingModule]],
+])('with %s', (_, imports) => {
+  const start = async (...providers: Provider[]) => startWith(await imports(), ...providers);
+
+  it('a saga gets an event once, after the commit', async () => {
+    const { app, outbox } = await start();
+    const account = new Account();
+    account.apply(new Opened());
+    await outbox.transaction(async () => {
+      await app.get(OutboxEventPublisher).commit(account);
+      calls.push('stored');
+    });
+    await eventually(() => expect(calls).toEqual(['stored', 'saga']));
+  });
+
+  it('a saga gets no event that is rolled back, suppressed as a duplicate, or not due', async () => {
+    const { outbox } = await start();
+    await outbox.transaction(async () => {
+      const failing = outbox.transaction(() => outbox.emit(new Opened()).then(() => Promise.reject(new Error('no'))));
+      await expect(failing).rejects.toThrow('no');
+      await outbox.emit(new Opened(), { delayMs: 60_000 });
+      await outbox.emit(new Opened(), { dedupeKey: 'once' });
+      await outbox.emit(new Opened(), { dedupeKey: 'once' });
+    });
+    await eventually(() => expect(calls).toEqual(['saga']));
+  });
+
+  it('the EventBus refuses an outbox event that was not emitted', async () => {
+    const { bus } = await start();
+    expect(() => bus.publish(new Opened())).toThrow('cannot be published on the EventBus');
+    expect(calls).toEqual([]);
+  });
+
+  it('the EventBus still delivers other events, also those of another service', async () => {
+    @EventsHandler(Paid)
+    class Payments {
+      handle(): void {
+        calls.push('handler of Paid');
+      }
+    }
+    (await start(Payments)).bus.publishAll([new Viewed(), new Paid()]);
+    expect(calls).toEqual(['handler of Viewed', 'handler of Paid']);
+  });
+
+  it('the startup fails if a handler of an outbox event is not durable', async () => {
+    @EventsHandler(Opened)
+    class Forgotten {
+      handle(): void {
+        expect.unreachable();
+      }
+    }
+    await expect(start(Forgotten)).rejects.toThrow('Forgotten would miss Opened');
+  });
+
+  it('the startup accepts a fake subclass of a durable handler', async () => {
+    await expect(start({ provide: Wallets, useClass: class Fake extends Wallets {} })).resolves.toBeDefined();
+  });
+});
+
+it('an event that is emitted and also published reaches its handler and its saga once', async () => {
+  const { app, outbox, bus } = await startWith(await production());
+  const event = new Opened();
+  await outbox.transaction(async () => {
+    await outbox.emit(event);
+    bus.publish(event);
+  });
+  bus.publish(event);
+  await drain(app);
+  await eventually(() => expect(calls.toSorted()).toEqual(['handler of Opened', 'saga']));
+});
+
+it.each(['outbox.transaction()', 'dataSource.transaction()'])(
+  'a subscriber of the bus can use the database after %s',
+  async (opener) => {
+    const { app, outbox, bus } = await startWith(await production());
+    const counts: number[] = [];
+    bus.subscribe(async () => {
+      counts.push((await outbox.transaction((manager) => manager.query('select from outbox_event'))).length);
+    });
+    const source = opener === 'outbox.transaction()' ? outbox : app.get(DataSource);
+    await source.transaction((manager) => outbox.emit(manager, new Opened()));
+    await eventually(() => expect(counts).toEqual([1]));
+  },
+);
