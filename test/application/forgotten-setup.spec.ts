@@ -69,19 +69,15 @@ async function start(metadata: ModuleMetadata): Promise<INestApplication> {
 const sold = (): ItemSold => Object.assign(new ItemSold(), { sku: 'lamp' });
 
 describe('a forgotten "listeners" option', () => {
-  const ADVICE =
-    'Mail.onSold listens to it, but OutboxModule has no "listeners" option. Add listeners: true, or listeners: { transport: new InProcessTransport() } if you import InboxModule';
+  const ADVICE = /Mail\.onSold listens .*listeners: \{ transport: new InProcessTransport\(\) \}/;
 
   it("fails startup, with advice to set the option, if an @EmitsEvent method emits the listener's event", async () => {
     await expect(start({ imports: [inbox(), outbox()], providers: [Shop, Mail] })).rejects.toThrow(ADVICE);
   });
 
-  it('causes a startup warning, and emit() rejects with advice to set the option', async () => {
-    const service = (await start({ imports: [inbox(), outbox()], providers: [Mail] })).get(OutboxService);
-    expect(warnings.join()).toMatch(
-      /Mail\.onSold listens as "mail", but will receive no events.*listeners: \{ transport/,
-    );
-    await expect(service.transaction(() => service.emit(sold()))).rejects.toThrow(ADVICE);
+  it('fails startup although a route lets the emit succeed', async () => {
+    const routed = outbox({ routes: [{ events: [ItemSold], to: [] }] });
+    await expect(start({ imports: [inbox(), routed], providers: [Mail] })).rejects.toThrow(ADVICE);
   });
 
   it('is not reported when it is set', async () => {

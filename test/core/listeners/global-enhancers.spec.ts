@@ -119,7 +119,7 @@ describe('global enhancers on a listener', () => {
   it("disabling them keeps the listener's own guards", async () => {
     @UseGuards(ClosedGuard)
     class GuardedMail extends Mail {}
-    const { errors } = await deliver([GuardedMail], { inbox: OPT_OUT, outbox: routedTo(['mail']) });
+    const { errors } = await deliver([GuardedMail], { inbox: OPT_OUT, outbox: routedTo(['mail', 'stock']) });
     expect(errors).toEqual([expect.stringContaining('Forbidden')]);
   });
 

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Inbox, type ListenerAttempt, OnOutboxEvent } from 'nestjs-transactional-outbox';
 import { expect, it } from 'vitest';
-import { captureLog } from '../../support/capture-log.js';
 import { ItemSold, routedTo, useApplications } from './listener-app.js';
 
 const { start } = useApplications();
@@ -30,8 +29,7 @@ it('a batch listener whose parameter is typed as a single event instead of an ar
   await expect(start({ outbox: routedTo(['mail']), providers: [Mail] })).rejects.toThrow('as ItemSold[]');
 });
 
-it('a listener that declares an array without "batch" is reported at startup', async () => {
-  const warnings = captureLog('warn');
+it('a listener that declares an array without "batch" fails at startup', async () => {
   @Injectable()
   class Mail {
     @OnOutboxEvent('mail', ItemSold)
@@ -39,8 +37,9 @@ it('a listener that declares an array without "batch" is reported at startup', a
       return events.length;
     }
   }
-  await start({ outbox: routedTo(['mail']), providers: [Mail] });
-  expect(warnings).toContainEqual(expect.stringContaining('Mail.onSold declares an array'));
+  await expect(start({ outbox: routedTo(['mail']), providers: [Mail] })).rejects.toThrow(
+    'Mail.onSold declares an array',
+  );
 });
 
 it.each([{ transaction: false }, { maxAttempts: 3 }])(

@@ -258,6 +258,13 @@ describe('OutboxModule with listeners: true', () => {
     expect(warnings.filter((line) => line.includes('InboxModule'))).toEqual([expect.stringContaining('"retention"')]);
   });
 
+  it.each([{ preparedStatements: false }, { currentManager: () => undefined }])(
+    'fails unless InboxModule repeats %o',
+    async (options) => {
+      await expect(start([outbox(options), InboxModule.forRoot({})])).rejects.toThrow('Set it there too');
+    },
+  );
+
   it.each([
     ['route', Route],
     ['broker handler', Subscriber],

@@ -12,7 +12,6 @@ import {
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { drain, OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it } from 'vitest';
-import { captureLog } from '../../support/capture-log.js';
 import { ItemSold, routedTo, type Setup, sell, useApplications } from './listener-app.js';
 import { automatic } from './recording-listener.js';
 
@@ -77,10 +76,8 @@ describe('listener options at class definition', () => {
     expect(define).toThrow(`@OnOutboxEvent('mail'): ${message}`);
   });
 
-  it('an unknown option gets a warning', () => {
-    const warnings = captureLog('warn');
-    OnOutboxEvent('mail', ItemSold, { transactional: false, concurrency: 2, other: undefined } as never);
-    expect(warnings).toEqual([expect.stringContaining('"transactional" is not an option')]);
+  it.each(['transactional', 'keepResult'])('the unknown option %s is refused', (name) => {
+    expect(() => OnOutboxEvent('mail', ItemSold, { [name]: true })).toThrow(`"${name}" is not an option`);
   });
 });
 

@@ -235,12 +235,10 @@ describe('a listener that is provided with useClass under another token', () => 
     await expect(started).rejects.toThrow(/Mail\.onSold.*Sms\.onSold|Sms\.onSold.*Mail\.onSold/);
   });
 
-  it('keeps its events, with a warning, if a request-scoped factory replaces it', async () => {
+  it('fails the startup if a request-scoped factory replaces it', async () => {
     const override: Override = (builder) =>
       builder.overrideProvider(Mailer).useFactory({ factory: () => ({ onSold: vi.fn() }), inject: [REQUEST] });
-    const { left, warnings } = await start(override, {}, [provider]);
-    expect(left).toMatchObject([{ destination: 'mail' }]);
-    expect(warnings[0]).toMatch(/Mail\.onSold will fail for every event/);
+    await expect(start(override, {}, [provider])).rejects.toThrow('Mail.onSold would fail for every event');
   });
 
   it('is called by TestListeners', async () => {
@@ -369,12 +367,9 @@ describe('a custom provider of a listener', () => {
   it.each<[string, object]>([
     ['depends on the request', { inject: [REQUEST] }],
     ['is transient', { scope: Scope.TRANSIENT }],
-  ])('keeps the events if its factory %s', async (_, options) => {
-    const { left, warnings } = await start(unchanged, {}, [
-      { provide: Mail, useFactory: () => new Mail(), ...options },
-    ]);
-    expect(left).toMatchObject([{ destination: 'mail' }]);
-    expect(warnings[0]).toMatch(/Mail\.onSold will fail for every event/);
+  ])('fails the startup if its factory %s', async (_, options) => {
+    const started = start(unchanged, {}, [{ provide: Mail, useFactory: () => new Mail(), ...options }]);
+    await expect(started).rejects.toThrow('Mail.onSold would fail for every event');
   });
 
   it('passes a parameter that has a default', async () => {
@@ -431,14 +426,10 @@ describe('a custom provider of a listener', () => {
     expect(steps).toEqual(ALL_STEPS);
   });
 
-  it('keeps the events, with a warning, if Nest has not created a guard', async () => {
-    const { GuardedMail, steps } = guardedMail(guardClass);
-    const { left, warnings } = await start(unchanged, {}, [
-      { provide: GuardedMail, useFactory: () => new GuardedMail() },
-    ]);
-    expect(steps).toEqual([]);
-    expect(left).toMatchObject([{ destination: 'mail' }]);
-    expect(warnings[0]).toMatch(/GuardedMail\.onSold will fail for every event.*TenantGuard.*"providers"/);
+  it('fails the startup if Nest has not created a guard', async () => {
+    const { GuardedMail } = guardedMail(guardClass);
+    const started = start(unchanged, {}, [{ provide: GuardedMail, useFactory: () => new GuardedMail() }]);
+    await expect(started).rejects.toThrow(/GuardedMail\.onSold would fail for every event.*TenantGuard.*"providers"/);
   });
 
   it('calls a mock without the guards', async () => {

@@ -63,7 +63,7 @@ describe('a listener that depends on the request', () => {
     }
   }
 
-  it('is reported at startup with its dependencies, and is not called without a request', async () => {
+  it('fails the startup with its dependencies', async () => {
     @Injectable()
     class Receipts {
       constructor(private readonly mailer: Mailer) {}
@@ -73,14 +73,9 @@ describe('a listener that depends on the request', () => {
         return this.mailer.send(event);
       }
     }
-    const { warnings, deliver } = await start([Tenant, Mailer, Receipts]);
-    expect(warnings).toEqual([
-      expect.stringMatching(
-        /Receipts\.onSold.*Mailer -> Tenant -> REQUEST.*Inject ModuleRef instead of Mailer.*context\.md/,
-      ),
-    ]);
-    expect(await deliver()).toHaveLength(1);
-    expect(sent).toEqual([]);
+    await expect(start([Tenant, Mailer, Receipts])).rejects.toThrow(
+      /Receipts\.onSold .*\(Mailer -> Tenant -> REQUEST\)\. Inject ModuleRef instead of Mailer/,
+    );
   });
 
   it('works if it resolves the dependency for each event', async () => {
@@ -143,40 +138,11 @@ describe('aroundHandler of OutboxModule', () => {
   });
 });
 
-describe('a listener that names an event with a string', () => {
-  function listenerOf(...events: unknown[]) {
-    @Injectable()
-    class Audit {
-      readonly seen: string[] = [];
-
-      @OnOutboxEvent('audit', ...(events as [typeof ItemSold]))
-      onSold(@InboxEnvelope() { type }: ReceivedEvent): void {
-        this.seen.push(type);
-      }
-    }
-    return Audit;
-  }
-
-  it.each([[['**']], [['item.sold']], [[ItemSold, 'order.*']]])('is reported at startup (%#)', async (events) => {
-    const { warnings } = await start([listenerOf(...events)]);
-    expect(warnings).toEqual([expect.stringContaining(`Audit.onSold names "${events.at(-1)}"`)]);
-    expect(warnings[0]).toContain('Pass the event classes');
-  });
-
-  it.each<[string, unknown, OutboxRootOptions]>([
-    ['its class', ItemSold, {}],
-    [
-      'a string that a route sends to it',
-      'item.sold',
-      {
-        destinations: { audit: { transport: new InProcessTransport() } },
-        routes: [{ events: [ItemSold], to: ['audit'] }],
-      },
-    ],
-  ])('gets its events without a warning with %s', async (_, event, options) => {
-    const Audit = listenerOf(event);
-    const { app, deliver, warnings } = await start([Audit], options);
-    await deliver();
-    expect([warnings, app.get(Audit).seen]).toEqual([[], ['item.sold']]);
-  });
-});
+it.each([[['item.sold']], [[ItemSold, 'order.*']]])(
+  'a listener that names an event with a string is refused (%#)',
+  (events) => {
+    expect(() => OnOutboxEvent('audit', ...(events as [typeof ItemSold]))).toThrow(
+      `names "${events.at(-1)}" with a string`,
+    );
+  },
+);

@@ -14,13 +14,6 @@ const automatic = (classes?: ListenerOptions['classes']) => ({
 const API_ONLY = { dispatcher: { enabled: false } };
 
 describe('automatic listeners', () => {
-  it('are off by default', async () => {
-    const app = await start({ outbox: routedTo(['stock']), providers: [Stock, Mail] });
-    await sell(app);
-    await drain(app);
-    expect(app.get(Mail).seen).toEqual([]);
-  });
-
   it.each([
     ['the shared settings', {}, 2],
     ['the settings of a destination with its name', routedTo(['stock']).destinations, 1],
@@ -45,7 +38,12 @@ describe('automatic listeners', () => {
   });
 
   it.each<[string, Setup, RegExp]>([
-    ['an API-only process does not declare them', { outbox: { ...automatic(), ...API_ONLY } }, /listeners\.classes/],
+    ['the option is not set', { outbox: routedTo(['stock']), providers: [Stock, Mail] }, /Mail\.onSold.*no events/],
+    [
+      'an API-only process does not declare them',
+      { outbox: { ...automatic(), ...API_ONLY } },
+      /classes" to one list.*share that list between all processes\.$/,
+    ],
     [
       'the list of classes omits a listener',
       { outbox: automatic([Stock]), providers: [Stock, Mail] },

@@ -89,6 +89,34 @@ const open = (isFixed: boolean) => (isFixed ? [post, inbox, Timed()] : [post, Ti
 const transient = (isFixed: boolean) => ({ scope: isFixed ? Scope.DEFAULT : Scope.TRANSIENT });
 
 const REPORTED: Mistake[] = [
+  [
+    'a wrapper between @Inbox and @Post',
+    /Put @Post\(\) or @EventPattern\(\) above/,
+    (isFixed) => billing(isFixed ? [post, inbox, Timed()] : [inbox, Timed(), post]),
+    ['Billing'],
+  ],
+  [
+    'a route in "providers"',
+    /List Billing in "controllers"/,
+    (isFixed) => ({ [isFixed ? 'controllers' : 'providers']: [handler('Billing', [post, inbox])] }),
+    ['Billing'],
+  ],
+  [
+    'a route that its constructor binds',
+    /Do not bind the method/,
+    (isFixed) => {
+      class Binding {
+        constructor() {
+          if (!isFixed) Object.assign(this, { take: Object(this).take.bind(this) });
+        }
+      }
+      return billing([post, inbox], { base: Binding });
+    },
+    ['Billing'],
+  ],
+];
+
+const REFUSED: Mistake[] = [
   ['a wrapped listener', WRAPPED, (isFixed) => mail(wrapped(isFixed)), ['Mail']],
   [
     'a wrapped listener in a base class',
@@ -164,31 +192,6 @@ const REPORTED: Mistake[] = [
     'a wrapper above @Post and @Inbox',
     /will not get.* below @Inbox and the decorator of the route/,
     (isFixed) => billing(isFixed ? [post, inbox, Timed()] : [Timed(), post, inbox]),
-    ['Billing'],
-  ],
-  [
-    'a wrapper between @Inbox and @Post',
-    /Put @Post\(\) or @EventPattern\(\) above/,
-    (isFixed) => billing(isFixed ? [post, inbox, Timed()] : [inbox, Timed(), post]),
-    ['Billing'],
-  ],
-  [
-    'a route in "providers"',
-    /List Billing in "controllers"/,
-    (isFixed) => ({ [isFixed ? 'controllers' : 'providers']: [handler('Billing', [post, inbox])] }),
-    ['Billing'],
-  ],
-  [
-    'a route that its constructor binds',
-    /Do not bind the method/,
-    (isFixed) => {
-      class Binding {
-        constructor() {
-          if (!isFixed) Object.assign(this, { take: Object(this).take.bind(this) });
-        }
-      }
-      return billing([post, inbox], { base: Binding });
-    },
     ['Billing'],
   ],
   [
@@ -327,9 +330,6 @@ const REPORTED: Mistake[] = [
     },
     ['Mail'],
   ],
-];
-
-const REFUSED: Mistake[] = [
   ['a wrapped route', OPEN, (isFixed) => billing(open(isFixed), { parameters: [Body()] }), ['Billing']],
   ['a wrapped route with an envelope', OPEN, (isFixed) => billing(open(isFixed), withEnvelope), ['Billing']],
   ['a wrapped listener with a parameter', WRAPPED, (isFixed) => mail(wrapped(isFixed), withEvent), ['Mail']],
@@ -550,9 +550,10 @@ describe('a handler that cannot get its events', () => {
     expect(await app.deliver(orderPlaced(), { secret: null })).toMatchObject({ status: 401 });
   });
 
-  it('is only reported if it is a broker handler that has lost its guard', async () => {
-    const { errors } = await start(billing([EventPattern('order.placed') as MethodDecorator, Timed(), inbox]));
-    expect(errors).toEqual([expect.stringMatching(OPEN)]);
+  it('is refused if it is a broker handler that has lost its guard', async () => {
+    await expect(start(billing([EventPattern('order.placed') as MethodDecorator, Timed(), inbox]))).rejects.toThrow(
+      OPEN,
+    );
   });
 
   it('is reported if it is a broker handler that its constructor binds', async () => {
@@ -609,19 +610,17 @@ describe('a handler that cannot get its events', () => {
     ]);
   });
 
-  it('is reported if it is an override that only the listener of another type calls', async () => {
+  it('is refused if it is an override that only the listener of another type calls', async () => {
     class Mail extends handler('Override', [], { base: handler('Base', [onPlaced]) }) {
       @OnOutboxEvent('mail', OrderPaid)
       onPaid() {
         this.take();
       }
     }
-    expect((await start({ providers: [Mail] })).errors).toEqual([
-      expect.stringContaining('will not get "order.placed"'),
-    ]);
+    await expect(start({ providers: [Mail] })).rejects.toThrow('will not get "order.placed"');
   });
 
-  it('is reported if it is an overridden listener that only a route calls', async () => {
+  it('is refused if it is an overridden listener that only a route calls', async () => {
     class Mail extends handler('Override', [], { base: handler('Base', [onPlaced]) }) {
       @Post('events')
       @Inbox('mail')
@@ -629,23 +628,23 @@ describe('a handler that cannot get its events', () => {
         this.take();
       }
     }
-    expect((await start({ controllers: [Mail] })).errors).toEqual([
-      expect.stringContaining('will not get "order.placed"'),
-    ]);
+    await expect(start({ controllers: [Mail] })).rejects.toThrow('will not get "order.placed"');
   });
 
-  it('is reported by an API process that only lists it', async () => {
-    const { errors } = await start({ outbox: { listeners: { classes: mail(stacked(false)).providers } } });
-    expect(errors).toEqual([expect.stringMatching(STACKED)]);
+  it('is refused by an API process that only lists it', async () => {
+    await expect(start({ outbox: { listeners: { classes: mail(stacked(false)).providers } } })).rejects.toThrow(
+      STACKED,
+    );
   });
 
-  it('is reported without InboxModule, and prevents no start when the startup checks refuse', async () => {
-    const { errors } = await start({
-      ...mail(wrapped(false)),
-      withoutInbox: true,
-      outbox: { startUpChecks: 'refuse' },
-    });
-    expect(errors).toEqual([expect.stringMatching(WRAPPED)]);
+  it('is refused without InboxModule, even if the startup checks are off', async () => {
+    await expect(
+      start({
+        ...mail(wrapped(false)),
+        withoutInbox: true,
+        outbox: { startUpChecks: 'off' },
+      }),
+    ).rejects.toThrow(WRAPPED);
   });
 
   it('runs in a worker once the API process lists it, as UnroutedEventError advises', async () => {

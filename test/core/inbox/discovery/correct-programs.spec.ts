@@ -1,4 +1,4 @@
-import { Controller, Dependencies, Post } from '@nestjs/common';
+import { Controller, Dependencies, Injectable, Post, Scope } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { Test, type TestingModuleBuilder } from '@nestjs/testing';
 import { enableInboxRoutes, Inbox, InboxConsumer, InboxEvent, OnOutboxEvent } from 'nestjs-transactional-outbox';
@@ -24,23 +24,9 @@ const TimedWithMetadata: MethodDecorator = (target, member, descriptor: Property
 const Reused = handler('Reused', route);
 
 class Disabled extends Base {
+  @OnOutboxEvent('mail', OrderPlaced)
   take() {
     // This edition sends no mail.
-  }
-}
-
-class Returning extends Base {
-  take() {
-    return;
-  }
-}
-
-const cov_1x2y = () => ({ f: [0] as [number] });
-
-/** `Disabled`, as Istanbul rewrites it. */
-class Counted extends Base {
-  take() {
-    cov_1x2y().f[0]++;
   }
 }
 
@@ -57,9 +43,7 @@ function delegatingTo(base: typeof Base) {
 }
 
 it.each<[string, Program, string[]]>([
-  ['an empty override', { providers: [Disabled] }, []],
-  ['an override that only returns', { providers: [Returning] }, []],
-  ['an empty override with a coverage counter', { providers: [Counted] }, []],
+  ['an empty override that repeats the decorator', { providers: [Disabled] }, []],
   [
     'an @InboxConsumer that renames an @Inbox',
     {
@@ -194,15 +178,13 @@ it('a route that instrumentation wraps in onModuleInit() keeps its guard, and is
   expect(await fetch(`${await app.getUrl()}/events`, unsigned)).toMatchObject({ status: 401 });
 });
 
-it('a worker starts with a wrapped route, which it does not register', async () => {
-  const { database } = await start({});
-  const controllers = [handler('Billing', [Post('events'), Timed(), Inbox('billing')])];
-  const worker = await Test.createTestingModule({
-    imports: inboxImports(database, { database }),
-    controllers,
-  }).compile();
-  onTestFinished(() => worker.close());
-  await expect(worker.init()).resolves.toBe(worker);
+it('a process that only emits may provide a listener that depends on the request', async () => {
+  const providers = [handler('Mail', [onPlaced], { onClass: [Injectable({ scope: Scope.REQUEST })] })];
+  await (
+    await start({ providers, outbox: { listeners: { classes: providers }, dispatcher: { enabled: false } } })
+  ).emit();
+  await (await start({ providers: [Base] })).drain();
+  expect(calls).toEqual(['Base']);
 });
 
 describe('a unit test', () => {
@@ -236,6 +218,10 @@ describe('a unit test', () => {
 
   it('gets no line for a fake subclass under another token', async () => {
     expect(await linesOf({ providers: [{ provide: 'mail', useClass: Override }] })).toEqual([]);
+  });
+
+  it('is refused for an override that hides a listener, as in production', async () => {
+    await expect(linesOf({ providers: [Override] })).rejects.toThrow('overrides a method of Base');
   });
 
   it('gets no line for a controller in "providers"', async () => {

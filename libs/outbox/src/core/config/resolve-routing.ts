@@ -5,6 +5,7 @@ import {
   requireEventDefinition,
 } from '../event/definition.js';
 import { warnAboutUnknownSensitivePaths } from '../event/diagnostics/unknown-sensitive-paths.js';
+import { refuseSharedTypes } from '../event/shared-types.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { Transport } from '../transport/transport.js';
 import type {
@@ -91,6 +92,9 @@ export function resolveRouting(
   for (const routes of features) resolveRoutes(routes, configured, 'forFeature().routes');
   const routes = [...(options.routes ?? []), ...features.flat()];
 
+  const eventClasses = [...routes, ...listeners, ...unrouted].flatMap(({ events }) => events);
+  refuseSharedTypes(eventClasses);
+
   const shared = listenerOptionsOf(options, listenerTransport);
   const listenerDefaults = shared && resolveDestination('listeners', shared, 'listeners');
   if (shared !== undefined) {
@@ -108,11 +112,7 @@ export function resolveRouting(
     destinations,
     routes: resolveRoutes([...routes, ...listenerRoutes(listeners, routes)], new Set(destinations.keys())),
     typesRoutedToNone: new Set(routes.flatMap(({ events, to }) => (to.length === 0 ? events.map(typeOf) : []))),
-    aggregateTypes: new Set(
-      [...routes, ...listeners, ...unrouted].flatMap(({ events }) =>
-        events.flatMap((event) => findEventDefinition(event)?.aggregateType ?? []),
-      ),
-    ),
+    aggregateTypes: new Set(eventClasses.flatMap((event) => findEventDefinition(event)?.aggregateType ?? [])),
     remoteDestinations: { has: (name) => isRemote(listeners.filter(({ consumer }) => consumer === name)) },
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
@@ -181,7 +181,7 @@ function listenerOptionsOf(options: OutboxRootOptions, builtIn: Transport | unde
   );
 }
 
-/** A listener may read a type with a different class. The first class that is routed defines the type. */
+/** A listener may read a type with another version or copy of its class. The first class that is routed defines the type. */
 function listenerRoutes(listeners: readonly DeclaredListener[], configured: readonly RouteOptions[]): RouteOptions[] {
   const classes = configured.flatMap(({ events }) => events).filter((event) => typeof event !== 'string');
   const defined = new Set(classes.map((event) => requireEventDefinition(event).type));

@@ -58,6 +58,8 @@ export interface EventHandlers {
 
   /** Types that the handlers of a consumer take; undefined when it has none. */
   typesOf(consumer: string): ReadonlySet<string> | undefined;
+  /** @throws ConfigurationError if a method of the consumer would fail for every event. */
+  requireCallable(consumer: string): void;
 
   /** Processes an event once. If it rejects, the event is not recorded as processed. */
   handle(consumer: string, event: ReceivedEvent, attempt?: HandlerAttempt): Promise<'processed' | 'duplicate'>;

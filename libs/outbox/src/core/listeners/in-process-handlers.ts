@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../event/envelope.js';
 import {
   type BatchDelivery,
@@ -16,11 +15,12 @@ import {
   type ReplacedListener,
   standInFor,
 } from '../inbox/discovery/replaced-listeners.js';
+import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import type { HandlerCall, HandlerCaller } from '../inbox/nest/handler-caller.js';
 import { fromStoredEvent, isStoredEvent } from '../inbox/routes/background-event.js';
 import { ConfigurationError, RetryLaterError } from '../support/errors.js';
 import { BatchRun } from './batch-run.js';
-import { warnAboutRequestScope } from './diagnostics/request-scoped.js';
+import { explainRequestScope } from './diagnostics/request-scoped.js';
 import { IsolatingBatchRun } from './isolating-batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
 import { ListenerSlots, type SlotLimits } from './listener-slots.js';
@@ -37,6 +37,8 @@ interface Consumer {
 /** The methods that the dispatcher calls: `@OnOutboxEvent` listeners and background routes. */
 export class InProcessHandlers implements EventHandlers {
   private byName: ReadonlyMap<string, Consumer> | undefined;
+  /** By consumer: why one of its methods cannot be called. */
+  private readonly problems = new Map<string, string>();
   private createdSlots: HandlerSlots | undefined;
 
   constructor(
@@ -65,6 +67,13 @@ export class InProcessHandlers implements EventHandlers {
 
   listenersOf(consumer: string): readonly Listener[] {
     return this.prepare().get(consumer)?.listeners ?? [];
+  }
+
+  /** A dispatcher asks at startup. A process that only emits does not, and so may provide a class that it could not call. */
+  requireCallable(consumer: string): void {
+    this.prepare();
+    const problem = this.problems.get(consumer);
+    if (problem !== undefined) throw new ConfigurationError(problem);
   }
 
   typesOf(consumer: string): ReadonlySet<string> | undefined {
@@ -128,12 +137,10 @@ export class InProcessHandlers implements EventHandlers {
     return byName;
   }
 
-  /** Undefined for a request-scoped listener. */
   private prepareCall({ method, handler, replaced }: RegisteredHandler): HandlerCall | undefined {
     const provider = replaced?.provider ?? this.handlers.wrapperOf(method.controller);
     if (provider?.isDependencyTreeStatic() === false && !this.handlers.instanceOf(method.controller)) {
-      warnAboutRequestScope(method.where, provider);
-      return undefined;
+      return this.failingCall(handler, explainRequestScope(provider));
     }
     if (replaced === undefined) {
       const instance = this.handlers.instanceOf(method.controller);
@@ -141,12 +148,12 @@ export class InProcessHandlers implements EventHandlers {
         instance && withCheck(instance, this.caller.prepare(instance, method, { skipsEnhancers: handler.isBackground }))
       );
     }
-    return this.prepareReplacement(replaced);
+    return this.prepareReplacement(replaced, handler);
   }
 
-  private prepareReplacement(replaced: ReplacedListener): HandlerCall {
+  private prepareReplacement(replaced: ReplacedListener, handler: GuardedHandler): HandlerCall {
     const { method, provider } = replaced;
-    if (!isSingleton(provider)) return failingCall(method.where, 'its provider is transient. Make it a singleton.');
+    if (!isSingleton(provider)) return this.failingCall(handler, 'its provider is transient. Make it a singleton.');
     const standIn = standInFor(replaced, () => {
       // Another process has queued the event, and may have the real listener.
       throw new RetryLaterError(`the replacement of ${method.where} lacks that method in this process.`, 60_000);
@@ -154,8 +161,8 @@ export class InProcessHandlers implements EventHandlers {
     if (!isInstanceOfClass(replaced)) return this.caller.prepare(standIn, method, { skipsEnhancers: true });
     const missing = findMissingEnhancers(replaced);
     if (missing.length > 0) {
-      return failingCall(
-        method.where,
+      return this.failingCall(
+        handler,
         `Nest does not create ${missing.join(' and ')} for a custom provider. List the listener's class itself in "providers".`,
       );
     }
@@ -166,6 +173,12 @@ export class InProcessHandlers implements EventHandlers {
     };
     return Object.assign(admitAndCall, { hasEnhancers: call.hasEnhancers });
   }
+
+  private failingCall({ consumer, where }: GuardedHandler, cause: string): HandlerCall {
+    const problem = `${where} would fail for every event, because ${cause}`;
+    this.problems.set(consumer, problem);
+    return () => Promise.reject(new ConfigurationError(problem));
+  }
 }
 
 function withCheck(instance: { [BEFORE_CALL]?(): Promise<void> }, call: HandlerCall): HandlerCall {
@@ -175,11 +188,4 @@ function withCheck(instance: { [BEFORE_CALL]?(): Promise<void> }, call: HandlerC
     return call(...args);
   };
   return Object.assign(checkAndCall, { hasEnhancers: call.hasEnhancers });
-}
-
-/** Warns at startup, and fails each event, which stays queued or becomes a dead letter. */
-function failingCall(where: string, cause: string): HandlerCall {
-  const problem = `${where} will fail for every event, because ${cause}`;
-  new Logger('OutboxListeners').warn(problem);
-  return () => Promise.reject(new ConfigurationError(problem));
 }

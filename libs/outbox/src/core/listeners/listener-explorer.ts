@@ -3,7 +3,7 @@ import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import type { FeatureRoutes } from '../config/feature-routes.js';
 import type { OutboxRootOptions } from '../config/module-options.js';
-import type { DeclaredListener, RouteTable } from '../config/resolve-routing.js';
+import type { DeclaredListener } from '../config/resolve-routing.js';
 import type { EventQueue } from '../event/handlers.js';
 import { type FormedListener, groupForms } from '../inbox/discovery/describe-handler.js';
 import { findLostDeclarations, type LostDeclaration } from '../inbox/discovery/lost-declarations.js';
@@ -21,8 +21,6 @@ import { logLine } from '../support/log-text.js';
 
 interface FoundListener extends DeclaredListener, FormedListener {
   readonly methodName: string;
-  /** The events that are given as strings, which the types forbid and nothing routes automatically. */
-  readonly typeNames: readonly string[];
 }
 
 /** Finds the listeners that the `listeners` option routes to, and fails at startup if one would miss its events. */
@@ -34,7 +32,6 @@ export class ListenerExplorer implements OnModuleInit {
   readonly lost: readonly LostDeclaration[];
   /** The decorator options of each consumer's listeners, including listeners that are routed manually. */
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
-  private readonly declared: readonly FoundListener[];
   private readonly scanner = new MetadataScanner();
   private readonly provided: ReadonlySet<unknown>;
   /** The value of `listeners.classes`, if it is a list. */
@@ -59,9 +56,9 @@ export class ListenerExplorer implements OnModuleInit {
       .filter(({ method }) => !this.listed.includes(method.controller))
       .flatMap((one) => this.describeReplaced(one));
     this.listeners = options?.listeners ? this.discover(options) : [];
-    this.declared = [...[...this.provided].flatMap((candidate) => this.listenersOf(candidate)), ...this.replaced];
-    this.unrouted = options?.listeners ? [] : this.declared;
-    this.forms = groupForms(this.declared);
+    const declared = [...[...this.provided].flatMap((candidate) => this.listenersOf(candidate)), ...this.replaced];
+    this.unrouted = options?.listeners ? [] : declared;
+    this.forms = groupForms(declared);
   }
 
   /** Rejects listeners from `useFactory` or `useValue` that their token does not declare: routes are already fixed. */
@@ -87,7 +84,7 @@ export class ListenerExplorer implements OnModuleInit {
         `${missed.where} would receive no events, because its class is provided with useFactory or useValue. List the class in "providers", or use useClass.`,
       );
     }
-    this.reportLostRemoteListeners();
+    this.refuseLostRemoteListeners();
     const remote = this.listeners.filter(({ isProvided }) => !isProvided).map(({ where }) => where);
     if (remote.length === 0) return;
     new Logger('OutboxListeners').log(
@@ -95,25 +92,14 @@ export class ListenerExplorer implements OnModuleInit {
     );
   }
 
-  /** Warns about events that a listener names with a string, unless an explicit route sends them to it. */
-  warnAboutTypeNames(routes: RouteTable): void {
-    for (const { consumer, where, typeNames } of this.declared) {
-      for (const name of typeNames.filter((type) => !routes.destinationsOf(type)?.includes(consumer))) {
-        new Logger('OutboxListeners').warn(
-          `${where} names "${name}" with a string, for which it will receive no events. Pass the event classes to @OnOutboxEvent; there are no wildcards.`,
-        );
-      }
-    }
-  }
-
-  /** This process queues no events for them. The inbox reports those of provided classes. */
-  private reportLostRemoteListeners(): void {
+  /** This process would queue no events for them. The inbox checks those of provided classes. */
+  private refuseLostRemoteListeners(): void {
     for (const { controller, name, cause, declaration, message } of this.lost) {
       const hasBase = this.listeners.some(
         (one) => one.consumer === declaration.consumer && one.where.endsWith(`.${name}`),
       );
       if (this.provided.has(controller) || cause === 'mocked' || (cause === 'overridden' && hasBase)) continue;
-      new Logger('OutboxListeners').error(message);
+      throw new ConfigurationError(message);
     }
   }
 
@@ -121,7 +107,7 @@ export class ListenerExplorer implements OnModuleInit {
     const classes = typeof listeners === 'object' ? listeners.classes : undefined;
     if (classes === undefined && dispatcher?.enabled === false) {
       throw new ConfigurationError(
-        `The dispatcher is disabled, so listeners run in another process, and this one must queue their events. Set "listeners.classes" to the list of all listener classes, or to 'provided' if this process imports every module that has one.`,
+        `The dispatcher is disabled, so listeners run in another process, and this one must queue their events. Set "listeners.classes" to one list of all listener classes, and share that list between all processes.`,
       );
     }
     const found = [...this.provided].flatMap((candidate) => this.listenersOf(candidate));
@@ -190,7 +176,6 @@ export class ListenerExplorer implements OnModuleInit {
         form: declaration.form,
         events: events.filter((event) => typeof event !== 'string'),
         methodName: name,
-        typeNames: events.filter((event) => typeof event === 'string'),
         where: `${candidate.name}.${name}`,
         isProvided: this.provided.has(candidate),
         isBackgroundRoute,
@@ -199,20 +184,25 @@ export class ListenerExplorer implements OnModuleInit {
   }
 }
 
-/** Warns about `@OnOutboxEvent` methods for which no outbox of the application has an in-process destination. */
-export function warnAboutIdleListeners(
+/**
+ * A process without an outbox emits nothing, so its listeners miss nothing that it could see.
+ *
+ * @throws ConfigurationError if no outbox of the application has an in-process destination for a listener.
+ */
+export function checkIdleListeners(
   listeners: readonly { readonly consumer: string; readonly where: string }[],
   queues: readonly EventQueue[],
 ): void {
-  const [cause, remedy] =
-    queues.length === 0
-      ? ['OutboxModule is not imported', 'Import it with']
-      : ['OutboxModule has no in-process destination with that name', 'Add to its options'];
+  // Not `listeners: true`: this application has an InboxModule, whose handlers would lose their global enhancers.
+  const option = 'listeners: { transport: new InProcessTransport() }';
   for (const { consumer, where } of listeners) {
     if (queues.some((queue) => queue.delivers(consumer))) continue;
-    // Not `listeners: true`: this application has an InboxModule, whose handlers would lose their global enhancers.
-    new Logger('OutboxListeners').warn(
-      `${where} listens as "${consumer}", but will receive no events, because ${cause}. ${remedy} listeners: { transport: new InProcessTransport() }.`,
-    );
+    const problem = `${where} listens as "${consumer}", but will receive no events, because OutboxModule`;
+    if (queues.length > 0) {
+      throw new ConfigurationError(
+        `${problem} has no in-process destination with that name. Add to its options ${option}.`,
+      );
+    }
+    new Logger('OutboxListeners').warn(`${problem} is not imported. Import it with ${option}.`);
   }
 }

@@ -1,7 +1,6 @@
 import { type InjectionToken, Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import type { OutboxRootOptions } from '../config/module-options.js';
-import { keepsOtherEvents } from '../config/resolve-retention.js';
 import { type DeclaredListener, hasBuiltInListeners } from '../config/resolve-routing.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import type { AroundHandler } from '../event/around-handler.js';
@@ -44,7 +43,7 @@ export function listenerInboxOptions(outbox: OutboxRootOptions | undefined): Inb
     globalEnhancers: false,
     // Without a general period, most events can be replayed forever.
     ...(retention &&
-      !keepsOtherEvents(retention.deliveredForMs, retention.aggregateTypes) && {
+      retention.deliveredForMs !== Infinity && {
         retention: {
           everyMs: retention.everyMs,
           batchSize: retention.batchSize,
@@ -105,13 +104,13 @@ export class InheritedOptions {
         `OutboxModule keeps events longer than InboxModule keeps their records, so a replay could apply an event twice. Set dedupeWindowMs: ${dedupeWindowMs} in InboxModule, or a shorter time if that is intended.`,
       );
     }
-    const isSet = { retention, currentManager, preparedStatements: preparedStatements === false };
-    for (const [name, value] of Object.entries(isSet)) {
-      if (!value || name in given) continue;
-      new Logger('OutboxListeners').warn(
-        `"${name}" of OutboxModule does not apply to the inbox, because InboxModule is imported. Set it there too, or set it to undefined there if that is intended.`,
-      );
-    }
+    const [omitted] =
+      Object.entries({ currentManager, preparedStatements: preparedStatements === false }).find(
+        ([name, isSet]) => isSet && !(name in given),
+      ) ?? [];
+    if (omitted !== undefined) throw new ConfigurationError(describeOmission(omitted));
+    // The inbox then keeps its records, which costs only space.
+    if (retention && !('retention' in given)) new Logger('OutboxListeners').warn(describeOmission('retention'));
   }
 
   private ownOutbox(): ListenerInboxOptions | undefined {
@@ -123,4 +122,8 @@ export class InheritedOptions {
       ({ providers }) => (providers.get(LISTENER_INBOX_OPTIONS)?.instance as ListenerInboxOptions) ?? [], // the token determines the type
     );
   }
+}
+
+function describeOmission(option: string): string {
+  return `"${option}" of OutboxModule does not apply to the inbox, because InboxModule is imported. Set it there too, or set it to undefined there if that is intended.`;
 }

@@ -26,29 +26,25 @@ export class HandlerCheck {
     this.lost = [...new Set(this.wrappers.map(({ metatype }) => metatype))].flatMap(findLostDeclarations);
   }
 
-  /** @throws ConfigurationError if a decorator has removed InboxGuard from a route that Nest registers. */
-  refuseOpenRoutes(): void {
-    const open = this.lost.find((lost) => {
-      const method = this.methods.find(({ controller, name }) => controller === lost.controller && name === lost.name);
-      return lost.cause === 'wrapped' && lost.isUnprotected && method?.isRoute && method.isOfController;
-    });
-    if (open !== undefined && this.servesHttp()) throw new ConfigurationError(open.message);
-  }
-
   /**
-   * Logs one error for each handler that misses events. Call it when the providers exist.
+   * Call it when the providers exist. It logs only what is uncertain: an application can still add a route or a pattern,
+   * or register a controller elsewhere.
    *
-   * @param options.isUnitTest a subclass that overrides a handler is then taken for a fake.
+   * @param options.isUnitTest an overriding subclass under another token is then taken for a fake.
+   * @throws ConfigurationError naming each handler that would miss events.
    */
-  report({ isUnitTest }: { readonly isUnitTest: boolean }): void {
-    const lost = [...this.lost, ...this.lostByCustomProviders()].filter(
-      (one) => !this.isHarmless(one) && !(isUnitTest && one.cause === 'overridden'),
-    );
-    const misplaced = this.methods.flatMap(
-      (method) =>
-        (method.isGuarded && isCalled(method) && (problemOfGenerator(method) ?? this.problemOfProvider(method))) || [],
-    );
-    for (const problem of [...lost.map(({ message }) => message), ...misplaced]) new Logger('Inbox').error(problem);
+  verify({ isUnitTest }: { readonly isUnitTest: boolean }): void {
+    const isFake = ({ cause, controller }: LostDeclaration): boolean =>
+      isUnitTest && cause === 'overridden' && !this.wrappers.some(({ token }) => token === controller);
+    const lost = [...this.lost, ...this.lostByCustomProviders()].filter((one) => !this.isHarmless(one) && !isFake(one));
+    const called = this.methods.filter((method) => method.isGuarded && isCalled(method));
+    const problems = [
+      ...lost.filter(isCertain).map(({ message }) => message),
+      ...called.flatMap((method) => problemOfGenerator(method) ?? this.problemOfScope(method) ?? []),
+    ];
+    if (problems.length > 0) throw new ConfigurationError(problems.join('\n'));
+    const doubts = [...lost.map(({ message }) => message), ...called.flatMap((one) => this.problemOfRoute(one) ?? [])];
+    for (const doubt of doubts) new Logger('Inbox').error(doubt);
   }
 
   /**
@@ -81,40 +77,32 @@ export class HandlerCheck {
 
   private isHarmless(lost: LostDeclaration): boolean {
     const { cause, controller, name, isUnprotected } = lost;
-    // An application can add a route or a pattern while it starts.
     if (cause === 'never called') return isCalled(describeMethod(controller, name)) || this.hasSuccessor(lost);
     if (cause !== 'overridden') return cause === 'mocked';
     if (this.replacesBaseClass(lost)) return true;
-    if (isUnprotected) return false;
-    // An empty override turns an inherited handler off.
-    return isEmpty(describeMethod(controller, name).method) || this.isHandledElsewhere(lost) || this.hasSuccessor(lost);
+    return !isUnprotected && (this.isHandledElsewhere(lost) || this.hasSuccessor(lost));
   }
 
-  /** Whether a handler of the same class and consumer name takes the method's events, and calls it. */
-  private hasSuccessor({ controller, name, declaration, types }: LostDeclaration): boolean {
+  /** Whether a handler of the same class and consumer name takes the method's events. */
+  private hasSuccessor({ controller, declaration, types }: LostDeclaration): boolean {
     return this.methods.some(
       (other) =>
         other.controller === controller &&
         (declaration.decorator === '@Inbox' ? isCalled(other) : other.isInProcess) &&
         consumerOf(other)?.consumer === declaration.consumer &&
         (handledTypesOf(other).length === 0 ||
-          (types.length > 0 && types.every((type) => handledTypesOf(other).includes(type)))) &&
-        String(other.method).includes(`this.${name}(`),
+          (types.length > 0 && types.every((type) => handledTypesOf(other).includes(type)))),
     );
   }
 
   /** A subclass that stands for the listener's class gets its events. See replaced-listeners.ts. */
   private replacesBaseClass({ controller, name, declaration }: LostDeclaration): boolean {
-    const isListener = (type: unknown): boolean =>
-      typeof type === 'function' &&
-      typeof type.prototype?.[name] === 'function' &&
-      describeMethod(type, name).isInProcess;
     return (
       declaration.decorator !== '@Inbox' &&
       this.wrappers
         .filter((one) => [one.metatype, classOfInstance(one), one.isAlias && one.inject?.[0]].includes(controller))
         .flatMap(classesBehind)
-        .some(isListener)
+        .some((type) => hasListener(type, name))
     );
   }
 
@@ -128,18 +116,24 @@ export class HandlerCheck {
     );
   }
 
-  /** For a handler whose decorators are intact: what is wrong with the way in which its class is provided. */
-  private problemOfProvider(method: HandlerMethod): string | undefined {
-    const { controller, where, isRoute, isInProcess, isOfController } = method;
-    const wrapper = this.wrappers.find(({ metatype }) => metatype === controller);
-    const isDispatched = isInProcess || (isRoute && Boolean(consumerOf(method)?.background));
-    const events = quoteTypes(handledTypesOf(method));
-    if ((isDispatched || isOfController) && wrapper?.isTransient && wrapper.isDependencyTreeStatic()) {
-      return `${where} would get ${events} on an object whose constructor has not run, because its class is transient. Remove Scope.TRANSIENT, or move the method to a singleton.`;
+  private problemOfScope(method: HandlerMethod): string | undefined {
+    const wrapper = this.wrappers.find(({ metatype }) => metatype === method.controller);
+    if (
+      !(isDispatched(method) || method.isOfController) ||
+      !wrapper?.isTransient ||
+      !wrapper.isDependencyTreeStatic()
+    ) {
+      return undefined;
     }
-    if (!isRoute || !this.servesHttp() || isOfController || isDispatched || method.subscription) return undefined;
+    return `${method.where} would get ${quoteTypes(handledTypesOf(method))} on an object whose constructor has not run, because its class is transient. Remove Scope.TRANSIENT, or move the method to a singleton.`;
+  }
+
+  private problemOfRoute(method: HandlerMethod): string | undefined {
+    const { controller, where, isRoute, isOfController } = method;
+    if (!isRoute || !this.servesHttp() || isOfController || isDispatched(method) || method.subscription)
+      return undefined;
     if (this.isInheritedByController(method) || isInjectedController(method, this.methods)) return undefined;
-    return `${where} will not get ${events}, because Nest registers only the routes of controllers. List ${controller.name} in "controllers".`;
+    return `${where} will not get ${quoteTypes(handledTypesOf(method))}, because Nest registers only the routes of controllers. List ${controller.name} in "controllers".`;
   }
 
   private isInheritedByController({ method }: HandlerMethod): boolean {
@@ -152,10 +146,19 @@ export class HandlerCheck {
   }
 }
 
-function isEmpty(method: object): boolean {
-  const comments = /\/\/.*|\/\*[\s\S]*?\*\//g;
-  const coverageCounters = /\bcov_\w+(\(\))?\.[fs]\[\d+\]\+\+;?/g;
-  return /^[^{]*\{\s*(return;?\s*)?\}$/.test(String(method).replace(comments, '').replace(coverageCounters, ''));
+/** A method with only `@Inbox` may get its route or pattern later, unless it has taken the place of a listener. */
+function isCertain({ cause, controller, name }: LostDeclaration): boolean {
+  return cause !== 'never called' || hasListener(Object.getPrototypeOf(controller), name);
+}
+
+function hasListener(type: unknown, name: string): boolean {
+  return (
+    typeof type === 'function' && typeof type.prototype?.[name] === 'function' && describeMethod(type, name).isInProcess
+  );
+}
+
+function isDispatched(method: HandlerMethod): boolean {
+  return method.isInProcess || (method.isRoute && Boolean(consumerOf(method)?.background));
 }
 
 function problemOfGenerator(method: HandlerMethod): string | undefined {

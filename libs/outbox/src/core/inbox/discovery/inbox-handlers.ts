@@ -2,6 +2,7 @@ import type { InjectionToken } from '@nestjs/common';
 import { type DiscoveryService, MetadataScanner, ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { nameOfToken } from '../../config/tokens.js';
+import { refuseSharedTypes } from '../../event/shared-types.js';
 import { ConfigurationError } from '../../support/errors.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
 import { methodOf } from '../inbound-message.js';
@@ -77,7 +78,6 @@ export class InboxHandlers {
     const replaced = findReplacedListeners(this.discovery);
     // A method that overrides a listener inherits its parameter decorators, but not its guard.
     refuseUnsafeMethods(this.methods.filter((method) => !replaced.some((one) => isReplacementOf(one, method))));
-    this.check.refuseOpenRoutes();
     // A process that replaces a listener need not have its inbox.
     const callable = replaced
       .map(({ method }) => method)
@@ -93,6 +93,7 @@ export class InboxHandlers {
       }));
     const called = own.filter(({ method }) => isCalled(method));
     refuseSharedEvents(called);
+    refuseSharedTypes(called.flatMap(({ method }) => (method.isInProcess && consumerOf(method)?.events) || []));
     for (const { method } of called) checkListener(method);
     groupForms(
       called.flatMap(({ handler: { consumer, where, form, isBackground } }) =>
@@ -103,8 +104,8 @@ export class InboxHandlers {
       const ofClass = this.byClass.get(method.controller) ?? new Map<unknown, GuardedHandler>();
       this.byClass.set(method.controller, ofClass.set(method.method, handler));
     }
-    // The check covers the whole application, so only the first inbox to register reports.
-    if (inboxes.every(({ registered }) => registered === undefined)) this.check.report({ isUnitTest });
+    // The check covers the whole application, so only the first inbox to register runs it.
+    if (inboxes.every(({ registered }) => registered === undefined)) this.check.verify({ isUnitTest });
     this.registered = called;
   }
 

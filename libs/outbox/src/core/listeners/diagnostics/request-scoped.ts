@@ -1,12 +1,12 @@
-import { Logger, Scope } from '@nestjs/common';
+import { Scope } from '@nestjs/common';
 import { REQUEST } from '@nestjs/core';
 import { nameOfToken } from '../../config/tokens.js';
 import type { ProviderWrapper } from '../../inbox/discovery/overridden-class.js';
 
 export const REQUEST_SCOPE_RECIPE = 'See "Request-scoped providers" in docs/guides/context.md of this package.';
 
-/** Warns about a listener that Nest creates only for a request, and names the dependency that makes it so. */
-export function warnAboutRequestScope(where: string, provider: ProviderWrapper): void {
+/** Names the dependency for which Nest creates a listener only in a request, and the fix. */
+export function explainRequestScope(provider: ProviderWrapper): string {
   const chain = chainToRequest(provider, new Set([provider])) ?? [];
   const [direct] = chain;
   const cause =
@@ -15,9 +15,7 @@ export function warnAboutRequestScope(where: string, provider: ProviderWrapper):
     direct === undefined || direct === 'REQUEST'
       ? "Move the method to a singleton provider, and read what it needs from the event's headers."
       : `Inject ModuleRef instead of ${direct}, and resolve that for each event.`;
-  new Logger('OutboxListeners').warn(
-    `${where} will fail for every event, because ${cause}. ${remedy} ${REQUEST_SCOPE_RECIPE}`,
-  );
+  return `${cause}. ${remedy} ${REQUEST_SCOPE_RECIPE}`;
 }
 
 /** The names of the dependencies that lead to a request-scoped provider. Undefined if all paths are circular. */

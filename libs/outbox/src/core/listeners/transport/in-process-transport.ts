@@ -10,7 +10,7 @@ import {
   RetryLaterError,
 } from '../../support/errors.js';
 import { describeErrorInDetail } from '../../support/log-text.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
+import { checkOptions, type OptionNames } from '../../support/options.js';
 import { delivered, held, lateRetry, type PublishOutcome, withCause } from '../../transport/publish-outcome.js';
 import {
   type OutgoingEvent,
@@ -51,11 +51,11 @@ export class InProcessTransport implements Transport {
 
   /** @throws ConfigurationError when `source` is not a URI reference. */
   constructor(options: InProcessTransportOptions = {}) {
-    warnAboutUnknownOptions('InProcessTransport', options, OPTION_NAMES);
+    checkOptions('InProcessTransport', options, OPTION_NAMES);
     this.#source = requireSource('InProcessTransport', options.source);
   }
 
-  /** @throws ConfigurationError when there is no InboxModule, or the consumer has no handler for a routed type. */
+  /** @throws ConfigurationError when there is no InboxModule, or the consumer has no callable handler for a routed type. */
   attach({ destination, types, findAll, waitAtShutdown }: TransportHost): void {
     const hasConsumer = (inbox: EventHandlers): boolean => inbox.typesOf(destination) !== undefined;
     const inboxes = [...findAll<EventHandlers>(EVENT_HANDLERS)];
@@ -79,6 +79,7 @@ export class InProcessTransport implements Transport {
         `The in-process destination "${destination}" has neither a listener nor a route, so its settings have no effect. Give it the name in the listener's @OnOutboxEvent(), or remove it from "destinations".`,
       );
     }
+    handlers?.requireCallable(destination);
     this.#handlers.set(destination, handlers);
     this.#waitAtShutdown = waitAtShutdown;
   }
