@@ -26,7 +26,7 @@ const PARTS = {
     'core/database/sql-state.ts',
     'core/event/diagnostics/excluded-properties.ts',
     'core/event/handlers.ts',
-    'core/support/boolean-options.ts',
+    'core/support/options.ts',
   ],
   testing: ['core', 'formats', 'http', 'operations'],
 };

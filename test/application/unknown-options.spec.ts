@@ -3,7 +3,11 @@ import { type DynamicModule } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import {
+  BackfillService,
+  ConfigurationError,
+  DeadLetterService,
   EmitsEvent,
+  EventLogService,
   eventBridgeSource,
   Inbox,
   InboxModule,
@@ -12,6 +16,8 @@ import {
   OutboxEvent,
   OutboxHealthService,
   OutboxModule,
+  ReplayService,
+  RetentionService,
   snsSource,
   standardWebhooksSource,
 } from 'nestjs-transactional-outbox';
@@ -32,26 +38,20 @@ import { SqsTransport } from 'nestjs-transactional-outbox/sqs';
 import { SqsServer } from 'nestjs-transactional-outbox/sqs/server';
 import { stripeSource } from 'nestjs-transactional-outbox/stripe';
 import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { DashboardFigures } from '../../libs/outbox/src/dashboard/dashboard-figures.js';
-import { captureLog } from '../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
 import { noted, OrderNoted, startOutboxApp } from '../support/outbox-app.js';
 
 let database: TestDatabase;
-let log: string[];
 
 beforeAll(async () => {
   database = await createMigratedDatabase();
 });
 afterAll(() => database.drop());
-beforeEach(() => {
-  log = captureLog('warn');
-});
 
-const warnings = () => log.filter((line) => line.includes('is not an option'));
-const warning = (owner: string, path: string, advice: string): string =>
-  `${owner}: "${path}" is not an option, and is ignored. ${advice}`;
+const refusal = (owner: string, path: string, advice: string): ConfigurationError =>
+  new ConfigurationError(`${owner}: "${path}" is not an option. ${advice}`);
 
 /** Options also come from JavaScript, and from factories without a return type. */
 const untyped = (options: object): never => options as never;
@@ -82,38 +82,41 @@ describe('unknown module options', () => {
     [
       'tables.constructor',
       { tables: { constructor: 'x' } },
-      'The options at this level are: event, delivery, lane, aggregate, destination.',
+      'Remove it. The options at this level are: event, delivery, lane, aggregate, destination.',
     ],
-  ])('%s from a factory gets one warning', async (path, mistake, advice) => {
-    await compile(OutboxModule.forRootAsync({ useFactory: () => ({ ...valid, ...mistake }) }));
-    expect(warnings()).toEqual([warning('OutboxModule', path, advice)]);
+  ])('%s from a factory is refused', async (path, mistake, advice) => {
+    await expect(compile(OutboxModule.forRootAsync({ useFactory: () => ({ ...valid, ...mistake }) }))).rejects.toThrow(
+      refusal('OutboxModule', path, advice),
+    );
   });
 
-  it('forRoot() accepts the extra module options and reports unknown ones', async () => {
-    await compile(InboxModule.forRoot(untyped({ allowUnsigned: true, isGlobal: true, retention: { evryMs: 1 } })));
-    expect(warnings()).toEqual([warning('InboxModule', 'retention.evryMs', 'Did you mean "retention.everyMs"?')]);
+  it('forRoot() accepts the extra module options and refuses unknown ones', async () => {
+    await expect(
+      compile(InboxModule.forRoot(untyped({ allowUnsigned: true, isGlobal: true, retention: { evryMs: 1 } }))),
+    ).rejects.toThrow(refusal('InboxModule', 'retention.evryMs', 'Did you mean "retention.everyMs"?'));
   });
 
-  it('forRootAsync() warns about an option that is passed beside useFactory instead of being returned by it', () => {
-    InboxModule.forRootAsync(untyped({ useFactory: () => ({}), inject: [], isGlobal: true, parkAfter: 3 }));
-    expect(warnings()).toEqual([warning('InboxModule.forRootAsync()', 'parkAfter', 'Return it from the factory.')]);
+  it('forRootAsync() refuses an option that is passed beside useFactory instead of being returned by it', () => {
+    expect(() =>
+      InboxModule.forRootAsync(untyped({ useFactory: () => ({}), inject: [], isGlobal: true, parkAfter: 3 })),
+    ).toThrow(refusal('InboxModule.forRootAsync()', 'parkAfter', 'Return it from the factory.'));
   });
 
-  it('if the options are a class instance, only unknown keys of its nested plain objects cause a warning', async () => {
+  it('if the options are a class instance, only unknown keys of its nested plain objects are refused', async () => {
     class Settings {
       readonly environment = process.env;
       readonly destinations = valid.destinations;
       readonly routes = valid.routes;
       readonly dispatcher = untyped({ wakeup: false });
     }
-    await compile(OutboxModule.forRootAsync({ useFactory: () => new Settings() }));
-    expect(warnings()).toEqual([warning('OutboxModule', 'dispatcher.wakeup', 'Did you mean "dispatcher.wakeUp"?')]);
+    await expect(compile(OutboxModule.forRootAsync({ useFactory: () => new Settings() }))).rejects.toThrow(
+      refusal('OutboxModule', 'dispatcher.wakeup', 'Did you mean "dispatcher.wakeUp"?'),
+    );
   });
 
-  it('inherited and undefined keys are not reported', async () => {
+  it('inherited and undefined keys are accepted', async () => {
     const options = Object.assign(Object.create({ ...valid, other: 1 }), { unset: undefined });
-    await compile(OutboxModule.forRootAsync({ useFactory: () => options }));
-    expect(warnings()).toEqual([]);
+    await expect(compile(OutboxModule.forRootAsync({ useFactory: () => options }))).resolves.toBeUndefined();
   });
 });
 
@@ -192,29 +195,51 @@ describe('other unknown options', () => {
       (options) => OnOutboxEvent('mail', OrderNoted, options),
       { dataSource: 'second' },
     ],
-  ])('%s reports %s', (owner, wrong, right, create, others) => {
-    create(untyped({ ...others, [wrong]: 1 }));
-    expect(warnings()).toEqual([warning(owner, wrong, `Did you mean "${right}"?`)]);
+  ])('%s refuses %s', (owner, wrong, right, create, others) => {
+    expect(() => create(untyped({ ...others, [wrong]: 1 }))).toThrow(refusal(owner, wrong, `Did you mean "${right}"?`));
   });
 });
 
 describe('unknown options of a method call', () => {
-  it('each name is reported once, and the call succeeds', async () => {
+  it('emit() and transaction() store nothing, and accept an undefined value', async () => {
     const app = await startOutboxApp({ database });
     onTestFinished(() => app.close());
-    for (const _round of [1, 2]) {
-      const emit = (): Promise<string[]> => app.outbox.emit(noted(randomUUID()), untyped({ delay: 5 }));
-      expect(await app.outbox.transaction(emit, untyped({ isolaton: 'SERIALIZABLE' }))).toHaveLength(1);
-      await app.module.get(OutboxHealthService).check(untyped({ stalledAfter: 1 }));
-    }
-    expect(warnings()).toEqual([
-      warning('transaction()', 'isolaton', 'Did you mean "isolation"?'),
-      warning('emit()', 'delay', 'Did you mean "delayMs"?'),
-      warning('The outbox health check', 'stalledAfter', 'Did you mean "stalledAfterMs"?'),
-    ]);
+    const orderId = randomUUID();
+    const emit = (options: unknown) => () => app.outbox.emit(noted(orderId), options as never);
+    const stored = () =>
+      database.query("select from outbox_event where payload::text like '%' || $1 || '%'", [orderId]);
+    await expect(app.outbox.transaction(emit({ delay: 5000 }))).rejects.toThrow(
+      refusal('emit()', 'delay', 'Did you mean "delayMs"?'),
+    );
+    await expect(app.outbox.transaction(emit(5000))).rejects.toThrow('the options must be an object');
+    await expect(app.outbox.transaction(emit({}), untyped({ isolaton: 'SERIALIZABLE' }))).rejects.toThrow(
+      refusal('transaction()', 'isolaton', 'Did you mean "isolation"?'),
+    );
+    await expect(app.outbox.transaction(emit({}), 'SERIALIZABLE' as never)).rejects.toThrow('must be an object');
+    expect(await stored()).toHaveLength(0);
+    await app.outbox.transaction(emit({ delay: undefined, delayMs: undefined }));
+    expect(await stored()).toHaveLength(1);
   });
 
-  it('the "id" option of TestListeners.deliver() causes no warning', async () => {
+  it('the health check and the changes of an operator refuse them', async () => {
+    const { module, close } = await startOutboxApp({ database });
+    onTestFinished(close);
+    const [filter, change] = [{ destination: 'memory' }, { by: 'test', reason: 'test' }];
+    const dryRun = untyped({ dryRun: true });
+    for (const call of [
+      () => module.get(OutboxHealthService).check(dryRun),
+      () => module.get(DeadLetterService).redrive(filter, change, dryRun),
+      () => module.get(DeadLetterService).discard(filter, change, dryRun),
+      () => module.get(ReplayService).replay(filter, change, dryRun),
+      () => module.get(BackfillService).backfill({ ...filter, types: ['order.noted'] }, change, dryRun),
+      () => module.get(EventLogService).retryNow(filter, change, dryRun),
+      () => module.get(EventLogService).discardPending(filter, change, dryRun),
+      () => module.get(RetentionService).prune(untyped({ olderThanMs: 0, dryRun: true })),
+    ])
+      await expect(call()).rejects.toThrow('"dryRun" is not an option');
+  });
+
+  it('the "id" option of TestListeners.deliver() is accepted', async () => {
     class Mail {
       @OnOutboxEvent('mail', OrderNoted)
       send(event: OrderNoted): string {
@@ -224,15 +249,15 @@ describe('unknown options of a method call', () => {
     const module = await Test.createTestingModule({ imports: [OutboxTestingModule], providers: [Mail] }).compile();
     onTestFinished(() => module.close());
     await module.init();
-    await module.get(TestListeners).deliver(noted(randomUUID()), { id: 'first' });
-    expect(warnings()).toEqual([]);
+    expect(await module.get(TestListeners).deliver(noted(randomUUID()), { id: 'first' })).toEqual({
+      mail: 'processed',
+    });
   });
 
-  it("the dashboard's own health checks cause no warning", async () => {
+  it("the dashboard's own health checks are accepted", async () => {
     const dashboard = OutboxDashboardModule.forRoot({ path: 'outbox', guards: [{ canActivate: () => true }] });
     const app = await startOutboxApp({ database, imports: [dashboard] });
     onTestFinished(() => app.close());
     expect(await app.module.get(DashboardFigures).read()).toHaveLength(1);
-    expect(warnings()).toEqual([]);
   });
 });

@@ -27,7 +27,7 @@ import { superviseServers } from './brokers/shared/nest-servers/supervised-serve
 import { type BrokerServices, FailedMessages } from './brokers/shared/parking/failed-messages.js';
 import { InboxSharedModule, SharedCrashState } from './brokers/shared/shared-crash-state.js';
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
-import { checkIsGlobal, warnAboutAsyncOptions, warnAboutModuleOptions } from './core/config/option-names.js';
+import { checkAsyncOptions, checkIsGlobal, checkModuleOptions } from './core/config/option-names.js';
 import { describeDataSource, outboxToken } from './core/config/tokens.js';
 import { applicationPoolSize } from './core/database/application-clients.js';
 import { EVENT_HANDLERS, EVENT_QUEUE, type EventQueue } from './core/event/handlers.js';
@@ -45,7 +45,7 @@ import { InboxShutdown } from './core/inbox/inbox-shutdown.js';
 import { HandlerCaller } from './core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from './core/inbox/nest/inbox.guard.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
-import { warnAboutIdleListeners } from './core/listeners/listener-explorer.js';
+import { checkIdleListeners } from './core/listeners/listener-explorer.js';
 import { InheritedOptions } from './core/listeners/listener-inbox-options.js';
 import type { OutdatedTables } from './core/schema/outdated-tables.js';
 import { type ExpectedTables, OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
@@ -124,7 +124,7 @@ const { ConfigurableModuleClass, ASYNC_OPTIONS_TYPE, MODULE_OPTIONS_TOKEN } =
 export class InboxModule extends ConfigurableModuleClass {
   /** Registers the module with options from a factory or a class. */
   static override forRootAsync(options: typeof ASYNC_OPTIONS_TYPE): DynamicModule {
-    warnAboutAsyncOptions('InboxModule', options, INBOX_OPTION_NAMES);
+    checkAsyncOptions('InboxModule', options, INBOX_OPTION_NAMES);
     // biome-ignore lint/complexity/noThisInStatic: Nest registers the class on which the method is called.
     return super.forRootAsync(options);
   }
@@ -145,7 +145,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
     {
       provide: OPTIONS,
       useFactory: (options: InboxModuleOptions) => {
-        warnAboutModuleOptions('InboxModule', options, INBOX_OPTION_NAMES);
+        checkModuleOptions('InboxModule', options, INBOX_OPTION_NAMES);
         return resolveInboxOptions(options);
       },
       inject: [MODULE_OPTIONS_TOKEN],
@@ -338,7 +338,7 @@ class InboxStarter implements OnModuleInit {
     this.rawBodies.warnAbout(routes.map(({ where }) => where));
 
     const listeners = all.filter(({ method }) => method.isInProcess && !method.isRoute && !method.subscription);
-    warnAboutIdleListeners(
+    checkIdleListeners(
       listeners.map(({ handler }) => handler),
       findQueues(),
     );

@@ -23,10 +23,10 @@ import type { OutboxFeatureOptions, OutboxModuleExtras, OutboxRootOptions } from
 import { dataSourceAlias, providerFrom, refuseBareImport, withOptions } from './core/config/module-setup.js';
 import { optionalFunction } from './core/config/option-checks.js';
 import {
+  checkAsyncOptions,
   checkIsGlobal,
+  checkModuleOptions,
   OUTBOX_OPTION_NAMES,
-  warnAboutAsyncOptions,
-  warnAboutModuleOptions,
 } from './core/config/option-names.js';
 import { type ResolvedOptions, resolveOptions } from './core/config/resolved-options.js';
 import { describeDataSource, nameOfToken, outboxToken } from './core/config/tokens.js';
@@ -44,6 +44,7 @@ import { OutboxService } from './core/emit/outbox.service.js';
 import { OutboxQueue } from './core/emit/outbox-queue.js';
 import { PostgresEventStore } from './core/emit/store/postgres-event-store.js';
 import { EVENT_QUEUE } from './core/event/handlers.js';
+import { EventBusBridge } from './core/listeners/event-bus/event-bus-bridge.js';
 import { ListenerExplorer } from './core/listeners/listener-explorer.js';
 import {
   LISTENER_INBOX_OPTIONS,
@@ -192,7 +193,7 @@ export class OutboxModule extends ConfigurableModuleClass {
 
   /** Registers the module with options from a factory or a class. */
   static override forRootAsync(options: typeof ASYNC_OPTIONS_TYPE): DynamicModule {
-    warnAboutAsyncOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
+    checkAsyncOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
     // biome-ignore lint/complexity/noThisInStatic: Nest registers the class on which the method is called.
     return super.forRootAsync(options);
   }
@@ -256,6 +257,12 @@ function providersFor(dataSource: InjectionToken, isGlobal: boolean): Provider[]
       [DiscoveryService],
     ),
     provide(service, ({ outbox }) => outbox),
+    provide(
+      EventBusBridge,
+      ({ outbox, options }, modules: ModulesContainer) =>
+        new EventBusBridge(modules, outbox, (type) => options.routes.destinationsOf(type) !== undefined),
+      [ModulesContainer],
+    ),
     fromOptions(EVENT_QUEUE, (options, outbox: OutboxService) => new OutboxQueue(outbox, options, dataSource), [
       service,
     ]),
@@ -325,14 +332,12 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
         explorer: ListenerExplorer,
         modules: ModuleRef,
       ) => {
-        warnAboutModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
+        checkModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
         const destinations = withFeatureDestinations(options?.destinations, features, modules);
         const routes = features.map((feature) => feature.routes);
         const { listeners, unrouted, lost, forms } = explorer;
         const discovered = { features: routes, destinations, listeners, unrouted, lost, forms };
-        const resolved = resolveOptions(options, discovered, new InProcessTransport());
-        explorer.warnAboutTypeNames(resolved.routes);
-        return resolved;
+        return resolveOptions(options, discovered, new InProcessTransport());
       },
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer, ModuleRef],
     },

@@ -197,10 +197,9 @@ describe("the manual's retention for phone numbers", () => {
 
   it.each([
     ['Infinity', Infinity, 1],
-    ['left out', undefined, 1],
     ['30 days', 30 * DAY_MS, 0],
   ])('prunes old events and inbox records only with a general period: %s', async (_, deliveredForMs, kept) => {
-    const { app, remove, twoMoreRuns } = await start({ deliveredForMs: deliveredForMs as number, aggregateTypes });
+    const { app, remove, twoMoreRuns } = await start({ deliveredForMs, aggregateTypes });
     try {
       await logEvents({ database } as never, { daysAgo: 400, delivered: 1 });
       await database.query(`insert into processed_events (consumer_name, event_id, event_type, content_digest, processed_at)

@@ -138,7 +138,7 @@ describe('automatic retention', () => {
     [{ deliveredForMs: WEEK_MS, batchSize: 0 }, /retention\.batchSize is 0/],
     [{ deliveredForMs: WEEK_MS, lockTimeoutMs: 0 }, /retention\.lockTimeoutMs is 0/],
     [{ deliveredForMs: WEEK_MS, aheadDays: 61 }, /retention\.aheadDays is 61/],
-    [{} as { deliveredForMs: number }, /"retention" has no "deliveredForMs"/], // as from JavaScript
+    [{} as { deliveredForMs: number }, /"retention.deliveredForMs" is missing/], // as from JavaScript
   ])('refuses %j', (retention, message) => {
     expect(() => resolveOptions({ destinations: {}, routes: [], retention })).toThrow(message);
   });

@@ -5,21 +5,16 @@ import { ConfigurationError, InboxModule, PartitionService, RetentionService } f
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { recordingListener } from '../../core/listeners/recording-listener.js';
-import { captureLog } from '../../support/capture-log.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
-import { eventually } from '../../support/eventually.js';
 import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
 import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../support/partitioned-log.js';
 
 const aggregateTypes = { phone: { deliveredForMs: 0 } };
 let database: TestDatabase;
 let app: OutboxApp | undefined;
-let log: string[];
-const warnings = () => log.filter((line) => /deliveredForMs|olderThanMs/.test(line));
 
 beforeEach(async () => {
   database = await createMigratedDatabase();
-  log = captureLog('warn');
 });
 afterEach(async () => {
   await app?.close();
@@ -41,28 +36,18 @@ function runWithConfig(outbox: object, ...args: string[]) {
 }
 
 describe.each([
-  [{ deliveredForMs: null }, 'is null, so delivered events are deleted after 30 days', 1],
-  [{ deliveredForMs: null, aggregateTypes }, 'is null, so delivered events are kept forever', 2],
-  [{ aggregateTypes }, 'is missing, so delivered events are kept forever', 2],
-])('the retention %j', (retention, warning, kept) => {
-  beforeEach(async () => {
-    for (const daysAgo of [29, 31]) await logEvents({ database } as never, { daysAgo, delivered: 1 });
-  });
-
-  it('states the period in effect once at startup', async () => {
-    app = await startOutboxApp({ database, outbox: { retention: { ...retention, everyMs: 100 } as never } });
-    const runs = vi.spyOn(app.module.get(RetentionService), 'enforce');
-    await eventually(() => expect(runs.mock.calls.length).toBeGreaterThan(1));
-    await eventually(async () => expect(await countEvents()).toBe(kept));
-    expect(warnings()).toEqual([expect.stringContaining(warning)]);
-  });
-
-  it('states it in the command, unless --older-than replaces it', async () => {
-    const run = (...flags: string[]) =>
-      runWithConfig({ listeners: true, retention }, 'retention', 'run', '--yes', ...flags);
-    expect(await run()).toMatchObject({ code: 0, err: expect.stringContaining(warning) });
-    expect(await countEvents()).toBe(kept);
-    expect(await run('--older-than', '40d')).toMatchObject({ code: 0, err: '' });
+  [{ deliveredForMs: null }, 'deliveredForMs" is null'],
+  [{ deliveredForMs: null, aggregateTypes }, 'deliveredForMs" is null'],
+  [{ aggregateTypes }, 'deliveredForMs" is missing'],
+  [{ deliveredForMs: DAY_MS, aggregatTypes: {} }, 'aggregatTypes" is not an option'],
+])('the retention %j', (retention, message) => {
+  it('is refused by the application and by the command, and deletes nothing', async () => {
+    await logEvents({ database } as never, { daysAgo: 31, delivered: 1 });
+    await expect(startOutboxApp({ database, outbox: { retention: retention as never } })).rejects.toThrow(message);
+    const { code, err } = await runWithConfig({ listeners: true, retention }, 'retention', 'run', '--yes');
+    expect(err).toContain(message);
+    expect(code).not.toBe(0);
+    expect(await countEvents()).toBe(1);
   });
 });
 
@@ -80,23 +65,13 @@ it('a method refuses an unset period and deletes nothing, but accepts zero', asy
   expect(await retention.enforce({ deliveredForMs: 0 })).toMatchObject({ events: 2 });
 });
 
-it('a method that receives an unset period beside aggregateTypes states the period in effect', async () => {
-  app = await startOutboxApp({ database });
-  await app.module.get(RetentionService).prune({ aggregateTypes } as never);
-  await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
-  expect(warnings()).toEqual([
-    expect.stringContaining('"olderThanMs" is missing, so delivered events are kept forever'),
-    expect.stringContaining('"deliveredForMs" is null, so delivered events are kept forever'),
-  ]);
-});
-
 it('a period of null drops no partition', async () => {
   app = await startOutboxApp({ database });
   await app.module.get(PartitionService).partition();
   await makeDay(app, 3);
   await logEvents(app, { daysAgo: 3, delivered: 2 });
-  await app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
-  expect(await countEvents()).toBe(2);
+  const enforced = app.module.get(RetentionService).enforce({ deliveredForMs: null as never, aggregateTypes });
+  await expect(enforced).rejects.toThrow('"deliveredForMs" is null');
   const partitions = app.module.get(PartitionService);
   await expect(partitions.maintain({ deliveredForMs: null as never })).rejects.toThrow('"deliveredForMs" is null');
   await partitions.maintain({ deliveredForMs: undefined });
@@ -127,7 +102,6 @@ it('enforce() reads a policy whose settings are getters of a class', async () =>
   await app.module.get(RetentionService).enforce(new Policy());
   const partitions = await database.query(`select from pg_inherits where inhparent = 'outbox_event'::regclass`);
   expect(partitions.length).toBeGreaterThan(20);
-  expect(warnings()).toEqual([]);
 });
 
 it.each([

@@ -1,10 +1,11 @@
 import { DataSource, type DataSourceOptions } from 'typeorm';
+import { checkSharedOptions, OUTBOX_OPTION_NAMES } from '../core/config/option-names.js';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
 import { DataSourceClient } from '../core/database/application-clients.js';
 import { type OutboxNames, outboxNames } from '../core/database/table-names.js';
 import { notifyDestinations, wakeUpChannel } from '../core/database/wake-up-channel.js';
-import { type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/inbox-options.js';
+import { INBOX_OPTION_NAMES, type ResolvedInboxOptions, resolveInboxOptions } from '../core/inbox/inbox-options.js';
 import { InProcessTransport } from '../core/listeners/transport/in-process-transport.js';
 import type { SchemaComponent } from '../core/schema/component.js';
 import { readVersion } from '../core/schema/migrate.js';
@@ -81,6 +82,7 @@ export class Session {
   /** Undefined without a configuration of the outbox. @throws ConfigurationError if it is invalid. */
   get outboxOptions(): ResolvedOptions | undefined {
     const { outbox } = this.config ?? {};
+    checkSharedOptions('"outbox" of the configuration file', outbox, OUTBOX_OPTION_NAMES);
     return outbox && resolveOptions({ ...outbox, ...this.chosenSchema }, undefined, new InProcessTransport());
   }
 
@@ -92,6 +94,7 @@ export class Session {
   /** Undefined without a configuration of the inbox. @throws ConfigurationError if it is invalid. */
   get inboxOptions(): ResolvedInboxOptions | undefined {
     const { inbox } = this.config ?? {};
+    checkSharedOptions('"inbox" of the configuration file', inbox, INBOX_OPTION_NAMES);
     return inbox && resolveInboxOptions({ ...inbox, ...this.chosenSchema });
   }
 

@@ -1,6 +1,6 @@
 import type { CanActivate, InjectionToken, ModuleMetadata, Type } from '@nestjs/common';
 import { ConfigurationError } from '../core/support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../core/support/options.js';
+import { checkOptions, type OptionNames, wholeNumber } from '../core/support/options.js';
 import { DAY_MS } from '../core/support/timing.js';
 import { DEFAULT_THRESHOLDS } from '../operations/health/health.service.js';
 
@@ -73,7 +73,7 @@ const DASHBOARD_OPTION_NAMES: OptionNames<OutboxDashboardOptions> = {
 export type ResolvedDashboardOptions = Readonly<ReturnType<typeof resolveDashboardOptions>>;
 
 export function resolveDashboardOptions(options: OutboxDashboardOptions) {
-  warnAboutUnknownOptions('OutboxDashboardModule', options, DASHBOARD_OPTION_NAMES);
+  checkOptions('OutboxDashboardModule', options, DASHBOARD_OPTION_NAMES);
   refuseWithoutGuard(options);
   if (options.login !== undefined && options.login !== 'bearer') {
     throw new ConfigurationError(

@@ -9,7 +9,7 @@ import type {
   TimestampedSourceOptions,
 } from '../core/inbox/inbox-source.js';
 import { ConfigurationError, InboxRefusedError } from '../core/support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../core/support/options.js';
+import { checkOptions, type OptionNames, wholeNumber } from '../core/support/options.js';
 import { isEventBridgeEvent, isSnsNotification, snsAttributes } from './declared-type.js';
 import { MESSAGE_ID_HEADER, parseSourceBody, requireSingleId } from './message.js';
 import { WebhookVerifier } from './webhook-verifier.js';
@@ -48,13 +48,13 @@ export function mapped({ map }: SourceOptions, read: InboxSource['read'], typeOf
 
 /** SNS notifications in an SQS queue. It verifies no signature: the queue's access policy decides who may send. */
 export function snsSource(options: SourceOptions = {}): InboxSource {
-  warnAboutUnknownOptions('snsSource()', options, SOURCE_OPTION_NAMES);
+  checkOptions('snsSource()', options, SOURCE_OPTION_NAMES);
   return { read: mapped(options, readNotification, notificationType) };
 }
 
 /** EventBridge events in an SQS queue, sent directly or through SNS. The payload is `detail`. */
 export function eventBridgeSource(options: SourceOptions = {}): InboxSource {
-  warnAboutUnknownOptions('eventBridgeSource()', options, SOURCE_OPTION_NAMES);
+  checkOptions('eventBridgeSource()', options, SOURCE_OPTION_NAMES);
   return { read: mapped(options, readBridgeEvent, bridgeEventType) };
 }
 
@@ -105,7 +105,7 @@ const PATTERN_IN_ORIGIN = /^(?:Kafka topic|NATS subject|Redis channel|TCP patter
  * `message-id`; use `map` to take it from the data.
  */
 export function nestClientSource(options: SourceOptions = {}): InboxSource {
-  warnAboutUnknownOptions('nestClientSource()', options, SOURCE_OPTION_NAMES);
+  checkOptions('nestClientSource()', options, SOURCE_OPTION_NAMES);
   return {
     read: mapped(options, ({ headers, json, origin }) => {
       const id = headers[MESSAGE_ID_HEADER] ?? headers['message-id'];
@@ -125,7 +125,7 @@ const NAME = 'standardWebhooksSource';
 
 /** JSON webhooks that are signed as Standard Webhooks, with `webhook-*` or `svix-*` headers. The payload is the body. */
 export function standardWebhooksSource(options: TimestampedSourceOptions): InboxSource {
-  warnAboutUnknownOptions('standardWebhooksSource()', options, TIMESTAMPED_OPTION_NAMES);
+  checkOptions('standardWebhooksSource()', options, TIMESTAMPED_OPTION_NAMES);
   const verifier = new WebhookVerifier(
     {
       secrets: secretsOf(NAME, options),

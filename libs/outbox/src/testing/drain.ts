@@ -3,7 +3,7 @@ import type { INestApplicationContext } from '@nestjs/common';
 import { addSummaries, type DispatchSummary } from '../core/dispatch/dispatch-summary.js';
 import { runDetached } from '../core/support/background.js';
 import { ConfigurationError } from '../core/support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../core/support/options.js';
+import { checkOptions, type OptionNames } from '../core/support/options.js';
 import { resolvesWithin, waitFor } from '../core/support/timing.js';
 import { type OutboxChoice, outboxOf, type TestOutbox } from './test-outbox.js';
 import type { UnfinishedDelivery } from './test-store.js';
@@ -43,7 +43,7 @@ export interface Drained extends DispatchSummary {
  *   dispatcher is disabled, or if the DataSource has no outbox.
  */
 export async function drain(app: INestApplicationContext, options: DrainOptions = {}): Promise<Drained> {
-  warnAboutUnknownOptions('drain()', options, OPTION_NAMES);
+  checkOptions('drain()', options, OPTION_NAMES);
   const { retries = 'wait', timeoutMs = 10_000 } = options;
   const outbox = outboxOf(app, options);
   refuseInTransaction(outbox);

@@ -1,6 +1,5 @@
 import { Injectable, type Type } from '@nestjs/common';
 import { BEFORE_CALL } from '../core/event/handlers.js';
-import { isNotBoolean, warnAboutNonBoolean } from '../core/support/boolean-options.js';
 import {
   ConfigurationError,
   type EventClass,
@@ -40,7 +39,6 @@ export function fanOutListener(webhooks: readonly Webhook[], { batch }: Pick<Web
       'WebhooksModule: "events" must list at least one event, each declared with webhook().',
     );
   }
-  if (isNotBoolean(batch)) warnAboutNonBoolean('WebhooksModule', 'batch', false);
   return (batch === true ? batchFanOut : singleFanOut)(webhooks, [first, ...others]);
 }
 

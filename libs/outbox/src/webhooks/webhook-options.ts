@@ -1,4 +1,4 @@
-import { isNotBoolean, warnAboutNonBoolean } from '../core/support/boolean-options.js';
+import { checkOptions, type OptionNames } from '../core/support/options.js';
 import type { HttpTransportOptions } from '../http/transport/index.js';
 import { ConfigurationError, type DestinationSettings } from '../index.js';
 import type { WebhookTableOptions } from './endpoint-migration.js';
@@ -46,19 +46,34 @@ const RANGES = [
   { name: 'maxEndpointsPerTenant', min: 1, max: Infinity },
 ] as const;
 
-const OPTION_NAMES: readonly string[] = [
-  ...['keys', 'allowHttp', 'disableAfterMs', 'http', 'migrate', 'schema'],
-  ...RANGES.map(({ name }) => name),
-];
+const OPTION_NAMES: OptionNames<WebhooksModuleOptions> = {
+  keys: 'opaque',
+  allowHttp: 'boolean',
+  disableAfterMs: true,
+  expireFailedAfterMs: true,
+  keepResponseBytes: true,
+  maxEndpointsPerTenant: true,
+  // HttpTransport checks them.
+  http: 'opaque',
+  migrate: true,
+  schema: true,
+};
+
+export const ASYNC_OPTION_NAMES = {
+  events: 'opaque',
+  batch: 'boolean',
+  destination: 'opaque',
+  imports: 'opaque',
+  useFactory: true,
+  inject: 'opaque',
+} as const;
 
 /** @throws ConfigurationError for a misspelled option or an invalid number. */
-export function checkOptions(options: WebhooksModuleOptions): void {
-  const unknown = Object.keys(options).find((name) => !OPTION_NAMES.includes(name));
-  if (unknown === 'batch') rejectOption(unknown, 'belongs beside "useFactory", not in its result');
-  if (unknown !== undefined) rejectOption(unknown, `is not one of the options ${OPTION_NAMES.join(', ')}`);
-
-  const { allowHttp, disableAfterMs } = options;
-  if (isNotBoolean(allowHttp)) warnAboutNonBoolean('WebhooksModule', 'allowHttp', false);
+export function checkWebhookOptions(options: WebhooksModuleOptions): void {
+  checkOptions('WebhooksModule', options, OPTION_NAMES, {
+    batch: 'It belongs beside "useFactory", not in its result.',
+  });
+  const { disableAfterMs } = options;
   if (disableAfterMs !== undefined && !(typeof disableAfterMs === 'number' && disableAfterMs > 0))
     rejectOption('disableAfterMs', 'must be a positive number of milliseconds');
   for (const { name, min, max } of RANGES) {

@@ -2,6 +2,7 @@ import { type DynamicModule, type FactoryProvider, Module, type ModuleMetadata }
 import type { ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { InProcessTransport } from '../core/listeners/transport/index.js';
+import { checkOptions } from '../core/support/options.js';
 import {
   DeadLetterService,
   EventLogService,
@@ -29,7 +30,12 @@ import {
   WebhookEndpointRecovered,
 } from './webhook-events.js';
 import { WebhookMessages } from './webhook-messages.js';
-import { checkOptions, type WebhooksModuleExtras, type WebhooksModuleOptions } from './webhook-options.js';
+import {
+  ASYNC_OPTION_NAMES,
+  checkWebhookOptions,
+  type WebhooksModuleExtras,
+  type WebhooksModuleOptions,
+} from './webhook-options.js';
 import { WebhookSender } from './webhook-sender.js';
 import { WebhookTables } from './webhook-tables.js';
 import { WebhookUpkeep } from './webhook-upkeep.js';
@@ -62,6 +68,7 @@ export class WebhooksModule {
       Pick<ModuleMetadata, 'imports'> &
       Pick<FactoryProvider<WebhooksModuleOptions>, 'useFactory' | 'inject'>,
   ): DynamicModule {
+    checkOptions('WebhooksModule', options, ASYNC_OPTION_NAMES);
     const { events, imports = [], useFactory, inject } = options;
     const fanOut = fanOutListener(events, options);
     const types = [...new Set(events.map(({ type }) => type))];
@@ -95,7 +102,7 @@ function servicesProvider(types: readonly string[]): FactoryProvider<WebhookServ
     inject: [OPTIONS, DataSource, OutboxService, EventLogService, DeadLetterService, ReplayService],
     useFactory: (options: WebhooksModuleOptions, dataSource, outbox, events: EventLogService, deadLetters, replays) => {
       const keys = new KeyRing(options?.keys);
-      checkOptions(options);
+      checkWebhookOptions(options);
       const tables = new WebhookTables(dataSource, options, events.table);
       const store = new EndpointStore(dataSource, keys, tables, events);
       const attempts = new AttemptStore(events, tables);

@@ -216,8 +216,8 @@ describe('a misconfigured background route', () => {
   it.each<[object, RegExp]>([
     [{ keepResult: true }, /"keepResult" cannot be combined with "background"/],
     [{ background: 'yes' }, /"background" must be true, or an object/],
-    [{ background: { batch: { size: 10 } } }, /"background" must be true, or an object/],
-    [{ background: { onStale: 'skip' } }, /"onStale" belongs beside "background"/],
+    [{ background: { batch: { size: 10 } } }, /"background.batch" is not an option/],
+    [{ background: { onStale: 'skip' } }, /onStale" is not an option. It belongs beside "background"/],
     [{ background: { transaction: false }, onStale: 'skip' }, /"onStale" needs a transaction/],
     [{ maxBodyBytes: 32 * 1_048_576 + 1 }, /maxBodyBytes.*33554432/],
     [{ maxBodyBytes: '25mb' }, /maxBodyBytes/],

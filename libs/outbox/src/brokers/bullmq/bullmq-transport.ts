@@ -2,7 +2,7 @@ import { type JobsOptions, Queue } from 'bullmq';
 import { isolated } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
 import { untilAborted, withDeadline } from '../../core/support/timing.js';
 import {
   type Dead,
@@ -65,7 +65,7 @@ const OPTION_NAMES: OptionNames<BullmqTransportOptions> = {
 type ResolvedBullmqOptions = Readonly<ReturnType<typeof resolveBullmqOptions>>;
 
 export function resolveBullmqOptions(options: BullmqTransportOptions) {
-  warnAboutUnknownOptions('BullmqTransport', options, OPTION_NAMES);
+  checkOptions('BullmqTransport', options, OPTION_NAMES);
   const { redis, queue, prefix = 'bull', jobOptions = {} } = options;
   if (typeof queue !== 'string' || !/^[^:]+$/.test(queue)) {
     throw new ConfigurationError('BullmqTransport: "queue" must be a non-empty name without a colon.');

@@ -5,7 +5,7 @@ import { runIsolated } from '../../core/support/background.js';
 import { isClassNamed } from '../../core/support/class-name.js';
 import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
@@ -78,7 +78,7 @@ export class ClientProxyTransport implements Transport {
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: ClientProxyTransportOptions) {
-    warnAboutUnknownOptions('ClientProxyTransport', options, OPTION_NAMES);
+    checkOptions('ClientProxyTransport', options, OPTION_NAMES);
     const { client, pattern, method = 'emit', encode, source } = options;
     if (typeof client?.emit !== 'function' || typeof client.connect !== 'function') {
       throw new ConfigurationError('ClientProxyTransport: "client" is not a ClientProxy of @nestjs/microservices.');

@@ -1,6 +1,6 @@
 import { ConfigurationError } from '../../core/support/errors.js';
 import { warnAboutVersions } from '../../core/support/optional-packages.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
@@ -41,7 +41,7 @@ const OPTION_NAMES: OptionNames<KafkaTransportOptions> = {
 export type ResolvedKafkaOptions = Readonly<ReturnType<typeof resolveKafkaOptions>>;
 
 export function resolveKafkaOptions(options: KafkaTransportOptions) {
-  warnAboutUnknownOptions('KafkaTransport', options, OPTION_NAMES);
+  checkOptions('KafkaTransport', options, OPTION_NAMES);
   return {
     createProducer: producerFactory(options.kafka),
     topic: options.topic ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),

@@ -2,7 +2,7 @@ import { connect, errors, type NatsConnection, type NodeConnectionOptions } from
 import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { explainInvalidUrl } from '../../core/support/invalid-url.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
@@ -36,7 +36,7 @@ const OPTION_NAMES: OptionNames<NatsTransportOptions> = {
 export type ResolvedNatsOptions = Readonly<ReturnType<typeof resolveNatsOptions>>;
 
 export function resolveNatsOptions(options: NatsTransportOptions) {
-  warnAboutUnknownOptions('NatsTransport', options, OPTION_NAMES);
+  checkOptions('NatsTransport', options, OPTION_NAMES);
   return {
     connect: connector('NatsTransport', options.nats),
     subject: options.subject ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),

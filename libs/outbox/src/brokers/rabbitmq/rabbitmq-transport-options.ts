@@ -1,6 +1,6 @@
 import type { Channel, Options, SocketOptions } from 'amqplib';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
@@ -55,7 +55,7 @@ export const CONNECT_TIMEOUT_MS = 10_000;
 const FRAME_MAX = 131_072;
 
 export function resolveRabbitmqOptions(options: RabbitmqTransportOptions) {
-  warnAboutUnknownOptions('RabbitmqTransport', options, OPTION_NAMES);
+  checkOptions('RabbitmqTransport', options, OPTION_NAMES);
   const { url, exchange = 'outbox', unroutable = 'retry' } = options;
   if (typeof url === 'string' ? !/^amqps?:\/\//.test(url) : typeof url !== 'object' || url === null) {
     throw new ConfigurationError(

@@ -3,7 +3,7 @@ import { Cluster, Redis, type RedisOptions } from 'ioredis';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { explainInvalidUrl } from '../../core/support/invalid-url.js';
 import { logLine } from '../../core/support/log-text.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
@@ -43,7 +43,7 @@ const OPTION_NAMES: OptionNames<RedisStreamsTransportOptions> = {
 export type ResolvedRedisStreamsOptions = Readonly<ReturnType<typeof resolveRedisStreamsOptions>>;
 
 export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions) {
-  warnAboutUnknownOptions('RedisStreamsTransport', options, OPTION_NAMES);
+  checkOptions('RedisStreamsTransport', options, OPTION_NAMES);
   return {
     createClient: clientFactory('RedisStreamsTransport', options.redis),
     stream: options.stream ?? (({ envelope }) => `outbox.event.${envelope.aggregateType}`),

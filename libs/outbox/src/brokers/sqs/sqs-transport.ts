@@ -8,7 +8,7 @@ import {
 } from '@aws-sdk/client-sqs';
 import { describeError } from '../../core/support/log-text.js';
 import { warnAboutVersions } from '../../core/support/optional-packages.js';
-import { warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions } from '../../core/support/options.js';
 import { untilAborted } from '../../core/support/timing.js';
 import {
   type Dead,
@@ -53,7 +53,7 @@ export class SqsTransport implements Transport {
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: SqsTransportOptions) {
-    warnAboutUnknownOptions('SqsTransport', options, OPTION_NAMES);
+    checkOptions('SqsTransport', options, OPTION_NAMES);
     warnAboutVersions('@aws-sdk/client-sqs');
     this.#options = resolveSqsOptions('SqsTransport', options);
     // Messages can fail independently, so the next event of an aggregate waits for the acknowledgement.

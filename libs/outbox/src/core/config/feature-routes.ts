@@ -1,8 +1,8 @@
-import { type DynamicModule, type InjectionToken, Logger } from '@nestjs/common';
+import { type DynamicModule, type InjectionToken } from '@nestjs/common';
 import { type ModuleRef, ModulesContainer } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { ConfigurationError } from '../support/errors.js';
-import { warnAboutUnknownOptions } from '../support/options.js';
+import { checkOptions } from '../support/options.js';
 import type { OutboxFeatureOptions, OutboxRootOptions } from './module-options.js';
 import { DESTINATION_NAMES, FEATURE_OPTION_NAMES } from './option-names.js';
 import { nameOfToken, outboxToken } from './tokens.js';
@@ -16,7 +16,7 @@ export type FeatureRoutes = readonly Omit<OutboxFeatureOptions, 'dataSource'>[];
 
 /** Provides the routes with `useValue`, so that they can be read before any provider is instantiated. */
 export function featureModule(options: OutboxFeatureOptions): DynamicModule {
-  warnAboutUnknownOptions('OutboxModule.forFeature()', options, FEATURE_OPTION_NAMES);
+  checkOptions('OutboxModule.forFeature()', options, FEATURE_OPTION_NAMES);
   if (!Array.isArray(options?.routes)) {
     throw new ConfigurationError('OutboxModule.forFeature() needs a list of routes: { routes: [{ events, to }] }.');
   }
@@ -57,16 +57,19 @@ export function withFeatureDestinations(
 ): OutboxRootOptions['destinations'] {
   const all = { ...configured };
   for (const [name, create] of features.flatMap(({ destinations }) => Object.entries(destinations ?? {}))) {
+    if (create === undefined) continue;
     if (typeof create !== 'function') {
-      new Logger('Outbox').warn(`OutboxModule.forFeature(): "destinations.${name}" is not a function, and is ignored.`);
-    } else if (Object.hasOwn(all, name)) {
+      throw new ConfigurationError(
+        `OutboxModule.forFeature(): "destinations.${name}" must be a function. Write it as () => ({ transport }).`,
+      );
+    }
+    if (Object.hasOwn(all, name)) {
       throw new ConfigurationError(
         `The destination "${name}" is defined twice. Rename one, or import its module once.`,
       );
-    } else {
-      all[name] = create(modules);
-      warnAboutUnknownOptions(`The destination "${name}"`, all[name], DESTINATION_NAMES);
     }
+    all[name] = create(modules);
+    checkOptions(`The destination "${name}"`, all[name], DESTINATION_NAMES);
   }
   return all;
 }

@@ -1,5 +1,5 @@
 import type { ConfigurableModuleAsyncOptions } from '@nestjs/common';
-import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
+import { checkOptions, type OptionNames } from '../support/options.js';
 import type {
   DestinationOptions,
   DestinationSettings,
@@ -12,7 +12,7 @@ import { namesOf } from './option-checks.js';
 import { RETENTION_NUMBERS } from './resolve-retention.js';
 
 export const SETTING_NAMES: OptionNames<DestinationSettings> = {
-  ordered: true,
+  ordered: 'boolean',
   batchSize: true,
   batchBytes: true,
   batchesInFlight: true,
@@ -30,7 +30,7 @@ export const SETTING_NAMES: OptionNames<DestinationSettings> = {
   maxOutageMs: true,
   pauseBaseMs: true,
   pauseCapMs: true,
-  externalEndpoints: (value) => value === true,
+  externalEndpoints: 'boolean',
 };
 
 export const DESTINATION_NAMES: OptionNames<DestinationOptions> = { transport: 'opaque', ...SETTING_NAMES };
@@ -53,11 +53,11 @@ export const OUTBOX_OPTION_NAMES: OptionNames<OutboxRootOptions> = {
   startUpChecks: true,
   completion: true,
   maxPayloadBytes: true,
-  preparedStatements: Boolean,
+  preparedStatements: 'boolean',
   dispatcher: {
-    enabled: Boolean,
+    enabled: 'boolean',
     schedule: true,
-    wakeUp: Boolean,
+    wakeUp: 'boolean',
     pollIntervalMs: true,
     poolSize: true,
     shutdownGraceMs: true,
@@ -81,7 +81,7 @@ export function isDestinationSetting(name: string): name is keyof DestinationSet
 
 type AsyncOptions = ConfigurableModuleAsyncOptions<unknown> & OutboxModuleExtras;
 
-const EXTRA_NAMES: OptionNames<OutboxModuleExtras> = { isGlobal: true, dataSource: true };
+const EXTRA_NAMES: OptionNames<OutboxModuleExtras> = { isGlobal: 'boolean', dataSource: true };
 
 const ASYNC_NAMES: OptionNames<AsyncOptions> = {
   ...EXTRA_NAMES,
@@ -94,27 +94,36 @@ const ASYNC_NAMES: OptionNames<AsyncOptions> = {
 };
 
 /** Checks the options that a module receives: those of `forRoot()` without the extras, or the result of a factory. */
-export function warnAboutModuleOptions<Options>(
+export function checkModuleOptions<Options>(
   module: string,
   options: Options,
   names: NoInfer<OptionNames<Options>>,
 ): void {
   const misplaced = adviceFor(EXTRA_NAMES, 'Pass it directly to forRoot() or forRootAsync().');
-  warnAboutUnknownOptions(module, options, names, misplaced);
+  checkOptions(module, options, names, misplaced);
+}
+
+/** Checks the options that the command reads from its configuration file, where they may still have the extras. */
+export function checkSharedOptions<Options>(
+  module: string,
+  options: Options | undefined,
+  names: NoInfer<OptionNames<Options>>,
+): void {
+  checkOptions<Options>(module, options, { ...names, ...EXTRA_NAMES });
 }
 
 /** Nest removes this option before the module receives the others. */
 export function checkIsGlobal(module: string, isGlobal: boolean | undefined): boolean | undefined {
-  warnAboutUnknownOptions(module, { isGlobal }, { isGlobal: Boolean });
+  checkOptions(module, { isGlobal }, { isGlobal: 'boolean' });
   return isGlobal;
 }
 
 /** Checks the argument of `forRootAsync()`. @param names the options that the factory returns. */
-export function warnAboutAsyncOptions(module: string, options: object, names: object): void {
+export function checkAsyncOptions(module: string, options: object, names: object): void {
   const misplaced = adviceFor(names, 'Return it from the factory.');
-  warnAboutUnknownOptions<AsyncOptions>(`${module}.forRootAsync()`, options, ASYNC_NAMES, misplaced);
+  checkOptions<AsyncOptions>(`${module}.forRootAsync()`, options, ASYNC_NAMES, misplaced);
 }
 
-function adviceFor(names: object, advice: string): Record<string, string> {
+export function adviceFor(names: object, advice: string): Record<string, string> {
   return Object.fromEntries(Object.keys(names).map((name) => [name, advice]));
 }

@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors.js';
 import { wholeNumber } from '../support/options.js';
 import { DAY_MS } from '../support/timing.js';
@@ -127,7 +126,7 @@ export function resolveDestination(
     maxOutageMs: number('maxOutageMs', hasEndpoints ? maxDeferAgeMs : 7 * DAY_MS, 0, 3650 * DAY_MS),
     pauseBaseMs: number('pauseBaseMs', 1000, 1, DAY_MS),
     pauseCapMs: number('pauseCapMs', 30_000, 1, DAY_MS),
-    ordered: optionalBoolean(`${whereOf('ordered')}.ordered`, options.ordered),
+    ordered: options.ordered,
     externalEndpoints: options.externalEndpoints === true,
     isChosen: {
       publishTimeoutMs: options.publishTimeoutMs !== undefined,
@@ -173,16 +172,10 @@ type NumberKey = Exclude<
   'transport' | 'rateLimit' | 'backoff' | 'externalEndpoints' | 'timeoutMs' | 'ordered'
 >;
 
-function optionalBoolean(where: string, value: unknown): boolean | undefined {
-  if (value === undefined || typeof value === 'boolean') return value;
-  throw new ConfigurationError(`${where} must be true or false.`);
-}
-
 function resolveTimeout(where: string, options: DestinationOptions): number | undefined {
   if (options.timeoutMs === undefined) return undefined;
   if (isListener(options)) return wholeNumber(where, options.timeoutMs, MINUTE_MS, 10, DAY_MS);
-  new Logger('Outbox').warn(`${where} is ignored, because it applies only to listeners. Use "publishTimeoutMs".`);
-  return undefined;
+  throw new ConfigurationError(`${where} applies only to listeners. Use "publishTimeoutMs".`);
 }
 
 function resolveRateLimit(where: string, options: DestinationOptions['rateLimit']): ResolvedDestination['rateLimit'] {

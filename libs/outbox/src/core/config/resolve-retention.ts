@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors.js';
 import { wholeNumber } from '../support/options.js';
 import { DAY_MS, HOUR_MS } from '../support/timing.js';
@@ -42,23 +41,16 @@ export function resolveRetention(
 ): ResolvedRetention | undefined {
   if (options === undefined) return undefined;
   refuseNullRetention(options);
-  const isEndless = keepsOtherEvents(options.deliveredForMs, options.aggregateTypes);
-  if (options.deliveredForMs === undefined && !isEndless) {
-    throw new ConfigurationError(
-      '"retention" has no "deliveredForMs". Specify how long delivered events stay in the event log, for example 30 days: 2592000000.',
-    );
-  }
-  const numbers = isEndless
-    ? {
-        ...resolveNumbers(RETENTION_NUMBERS, { ...options, deliveredForMs: undefined }, 'retention.'),
-        deliveredForMs: Infinity,
-      }
-    : resolveNumbers(RETENTION_NUMBERS, options, 'retention.');
+  refuseMissingPeriod('retention.deliveredForMs', options.deliveredForMs);
+  const numbers =
+    options.deliveredForMs === Infinity
+      ? {
+          ...resolveNumbers(RETENTION_NUMBERS, { ...options, deliveredForMs: undefined }, 'retention.'),
+          deliveredForMs: Infinity,
+        }
+      : resolveNumbers(RETENTION_NUMBERS, options, 'retention.');
   const periods = resolveShorterPeriods(options.aggregateTypes, numbers.deliveredForMs, 'retention.');
-  const periodWarnings = [
-    ...missingPeriodWarning('retention.deliveredForMs', options.deliveredForMs, numbers.deliveredForMs),
-    ...shortPeriodWarning([...routing.destinations.values()], numbers.deliveredForMs),
-  ];
+  const periodWarnings = shortPeriodWarning([...routing.destinations.values()], numbers.deliveredForMs);
   const typeWarnings = (routing.hasUnknownListeners ? [] : [...periods.keys()]).flatMap((type) =>
     unknownTypeWarning(type, routing.aggregateTypes),
   );
@@ -72,11 +64,6 @@ export function refuseNullRetention(retention: object | null | undefined): void 
   throw new ConfigurationError(
     '"retention" is null. Pass an object of settings, or omit the option to delete nothing.',
   );
-}
-
-/** Whether there is no general period. The types require `Infinity` for that, but JavaScript can also leave it out. */
-export function keepsOtherEvents(generalMs: number | undefined, aggregateTypes: AggregateTypes): boolean {
-  return (generalMs ?? (aggregateTypes ? Infinity : 0)) === Infinity;
 }
 
 /**
@@ -116,29 +103,12 @@ export function unknownTypeWarning(type: string, known: ReadonlySet<string>): st
   ];
 }
 
-/** @throws ConfigurationError if the period that a method has received is `null` or missing, as an unset setting is. */
+/** @throws ConfigurationError if a period is `null` or missing, as an unset setting is. */
 export function refuseMissingPeriod(name: string, givenMs: number | null | undefined): void {
-  if (givenMs === null || givenMs === undefined)
-    throw new ConfigurationError(describeMissingPeriod(name, givenMs, 'no events were deleted'));
-}
-
-/** Logs the `missingPeriodWarning` for the argument of a method. */
-export function warnAboutMissingPeriod(name: string, givenMs: number | null | undefined, effectiveMs: number): void {
-  for (const warning of missingPeriodWarning(name, givenMs, effectiveMs)) new Logger('OutboxRetention').warn(warning);
-}
-
-/** A warning that states the period in effect, if the option of that name is `null` or missing. */
-function missingPeriodWarning(name: string, givenMs: number | null | undefined, effectiveMs: number): string[] {
-  if (givenMs !== null && givenMs !== undefined) return [];
-  const effect =
-    effectiveMs === Infinity
-      ? 'delivered events are kept forever, except those of "aggregateTypes"'
-      : `delivered events are deleted after ${effectiveMs / DAY_MS} days`;
-  return [describeMissingPeriod(name, givenMs, effect)];
-}
-
-function describeMissingPeriod(name: string, givenMs: null | undefined, effect: string): string {
-  return `"${name}" is ${givenMs === null ? 'null' : 'missing'}, so ${effect}. Set it to a number of milliseconds, or to Infinity to keep them. Set Infinity in code, because JSON turns it into null.`;
+  if (givenMs !== null && givenMs !== undefined) return;
+  throw new ConfigurationError(
+    `"${name}" is ${givenMs === null ? 'null' : 'missing'}. Set it to the milliseconds for which delivered events are kept, such as 2592000000 for 30 days, or to Infinity.`,
+  );
 }
 
 /** The period of a deferred event counts from its emit. Retries do not matter: after a failed attempt, it counts from the delivery. */

@@ -2,6 +2,7 @@ import type { EntityManager, QueryRunner } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { findEventDefinition } from '../event/definition.js';
 import type { EventHeaders } from '../event/envelope.js';
+import { refuseSharedType } from '../event/shared-types.js';
 import {
   type CheckedErasure,
   checkErasure,
@@ -12,7 +13,7 @@ import {
 } from '../manual-changes/erasure.js';
 import type { LocalNotifier } from '../support/background.js';
 import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
-import { UnknownOptions } from '../support/options.js';
+import { checkOptions } from '../support/options.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
 import { outsideTransaction } from '../transaction/ambient-context.js';
@@ -49,10 +50,7 @@ export class OutboxService {
   // 6. owned-transaction.ts commits. tracked-transaction.ts then runs the callbacks that wake the dispatcher.
 
   private readonly wakeUps = new Map<string, () => void>();
-  private readonly unknownEmitOptions = new UnknownOptions<EmitOptions>('emit()', EMIT_OPTION_NAMES);
-  private readonly unknownTransactionOptions = new UnknownOptions<TransactionOptions>('transaction()', {
-    isolation: true,
-  });
+  private observer: EmitObserver | undefined;
 
   constructor(
     private readonly context: Pick<
@@ -82,7 +80,6 @@ export class OutboxService {
   emit(...args: unknown[]): Promise<string[]> {
     try {
       const call = readCall(args);
-      this.unknownEmitOptions.warnAbout(call.options);
       return this.storeAll([call], (store) => this.withEmitClient(call.manager, 'emit()', store));
     } catch (error) {
       return this.context.rejectEmit(error);
@@ -154,7 +151,11 @@ export class OutboxService {
     work: (manager: EntityManager) => Promise<T>,
     options: { readonly isolation?: IsolationLevel } = {},
   ): Promise<T> {
-    this.unknownTransactionOptions.warnAbout(options);
+    try {
+      checkOptions('transaction()', options, { isolation: true });
+    } catch (error) {
+      return Promise.reject(error);
+    }
     const call = { kind: 'callback', name: 'a callback of outbox.transaction()' } as const;
     const run = async (manager: EntityManager): Promise<T> => refuseObservable(call.name, await work(manager));
     return this.context.run(run, { call, isolation: options.isolation });
@@ -205,6 +206,11 @@ export class OutboxService {
     return outsideTransaction(() => this.context.run(store, { call: { kind: 'handler', name: 'a background route' } }));
   }
 
+  /** @internal */
+  observe(observer: EmitObserver): void {
+    this.observer = observer;
+  }
+
   private withEmitClient<T>(manager: EntityManager | undefined, caller: string, store: Store<T>): Promise<T> {
     try {
       return this.context.withEmitClient(manager, caller, store);
@@ -221,7 +227,12 @@ export class OutboxService {
     const store = (trace: EventHeaders | undefined): Promise<string[]> => {
       const prepared = Promise.all(emissions.map((emission) => this.prepare(emission, trace)));
       prepared.catch(() => undefined); // reported below, unless there is no transaction
-      return withEmitClient(async (client) => this.writeAll(client, await prepared), prepared);
+      return withEmitClient(async (client) => {
+        const ready = await prepared;
+        const ids = await this.writeAll(client, ready);
+        this.announceAtCommit(client, ready, ids);
+        return ids;
+      }, prepared);
     };
     // No emit span is needed if the caller supplied trace headers for every event.
     if (emissions.every(({ options }) => carriesTrace(options.headers))) return store(undefined);
@@ -230,8 +241,23 @@ export class OutboxService {
   }
 
   private async prepare({ events, options }: Emission, trace: EventHeaders | undefined): Promise<PreparedEmission> {
+    checkOptions('emit()', options, EMIT_OPTION_NAMES);
     const storeOptions = storeOptionsOf(events, options);
-    return { events: await prepareEvents(events, options, this.options, trace), options: storeOptions };
+    for (const event of events) {
+      const own = findEventDefinition(event?.constructor);
+      if (own !== undefined) refuseSharedType(own, this.options.routes.definitionOf(own.type, own.version));
+    }
+    this.observer?.onEmit(events);
+    const instances = [...events];
+    return { instances, events: await prepareEvents(events, options, this.options, trace), options: storeOptions };
+  }
+
+  private announceAtCommit(client: EmitClient, emissions: readonly PreparedEmission[], ids: readonly string[]): void {
+    const { observer } = this;
+    if (observer === undefined) return;
+    // An emit that its dedupe key has suppressed returns the ids of the earlier one.
+    const due = emissions.filter(({ events, options }) => !options?.schedule && ids.includes(events[0]?.id ?? ''));
+    client.onCommit(() => observer.onCommit(due.flatMap(({ instances }) => instances)));
   }
 
   private async writeAll(client: EmitClient, emissions: readonly PreparedEmission[]): Promise<string[]> {
@@ -277,19 +303,26 @@ export interface Emission {
   readonly options: EmitOptions;
 }
 
+/** Sees the instances that the application emits. */
+interface EmitObserver {
+  /** Called before anything is stored. If it throws, the emit is refused. */
+  onEmit(events: readonly object[]): void;
+  /** Called after the commit, with the events that were neither scheduled nor suppressed as duplicates. */
+  onCommit(events: readonly object[]): void;
+}
+
 interface EmittingResult<T> {
   readonly result: T;
   readonly emissions: readonly Emission[];
 }
 
 interface PreparedEmission {
+  readonly instances: readonly object[];
   readonly events: readonly StorableEvent[];
   readonly options: StoreOptions | undefined;
 }
 
 type Store<T> = (client: EmitClient) => Promise<T>;
-
-type TransactionOptions = NonNullable<Parameters<OutboxService['transaction']>[1]>;
 
 interface EmitCall extends Emission {
   readonly manager: EntityManager | undefined;

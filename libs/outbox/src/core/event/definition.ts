@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
-import { isWholeBetween, type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
+import { checkOptions, isWholeBetween, type OptionNames } from '../support/options.js';
 import { findSchema, type SchemaInput, type StandardSchema } from './event-schema.js';
 import { copyJson, isObject, isPlainObject } from './json.js';
 import { Sensitive } from './sensitive.js';
@@ -168,10 +168,10 @@ const OPTION_NAMES: OptionNames<OutboxEventOptions> = {
   aggregate: true,
   aggregateId: true,
   sensitive: 'opaque',
-  parsed: true,
+  parsed: 'boolean',
   version: true,
   upcast: 'opaque',
-  ordered: Boolean,
+  ordered: 'boolean',
   onDead: true,
 };
 
@@ -186,7 +186,7 @@ export function OutboxEvent<E extends object = object>(
 ): (target: EventClass<E> | EventClass) => void {
   return (target) => {
     const where = `@OutboxEvent of ${target.name}`;
-    warnAboutUnknownOptions(where, options, OPTION_NAMES);
+    checkOptions(where, options, OPTION_NAMES);
     if (type.trim() === '')
       throw new ConfigurationError(`${where}: the type is empty. Specify an event type, for example 'order.placed'.`);
     if (!options?.aggregate?.trim())
@@ -195,12 +195,9 @@ export function OutboxEvent<E extends object = object>(
     if (!isWholeBetween(version, 1, 2_147_483_647)) {
       throw new ConfigurationError(`${where}: "version" is ${version}; it must be a whole number from 1.`);
     }
-    const ordered = options.ordered == null ? undefined : Boolean(options.ordered);
+    const { ordered } = options;
     if (options.onDead !== undefined && ordered === false) {
       throw new ConfigurationError(`${where}: "onDead" has no effect with "ordered: false". Remove one of them.`);
-    }
-    if (options.parsed !== undefined && typeof options.parsed !== 'boolean') {
-      throw new ConfigurationError(`${where}: "parsed" must be true or false.`);
     }
     if (options.upcast !== undefined) requireUpcastChain(where, version, options.upcast);
     if (options.aggregateId !== undefined && options.aggregateId !== aggregateIdProperty(target)) {

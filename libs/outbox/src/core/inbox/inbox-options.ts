@@ -152,12 +152,12 @@ export const INBOX_OPTION_NAMES: OptionNames<InboxModuleOptions> = {
   table: true,
   migrate: true,
   secret: 'opaque',
-  requireSignature: (value, { secret }) => (value === '' || secret === undefined ? 'unset' : Boolean(value)),
-  allowUnsigned: (value) => value === true,
+  requireSignature: 'boolean',
+  allowUnsigned: 'boolean',
   ...namesOf(NUMBERS),
   retention: namesOf(PRUNING_NUMBERS),
-  preparedStatements: Boolean,
-  globalEnhancers: true,
+  preparedStatements: 'boolean',
+  globalEnhancers: 'boolean',
   listenerConcurrency: true,
   isolation: true,
   databaseTimeoutMs: true,
@@ -187,7 +187,6 @@ export function resolveInboxOptions(options: InboxModuleOptions) {
       `"dedupeWindowMs" (${dedupeWindowMs}) must be longer than "longestRedeliveryMs" (${longestRedeliveryMs}): an event that is redelivered after its record is pruned would be applied twice.`,
     );
   }
-  if (typeof globalEnhancers !== 'boolean') throw new ConfigurationError('"globalEnhancers" must be true or false.');
   refuseNullRetention(retention);
   return {
     tables,
@@ -230,6 +229,5 @@ function resolveSignature(options: InboxModuleOptions): { secrets: readonly stri
   if (secrets.length === 0) {
     throw new ConfigurationError('"secret" is an empty list. Provide at least one secret.');
   }
-  // An empty environment variable must not turn the check off.
-  return { secrets, requireSignature: typeof requireSignature === 'string' || (requireSignature ?? true) };
+  return { secrets, requireSignature: requireSignature ?? true };
 }

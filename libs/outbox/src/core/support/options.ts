@@ -1,6 +1,4 @@
-import { Logger } from '@nestjs/common';
 import { distance } from 'fastest-levenshtein';
-import { type CountsAs, isNotBoolean, warnAboutNonBoolean } from './boolean-options.js';
 import { ConfigurationError } from './errors.js';
 
 type NotOptions = ((...args: never[]) => unknown) | { readonly prototype: unknown } | string;
@@ -11,101 +9,102 @@ type MemberOf<Value> = Value extends readonly (infer Member)[] ? Member : Value[
  * How to treat the value of an option:
  *
  * - `true`: it is not an object.
- * - a function: it is a boolean that does not reject other types. The function returns what such a value counts as.
+ * - `'boolean'`: it is true or false.
  * - `'opaque'`: its keys are not options of this library, as in a list of names, headers or a client's configuration.
  * - names: it is an options object.
  * - `[names]`: it is a list or a record of options objects.
  */
 type Treatment<Value> = [ObjectsOf<Value>] extends [never]
-  ? true | CountsAs
+  ? [NonNullable<Value>] extends [boolean]
+    ? 'boolean'
+    : true
   : 'opaque' | OptionNames<ObjectsOf<Value>> | readonly [OptionNames<MemberOf<ObjectsOf<Value>>>];
 
 /** Every key of an options type. A list of this type does not compile if an option is missing from it. */
 export type OptionNames<Options> = { readonly [Name in keyof Options & string]: Treatment<Options[Name]> };
 
 interface NameTree {
-  readonly [name: string]: true | CountsAs | 'opaque' | NameTree | readonly [NameTree];
+  readonly [name: string]: true | 'boolean' | 'opaque' | NameTree | readonly [NameTree];
 }
 
 function isCollection(names: NameTree | readonly [NameTree]): names is readonly [NameTree] {
   return Array.isArray(names);
 }
 
-/** Bounds the log and the memory if the keys come from data. */
-const MAX_WARNINGS = 100;
-
-/** By option name: the advice to log if that option was put in the wrong object. */
+/** By option name: the advice to give if that option was put in the wrong object. */
 type Misplaced = Readonly<Record<string, string>>;
 
-/** Warns once about each key that is not an option, and each boolean option with a value of another type. Never throws. */
-export class UnknownOptions<Options> {
-  private readonly reported = new Set<string>();
-  private readonly root: NameTree;
-
-  /** @param owner what takes the options, as the user writes it: `HttpTransport`. */
-  constructor(
-    private readonly owner: string,
-    names: OptionNames<Options>,
-    private readonly misplaced: Misplaced = {},
-  ) {
-    this.root = names as NameTree; // the compiler cannot resolve the mapped type of a type parameter
-  }
-
-  warnAbout(options: Options | undefined): void {
-    this.visit(options, this.root, '');
-  }
-
-  private visit(options: unknown, names: NameTree, prefix: string): void {
-    if (!isRecord(options)) return;
-    for (const name of Object.keys(options)) {
-      if (Object.hasOwn(names, name) || mayHaveOtherMembers(options) || options[name] === undefined) continue;
-      this.report(name, names, prefix);
-    }
-    for (const name in names) {
-      const nested = names[name];
-      if (typeof nested === 'function' && isNotBoolean(options[name]) && this.admit(prefix + name))
-        warnAboutNonBoolean(this.owner, prefix + name, nested(options[name], options));
-      if (typeof nested !== 'object') continue;
-      if (isCollection(nested)) this.visitEach(options[name], nested[0], `${prefix}${name}.`);
-      else this.visit(options[name], nested, `${prefix}${name}.`);
-    }
-  }
-
-  private visitEach(collection: unknown, names: NameTree, prefix: string): void {
-    if (!isRecord(collection)) return;
-    for (const [key, member] of Object.entries(collection)) this.visit(member, names, `${prefix}${key}.`);
-  }
-
-  /** Returns true for the first warning about a path. */
-  private admit(path: string): boolean {
-    if (this.reported.has(path) || this.reported.size >= MAX_WARNINGS) return false;
-    this.reported.add(path);
-    return true;
-  }
-
-  private report(name: string, beside: NameTree, prefix: string): void {
-    const path = prefix + name;
-    if (!this.admit(path)) return;
-    const advice = this.adviceOn(name, beside, prefix);
-    new Logger('Outbox').warn(`${this.owner}: ${JSON.stringify(path)} is not an option, and is ignored. ${advice}`);
-  }
-
-  private adviceOn(name: string, beside: NameTree, prefix: string): string | undefined {
-    if (Object.hasOwn(this.misplaced, name)) return this.misplaced[name];
-    const nearest = nearestOptions(name, beside, prefix, this.root);
-    if (nearest.length === 0) return `The options at this level are: ${Object.keys(beside).join(', ')}.`;
-    return `Did you mean ${nearest.map((path) => JSON.stringify(path)).join(' or ')}?`;
-  }
+interface Check {
+  readonly owner: string;
+  readonly root: NameTree;
+  readonly misplaced: Misplaced | undefined;
 }
 
-/** Checks options that are read once. A method should keep an `UnknownOptions`, so that it warns only once. */
-export function warnAboutUnknownOptions<Options>(
+/** The options that take a boolean as well as an object. Each rejects other values itself. */
+const SWITCHES_WITH_SETTINGS: readonly string[] = ['listeners', 'background', 'ssrfGuard'];
+const PERIOD = /(Ms|Seconds)$/;
+
+/**
+ * Refuses options that would be ignored or misread. `undefined` always means that an option is not set. No error shows a
+ * value, because it can be a secret.
+ *
+ * @param owner what takes the options, as the user writes it: `HttpTransport`.
+ * @throws ConfigurationError for a key that is not an option, a switch that is not a boolean, a period that is `null`, or
+ *   another value in place of an options object.
+ */
+export function checkOptions<Options>(
   owner: string,
   options: Options | undefined,
   names: NoInfer<OptionNames<Options>>,
   misplaced?: Misplaced,
 ): void {
-  new UnknownOptions<Options>(owner, names, misplaced).warnAbout(options);
+  const root = names as NameTree; // the compiler cannot resolve the mapped type of a type parameter
+  if (isScalar(options)) throw new ConfigurationError(`${owner}: the options must be an object.`);
+  checkObject({ owner, root, misplaced }, options, root, '');
+}
+
+function checkObject(check: Check, options: unknown, names: NameTree, prefix: string): void {
+  if (!isRecord(options)) return;
+  for (const name of Object.keys(options)) {
+    if (Object.hasOwn(names, name) || mayHaveOtherMembers(options) || options[name] === undefined) continue;
+    throw refusal(check, prefix + name, `is not an option. ${adviceOn(check, name, names, prefix)}`);
+  }
+  for (const name in names) {
+    const [value, nested] = [options[name], names[name]];
+    if (value === undefined) continue;
+    const problem = problemOfValue(name, value, nested);
+    if (problem !== undefined) throw refusal(check, prefix + name, problem);
+    if (typeof nested !== 'object' || !isRecord(value)) continue;
+    if (!isCollection(nested)) checkObject(check, value, nested, `${prefix}${name}.`);
+    else for (const key of Object.keys(value)) checkObject(check, value[key], nested[0], `${prefix}${name}.${key}.`);
+  }
+}
+
+function problemOfValue(name: string, value: unknown, treatment: NameTree[string] | undefined): string | undefined {
+  if (treatment === 'boolean' && typeof value !== 'boolean') {
+    return "must be true or false. Convert an environment variable with value === 'true', or with value !== 'false' if the option is on by default.";
+  }
+  if (value === null && PERIOD.test(name)) {
+    return 'is null. Set it to a number. If you mean Infinity, set that in code, because JSON turns it into null.';
+  }
+  if (typeof treatment !== 'object' || isCollection(treatment) || SWITCHES_WITH_SETTINGS.includes(name))
+    return undefined;
+  return isScalar(value) ? `must be an object. Its options are: ${Object.keys(treatment).join(', ')}.` : undefined;
+}
+
+function refusal({ owner }: Check, path: string, problem: string): ConfigurationError {
+  return new ConfigurationError(`${owner}: ${JSON.stringify(path)} ${problem}`);
+}
+
+function adviceOn({ root, misplaced = {} }: Check, name: string, beside: NameTree, prefix: string): string | undefined {
+  if (Object.hasOwn(misplaced, name)) return misplaced[name];
+  const nearest = nearestOptions(name, beside, prefix, root);
+  if (nearest.length === 0) return `Remove it. The options at this level are: ${Object.keys(beside).join(', ')}.`;
+  return `Did you mean ${nearest.map((path) => JSON.stringify(path)).join(' or ')}?`;
+}
+
+function isScalar(value: unknown): boolean {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

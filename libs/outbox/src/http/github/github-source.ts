@@ -1,13 +1,13 @@
 import { verify } from '@octokit/webhooks-methods';
 import { memberAt } from '../../core/event/json.js';
 import type { InboxSource, SignedSourceOptions, SourceEvent, SourceMessage } from '../../core/inbox/inbox-source.js';
-import { warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions } from '../../core/support/options.js';
 import { parseSourceBody } from '../../formats/message.js';
 import { mapped, SIGNED_OPTION_NAMES, secretsOf } from '../../formats/sources.js';
 
 /** GitHub webhooks in either content type, verified with `@octokit/webhooks-methods`. The type is `X-GitHub-Event`. */
 export function githubSource(options: SignedSourceOptions): InboxSource {
-  warnAboutUnknownOptions('githubSource()', options, SIGNED_OPTION_NAMES);
+  checkOptions('githubSource()', options, SIGNED_OPTION_NAMES);
   const secrets = secretsOf('githubSource', options);
   return {
     async verify({ headers, body }) {

@@ -2,12 +2,12 @@ import Stripe from 'stripe';
 import { parseTimestamp } from '../../core/event/validation/instantiate.js';
 import type { InboxSource, TimestampedSourceOptions } from '../../core/inbox/inbox-source.js';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions } from '../../core/support/options.js';
 import { mapped, secretsOf, TIMESTAMPED_OPTION_NAMES, toleranceSecondsOf } from '../../formats/sources.js';
 
 /** Stripe webhooks, verified with the `stripe` package. The payload is the whole event, snapshot or thin. */
 export function stripeSource(options: TimestampedSourceOptions): InboxSource {
-  warnAboutUnknownOptions('stripeSource()', options, TIMESTAMPED_OPTION_NAMES);
+  checkOptions('stripeSource()', options, TIMESTAMPED_OPTION_NAMES);
   const secrets = secretsOf('stripeSource', options);
   const toleranceSeconds = toleranceSecondsOf(options);
   const signature = Stripe.webhooks?.signature;

@@ -3,7 +3,7 @@ import type { LookupFunction } from 'node:net';
 import { isolated } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
 import type { Dead, PublishOutcome } from '../../core/transport/publish-outcome.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { isDead } from '../../formats/cloud-event-message.js';
@@ -93,7 +93,7 @@ const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
   endpoint: true,
   source: true,
   secret: 'opaque',
-  svixHeaders: (value) => value === true,
+  svixHeaders: 'boolean',
   headers: 'opaque',
   encode: true,
   tls: 'opaque',
@@ -103,7 +103,7 @@ const OPTION_NAMES: OptionNames<HttpTransportOptions> = {
   maxRetryAfterMs: true,
   unreachableDelayMs: true,
   connections: true,
-  requireInbox: true,
+  requireInbox: 'boolean',
   classify: true,
   onAttempt: true,
   ssrfGuard: { allow: 'opaque' },
@@ -116,7 +116,7 @@ const MAX_TIMER_MS = 2_147_483_647;
 export type ResolvedHttpOptions = Readonly<ReturnType<typeof resolveHttpOptions>>;
 
 export function resolveHttpOptions(options: HttpTransportOptions, closing: AbortSignal = new AbortController().signal) {
-  warnAboutUnknownOptions('HttpTransport', options, OPTION_NAMES);
+  checkOptions('HttpTransport', options, OPTION_NAMES);
   const addressPolicy = resolvePolicy(options);
   const isFixed = typeof options.url !== 'function';
   const lookup = options.lookup && isolated(options.lookup);
@@ -142,7 +142,7 @@ export function resolveHttpOptions(options: HttpTransportOptions, closing: Abort
         ? undefined
         : wholeOption('unreachableDelayMs', options.unreachableDelayMs, 1000),
     connections: wholeOption('connections', options.connections ?? 32, 1),
-    requireInbox: resolveRequireInbox(options),
+    requireInbox: options.requireInbox ?? false,
     classify: options.classify ? isolated(options.classify) : () => undefined,
     onAttempt: options.onAttempt && ignoringErrors(options.onAttempt),
     keptResponseBytes: options.onAttempt || options.requireInbox ? RESPONSE_START_BYTES : 0,
@@ -170,11 +170,6 @@ function resolveEndpoint({ url, endpoint }: HttpTransportOptions): HttpTransport
 }
 
 /** A text from an environment variable must not turn the check on or off by accident. */
-function resolveRequireInbox({ requireInbox = false }: HttpTransportOptions): boolean {
-  if (typeof requireInbox === 'boolean') return requireInbox;
-  throw new ConfigurationError('HttpTransport: "requireInbox" must be true or false.');
-}
-
 /** `secret: process.env.NAME` with the variable unset must not turn into unsigned requests. */
 function resolveSigner(options: HttpTransportOptions): CredentialOptions['signer'] {
   if (typeof options.secret === 'function') return options.secret;

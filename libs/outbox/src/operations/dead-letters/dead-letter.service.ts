@@ -11,7 +11,7 @@ import {
   type ManualChange,
 } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './dead-letters.sql.js';
@@ -250,6 +250,7 @@ export class DeadLetterService {
   async redrive(filter: DeadLetterFilter, change: ManualChange, options: RedriveOptions = {}): Promise<number> {
     const checked = checkFilter('redrive', filter, DEAD_LETTER_FILTER);
     checkChange('redrive', change);
+    checkOptions('redrive()', options, { perSecond: true, delayMs: true, limit: true, confirmedIds: 'opaque' });
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
@@ -273,6 +274,7 @@ export class DeadLetterService {
   ): Promise<number> {
     const checked = checkFilter('discard', filter, DEAD_LETTER_FILTER);
     checkChange('discard', change);
+    checkOptions('discard()', options, { limit: true, confirmedIds: 'opaque' });
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     return this.wakeDispatchers(await this.store.discard(checked, change, limit, options.confirmedIds));
   }

@@ -3,7 +3,7 @@ import type { SqlClient } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { heldBackAdvice } from '../../core/dispatch/diagnostics/held-back.js';
 import { type FirstTickAge, readTicks } from '../../core/dispatch/schedule/cron-package.js';
-import { UnknownOptions, wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { type RelayHealth, readRelay, relayHealthOf } from '../../wal/relay-state.js';
 import { retireCommand } from '../destinations/retirement.js';
@@ -244,11 +244,6 @@ export interface OutboxHealth {
  * dispatcher. Its cost does not grow with the backlog.
  */
 export class OutboxHealthService {
-  private readonly unknownThresholds = new UnknownOptions<HealthThresholds>('The outbox health check', {
-    stalledAfterMs: true,
-    laggingAfterMs: true,
-  });
-
   constructor(
     private readonly client: DataSourceClient,
     private readonly names: OutboxNames,
@@ -263,7 +258,7 @@ export class OutboxHealthService {
    * @throws the database's error if the query fails.
    */
   async check(thresholds: HealthThresholds = {}, backlog: readonly DestinationBacklog[] = []): Promise<OutboxHealth> {
-    this.unknownThresholds.warnAbout(thresholds);
+    checkOptions('The outbox health check', thresholds, { stalledAfterMs: true, laggingAfterMs: true });
     const { stalledAfterMs, laggingAfterMs } = DEFAULT_THRESHOLDS;
     const limits = {
       stalledAfterMs: wholeNumber('stalledAfterMs', thresholds.stalledAfterMs, stalledAfterMs, 1000, DAY_MS),

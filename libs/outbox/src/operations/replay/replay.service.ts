@@ -5,7 +5,7 @@ import { checkFilter, REPLAY_FILTER } from '../../core/manual-changes/filters.js
 import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
 import { queryRows } from '../query-rows.js';
@@ -115,6 +115,7 @@ export class ReplayService {
   async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
     const checked = checkFilter('replay', filter, FILTER);
     checkChange('replay', change);
+    checkOptions('replay()', options, { perSecond: true, atMost: true, onProgress: true, signal: 'opaque' });
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
     const includeDiscarded = checked.includeDiscarded === true;

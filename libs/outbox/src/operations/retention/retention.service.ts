@@ -1,15 +1,10 @@
 import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
-import {
-  keepsOtherEvents,
-  refuseMissingPeriod,
-  resolveShorterPeriods,
-  warnAboutMissingPeriod,
-} from '../../core/config/resolve-retention.js';
+import { refuseMissingPeriod, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
 import { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { readLogLayout } from '../partitions/log-layout.js';
 import {
   ageMs,
@@ -98,6 +93,12 @@ export class RetentionService {
    */
   async prune(options: RetentionOptions, signal?: AbortSignal): Promise<PrunedRows> {
     const request = requestOf('olderThanMs', options.olderThanMs, options);
+    checkOptions('prune()', options, {
+      olderThanMs: true,
+      aggregateTypes: 'opaque',
+      batchSize: true,
+      lockTimeoutMs: true,
+    });
     const run = new RetentionRun(this.client, this.names, this.lock, request, signal);
     await run.pruneByTypeThen(this.aggregateTypes, async () => {
       if (!run.hasGeneralPeriod) return;
@@ -143,9 +144,8 @@ function requestOf(
   age: number,
   { aggregateTypes, batchSize, lockTimeoutMs: given }: RunOptions,
 ): RunRequest {
-  if (!aggregateTypes) refuseMissingPeriod(ageName, age);
-  const olderThanMs = keepsOtherEvents(age, aggregateTypes) ? Infinity : ageMs('retention period', age);
-  warnAboutMissingPeriod(ageName, age, olderThanMs);
+  refuseMissingPeriod(ageName, age);
+  const olderThanMs = age === Infinity ? Infinity : ageMs('retention period', age);
   return {
     olderThanMs,
     shorterPeriods: resolveShorterPeriods(aggregateTypes, olderThanMs),

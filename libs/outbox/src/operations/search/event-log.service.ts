@@ -11,7 +11,7 @@ import { type Confirmed, changedIn, checkChange, type ManualChange } from '../..
 import { readAccess } from '../../core/scheduled/scheduled-tables.js';
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { withReserve } from '../../core/transaction/connection/borrowers.js';
 import { auditValues } from '../audit/record-operation.js';
@@ -206,6 +206,7 @@ export class EventLogService {
     options: { readonly perSecond?: number } = {},
   ): Promise<number> {
     checkChange('retryNow', change);
+    checkOptions('retryNow()', options, { perSecond: true });
     const checked = checkFilter('retryNow', filter, RETRY_FILTER);
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
@@ -278,6 +279,7 @@ export class EventLogService {
   ): Promise<DiscardedPending> {
     const checked = checkedPendingFilter('discardPending', filter);
     checkChange('discardPending', change);
+    checkOptions('discardPending()', options, { limit: true, confirmedIds: 'opaque' });
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const { confirmedIds } = options;
     const values = sql.DISCARD_PENDING.values(checked, { ...auditValues(change, checked), limit, confirmedIds });

@@ -1,6 +1,6 @@
 import { isolated } from '../../core/support/background.js';
 import { OutboxError } from '../../core/support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { untilAborted, waitFor } from '../../core/support/timing.js';
 import {
   delivered,
@@ -38,7 +38,7 @@ export class MemoryTransport implements Transport {
   #accepted: OutgoingEvent[] = [];
 
   constructor(options: MemoryTransportOptions = {}) {
-    warnAboutUnknownOptions('MemoryTransport', options, OPTION_NAMES);
+    checkOptions('MemoryTransport', options, OPTION_NAMES);
     this.#respond = options.respond && isolated(options.respond);
   }
 

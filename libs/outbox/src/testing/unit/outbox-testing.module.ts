@@ -31,8 +31,9 @@ import { InboxShutdown } from '../../core/inbox/inbox-shutdown.js';
 import { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
+import { EventBusBridge } from '../../core/listeners/event-bus/event-bus-bridge.js';
 import { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { InboxTelemetry } from '../../core/telemetry/inbox-telemetry.js';
 import { MAX_BODY_BYTES } from '../../http/routes/enable-inbox-routes.js';
 import { HttpAdapter } from '../../http/routes/http-adapter.js';
@@ -56,7 +57,7 @@ export interface OutboxTestingOptions extends RecordingOutboxOptions {
 const OPTION_NAMES: OptionNames<OutboxTestingOptions> = {
   ...RECORDING_OPTION_NAMES,
   dataSources: 'opaque',
-  listeners: (value) => value === true,
+  listeners: 'boolean',
   inbox: INBOX_OPTION_NAMES,
 };
 
@@ -70,7 +71,7 @@ const OPTION_NAMES: OptionNames<OutboxTestingOptions> = {
 export class OutboxTestingModule {
   /** The module with options. Without options, import the class itself. */
   static forRoot(options: OutboxTestingOptions = {}): DynamicModule {
-    warnAboutUnknownOptions('OutboxTestingModule', options, OPTION_NAMES);
+    checkOptions('OutboxTestingModule', options, OPTION_NAMES);
     return { module: OutboxTestingModule, ...metadataOf(options) };
   }
 }
@@ -88,6 +89,12 @@ function metadataOf(options: OutboxTestingOptions): ModuleMetadata {
     providers: [
       { provide: RecordingOutbox, useFactory: () => new RecordingOutbox(outbox) },
       ...aliases,
+      {
+        provide: EventBusBridge,
+        useFactory: (modules: ModulesContainer, recording: RecordingOutbox) =>
+          new EventBusBridge(modules, recording, () => false),
+        inject: [ModulesContainer, RecordingOutbox],
+      },
       // Lets feature modules load. Their routes are not used.
       ...all.map((token) => ({ provide: outboxToken(FEATURE_ROUTES, token), useValue: null })),
       ...memoryInboxProviders(

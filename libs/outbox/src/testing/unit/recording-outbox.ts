@@ -5,7 +5,7 @@ import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
 import type { EmitOptions } from '../../core/emit/prepare-event.js';
 import { LocalNotifier } from '../../core/support/background.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../core/support/options.js';
+import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
 import type { EmittedEvent } from '../test-store.js';
 import { MemoryEventStore } from './memory-event-store.js';
@@ -38,7 +38,7 @@ export class RecordingOutbox extends OutboxService {
   private readonly log: MemoryEventStore;
 
   constructor(given: RecordingOutboxOptions = {}) {
-    warnAboutUnknownOptions('RecordingOutbox', given, RECORDING_OPTION_NAMES);
+    checkOptions('RecordingOutbox', given, RECORDING_OPTION_NAMES);
     const { manager, maxPayloadBytes, headers } = given;
     const transactions = new MemoryTransactions(manager);
     const log = new MemoryEventStore(transactions);

@@ -28,5 +28,5 @@ export const OPTION_NAMES: OptionNames<JetStreamServerOptions> = {
   filterSubject: true,
   concurrency: true,
   ackWaitMs: true,
-  activeConsumer: true,
+  activeConsumer: 'boolean',
 };

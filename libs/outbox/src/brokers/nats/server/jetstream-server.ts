@@ -17,9 +17,9 @@ import type { LoggerService } from '@nestjs/common';
 import { ConfigurationError, DeliveryError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
+import { checkOptions, requireWhole } from '../../../core/support/options.js';
 import { monotonicMs, waitFor, withDeadline } from '../../../core/support/timing.js';
-import { ActiveConsumer, wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
+import { ActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { MessageServer, readParts, type WildcardSyntax } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
@@ -61,7 +61,7 @@ export class JetStreamServer extends MessageServer {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: JetStreamServerOptions) {
     super(resolveLimits('JetStreamServer', options, options.concurrency ?? 1));
-    warnAboutUnknownOptions('JetStreamServer', options, OPTION_NAMES);
+    checkOptions('JetStreamServer', options, OPTION_NAMES);
     warnAboutVersions('@nats-io/jetstream', '@nats-io/transport-node');
     this.durable = new DurableConsumer(options, this.logger);
     const connect = connector('JetStreamServer', options.nats);
@@ -69,7 +69,7 @@ export class JetStreamServer extends MessageServer {
       open: async () => this.openSession(await connect()),
       close: ({ connection }) => connection.close(),
     });
-    if (!wantsActiveConsumer('JetStreamServer', options.activeConsumer)) return;
+    if (!options.activeConsumer) return;
     this.lease = new JetStreamLease(
       options,
       (send) => this.request(({ manager }) => send(manager)),

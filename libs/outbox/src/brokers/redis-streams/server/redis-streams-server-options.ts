@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../../../core/support/errors.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
-import { wantsActiveConsumer } from '../../shared/message-server/active-consumer.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../../core/support/options.js';
 import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../shared/message-server/message-server-options.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams-transport-options.js';
 
@@ -35,13 +34,13 @@ const OPTION_NAMES: OptionNames<RedisStreamsServerOptions> = {
   startAt: true,
   concurrency: true,
   takeOverAfterMs: true,
-  activeConsumer: true,
+  activeConsumer: 'boolean',
 };
 
 export type ResolvedRedisStreamsServerOptions = Readonly<ReturnType<typeof resolveRedisStreamsServerOptions>>;
 
 export function resolveRedisStreamsServerOptions(options: RedisStreamsServerOptions) {
-  warnAboutUnknownOptions('RedisStreamsServer', options, OPTION_NAMES);
+  checkOptions('RedisStreamsServer', options, OPTION_NAMES);
   const { streams, group, startAt = '0' } = options;
   if (!Array.isArray(streams) || streams.length === 0 || streams.some((one) => typeof one !== 'string' || one === '')) {
     throw new ConfigurationError('RedisStreamsServer: "streams" must be a list of at least one name.');
@@ -58,7 +57,7 @@ export function resolveRedisStreamsServerOptions(options: RedisStreamsServerOpti
     group,
     consumer: options.consumer ?? `${hostname()}-${process.pid}-${randomUUID().slice(0, 8)}`,
     startAt,
-    activeConsumer: wantsActiveConsumer('RedisStreamsServer', options.activeConsumer),
+    activeConsumer: options.activeConsumer ?? false,
     takeOverAfterMs: requireWhole('RedisStreamsServer', 'takeOverAfterMs', options.takeOverAfterMs ?? 60_000, {
       min: 100,
     }),

@@ -1,5 +1,4 @@
 import type { LoggerService } from '@nestjs/common';
-import { ConfigurationError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { untilAborted, waitFor } from '../../../core/support/timing.js';
 
@@ -48,9 +47,4 @@ export class ActiveConsumer {
     this.isActive = isActive;
     return isActive;
   }
-}
-
-export function wantsActiveConsumer(server: string, option: unknown = false): boolean {
-  if (typeof option === 'boolean') return option;
-  throw new ConfigurationError(`${server}: "activeConsumer" is ${JSON.stringify(option)}; use true or false.`);
 }

@@ -6,7 +6,7 @@ import {
   type SQSClient,
 } from '@aws-sdk/client-sqs';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { type OptionNames, requireWhole, warnAboutUnknownOptions } from '../../../core/support/options.js';
+import { checkOptions, type OptionNames, requireWhole } from '../../../core/support/options.js';
 import { withDeadline } from '../../../core/support/timing.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { MessageServer, readParts } from '../../shared/message-server/message-server.js';
@@ -61,7 +61,7 @@ export class SqsServer extends MessageServer {
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: SqsServerOptions) {
     super(resolveLimits('SqsServer', options, options.concurrency ?? MAX_BATCH));
-    warnAboutUnknownOptions('SqsServer', options, OPTION_NAMES);
+    checkOptions('SqsServer', options, OPTION_NAMES);
     warnAboutVersions('@aws-sdk/client-sqs');
     const { queueUrl, isFifo, createClient, closesClient } = resolveSqsOptions('SqsServer', options);
     this.queueUrl = queueUrl;

@@ -1,10 +1,10 @@
 import 'reflect-metadata';
 import { applyDecorators, type InjectionToken, UseGuards } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
-import { isDestinationSetting } from '../../config/option-names.js';
+import { adviceFor } from '../../config/option-names.js';
 import type { EventClass } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions, wholeNumber } from '../../support/options.js';
+import { checkOptions, type OptionNames, wholeNumber } from '../../support/options.js';
 import { MAX_CONSUMER_CHARACTERS } from '../inbox-message.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
 import { requireStalePolicy } from '../stale-events.js';
@@ -33,7 +33,7 @@ export interface InboxConsumerOptions {
 }
 
 const OPTION_NAMES: OptionNames<InboxConsumerOptions> = {
-  keepResult: Boolean,
+  keepResult: 'boolean',
   source: 'opaque',
   onStale: true,
   events: 'opaque',
@@ -56,7 +56,10 @@ export interface MemberDeclaration extends Pick<ConsumerDeclaration, 'consumer' 
 
 /** Above GitHub's 25 MB. A background route stores such a body in one row, and holds several copies in memory. */
 export const MAX_ROUTE_BYTES = 32 * 1_048_576;
-const ROUTE_OPTIONS = Object.keys(OPTION_NAMES).filter((name) => name !== 'background');
+const MISPLACED = {
+  ...adviceFor(OPTION_NAMES, 'It belongs beside "background".'),
+  ...adviceFor(BACKGROUND_OPTION_NAMES, 'It belongs inside "background".'),
+};
 const CONSUMER = Symbol('nestjs-transactional-outbox:inbox-consumer');
 const MEMBERS = Symbol('nestjs-transactional-outbox:declared-members');
 
@@ -67,7 +70,7 @@ const MEMBERS = Symbol('nestjs-transactional-outbox:declared-members');
  * @throws ConfigurationError at class definition unless the name has 1 to 100 characters.
  */
 export function InboxConsumer(consumer: string, options: InboxConsumerOptions = {}): MethodDecorator & ClassDecorator {
-  warnAboutUnknownOptions(`@Inbox('${consumer}')`, options, OPTION_NAMES);
+  checkOptions(`@Inbox('${consumer}')`, options, OPTION_NAMES, MISPLACED);
   return DeclareConsumer('@Inbox', consumer, options);
 }
 
@@ -118,18 +121,10 @@ function backgroundForm(consumer: string, options: InboxConsumerOptions): Listen
   const { background, keepResult, onStale } = options;
   if (background === undefined || background === false) return undefined;
   const where = `@Inbox('${consumer}')`;
-  if (background !== true && (typeof background !== 'object' || background === null || 'batch' in background)) {
+  if (background !== true && (typeof background !== 'object' || background === null)) {
     throw new ConfigurationError(
       `${where}: "background" must be true, or an object with "transaction" and settings of a destination.`,
     );
-  }
-  const misplaced = background === true ? undefined : ROUTE_OPTIONS.find((name) => name in background);
-  if (misplaced !== undefined) {
-    throw new ConfigurationError(`${where}: "${misplaced}" belongs beside "background", not inside it.`);
-  }
-  const outside = Object.keys(options).find((name) => name === 'transaction' || isDestinationSetting(name));
-  if (outside !== undefined) {
-    throw new ConfigurationError(`${where}: "${outside}" belongs inside "background", not beside it.`);
   }
   if (keepResult) {
     throw new ConfigurationError(

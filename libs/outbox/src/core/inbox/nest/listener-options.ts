@@ -25,7 +25,7 @@ export interface OnOutboxEventOptions extends BackgroundOptions {
   readonly dataSource?: InjectionToken;
 }
 
-export const BACKGROUND_OPTION_NAMES: OptionNames<BackgroundOptions> = { ...SETTING_NAMES, transaction: true };
+export const BACKGROUND_OPTION_NAMES: OptionNames<BackgroundOptions> = { ...SETTING_NAMES, transaction: 'boolean' };
 
 const BATCH_OPTIONS: readonly string[] = ['size', 'waitMs', 'groupBy', 'isolate'];
 
@@ -41,7 +41,6 @@ export function toListenerForm(where: string, options: OnOutboxEventOptions): Li
   };
   if (!isObject(options)) reject(`the options are ${JSON.stringify(options)}. Pass an object, or omit them.`);
   const { transaction = true, batch, onStale } = options;
-  if (typeof transaction !== 'boolean') reject('"transaction" must be true or false.');
   if (!transaction && batch !== undefined) reject('"batch" needs a transaction. Remove it or "transaction: false".');
   if (!transaction && onStale !== undefined)
     reject('"onStale" needs a transaction. Remove it or "transaction: false".');

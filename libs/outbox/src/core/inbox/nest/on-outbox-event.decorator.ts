@@ -3,7 +3,7 @@ import { applyDecorators, UseGuards } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import type { EventClass } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../../support/options.js';
+import { checkOptions, type OptionNames } from '../../support/options.js';
 import { type ConsumerDeclaration, DeclareConsumer } from './inbox.decorator.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type OnOutboxEventOptions, toListenerForm } from './listener-options.js';
@@ -44,6 +44,12 @@ export function OnOutboxEvent(
   if (events.length === 0) {
     throw new ConfigurationError(`@OnOutboxEvent('${consumer}') names no event. Pass at least one event class.`);
   }
+  const typeName = events.find((event) => typeof event === 'string');
+  if (typeName !== undefined) {
+    throw new ConfigurationError(
+      `@OnOutboxEvent('${consumer}') names "${typeName}" with a string. Pass the event classes; there are no wildcards.`,
+    );
+  }
   return applyDecorators(
     Listener(consumer, options, events),
     (prototype: object, member: string | symbol, descriptor: PropertyDescriptor) =>
@@ -58,7 +64,7 @@ export function Listener(
   events?: readonly EventClass[],
 ): MethodDecorator {
   const decorator = events === undefined ? '@DurableHandler' : '@OnOutboxEvent';
-  warnAboutUnknownOptions(`${decorator}('${consumer}')`, options, OPTION_NAMES);
+  checkOptions(`${decorator}('${consumer}')`, options, OPTION_NAMES);
   const form = toListenerForm(`${decorator}('${consumer}')`, options);
   const declaration: ConsumerDeclaration = { ...options, consumer, events, form, background: false, keepResult: false };
   return applyDecorators(
