@@ -106,11 +106,11 @@ describe('the CLI explains bad input in one sentence and changes nothing', { tim
 
   it('a warning about the configuration stays out of the standard output', async () => {
     const file = join(directory, 'warning.mjs');
-    const memory = new URL('../../libs/outbox/dist/testing/memory/index.js', import.meta.url);
-    await writeFile(file, `import { MemoryTransport } from '${memory}'; new MemoryTransport({ responds: 1 });`);
+    const nest = import.meta.resolve('@nestjs/common');
+    await writeFile(file, `import { Logger } from '${nest}'; new Logger('Outbox').warn('an old package');`);
     const { out, err } = await outboxProgram(['status', '--config', file]);
     expect(out).toBe('');
-    expect(err).toContain('warning: MemoryTransport: "responds" is not an option');
+    expect(err).toContain('warning: an old package');
   });
 
   it.each([

@@ -210,9 +210,8 @@ it('the advice for a lost key keeps the secrets that another key opens', async (
   expect(verify(secret, requests[0])).toBeDefined();
 });
 
-it('a misspelled destination setting is logged, and a second destination of the same name fails startup', async () => {
-  const { logs } = await start({ destination: Object({ maxAttempt: 3 }) });
-  expect(logs.join()).toContain('Did you mean "maxAttempts"?');
+it('a misspelled destination setting, or a second destination of the same name, fails startup', async () => {
+  await expect(start({ destination: Object({ maxAttempt: 3 }) })).rejects.toThrow('Did you mean "maxAttempts"?');
   const destinations = { 'customer-webhooks': { transport: new InProcessTransport() } };
   await expect(start({}, { destinations })).rejects.toThrow('defined twice');
 });

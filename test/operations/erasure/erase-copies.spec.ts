@@ -158,7 +158,8 @@ it.each(['prune', 'enforce'] as const)('%s() removes the errors of a discarded e
   await app.module.get(DeadLetterService).discard(customer('a'), { by: 'operator', reason: 'test' });
   await app.database.query(`update outbox_event set created_at = now() - interval '3 days';
     update outbox_delivery_archive set done_at = now() - interval '2 days'`);
-  await app.module.get(RetentionService)[run]({ olderThanMs: DAY_MS, deliveredForMs: DAY_MS });
+  const retention = app.module.get(RetentionService);
+  await (run === 'prune' ? retention.prune({ olderThanMs: DAY_MS }) : retention.enforce({ deliveredForMs: DAY_MS }));
   await app.outbox.erase(customer('a'));
   expect(await columnsWith(app.database, SECRET)).toEqual([]);
 });
