@@ -13,12 +13,15 @@ import { automatic } from '../listeners/recording-listener.js';
 
 export const TYPE = 'user.created';
 
-/** Stores any payload, without the checks of the listener's class. */
-@OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'key', ordered: false })
-class Unchecked {
-  get key() {
-    return '7';
+/** An earlier release of an event class. It stores any payload, without the checks of the listener's class. */
+function uncheckedCopyOf({ name }: EventClass): new () => object {
+  @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'key', ordered: false })
+  class Unchecked {
+    get key() {
+      return '7';
+    }
   }
+  return Object.defineProperty(Unchecked, 'name', { value: name });
 }
 
 /** Starts an application with one listener for an event class of TYPE. */
@@ -26,6 +29,7 @@ export function useSchemaListener() {
   const { start, logs } = useApplications();
   return async (eventClass: EventClass) => {
     const seen: object[] = [];
+    const Unchecked = uncheckedCopyOf(eventClass);
 
     @Injectable()
     class Listener {

@@ -111,12 +111,13 @@ describe('the transaction of a listener that never returns', () => {
         .select('n')
         .from('(select generate_series(1, 520) n)', 'numbers')
         .stream();
-      await rows[Symbol.asyncIterator]().next();
+      await rows[Symbol.asyncIterator]().next().then(never);
     },
     'an open stream without an error handler': async (dataSource: DataSource) => {
       const rows = await dataSource.manager.queryRunner?.stream('select generate_series(1, 520)');
       await once(rows?.resume() as NodeJS.ReadableStream, 'data');
       rows?.pause();
+      await never();
     },
   };
 

@@ -1,7 +1,7 @@
 import { type OnOutboxEventOptions, OutboxDispatcher } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { drain, makeRetriesDue } from 'nestjs-transactional-outbox/testing';
+import { makeRetriesDue } from 'nestjs-transactional-outbox/testing';
 import { DataSource } from 'typeorm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { gate } from '../../support/gate.js';
@@ -82,10 +82,8 @@ describe('timeoutMs of a listener', () => {
     await expect(startMail({ timeoutMs: 0 })).rejects.toThrow('Recorder.onEvent: options.timeoutMs is 0');
   });
 
-  it('is ignored, with a warning, at a destination that is not a listener', async () => {
-    const app = await start({ outbox: routedTo(['shop'], { transport: new MemoryTransport(), timeoutMs: 0 }) });
-    await sell(app);
-    expect(await drain(app)).toMatchObject({ delivered: 1 });
-    expect(logs.filter((line) => line.includes('destinations.shop.timeoutMs'))).toHaveLength(1);
+  it('is refused at a destination that is not a listener', async () => {
+    const started = start({ outbox: routedTo(['shop'], { transport: new MemoryTransport(), timeoutMs: 1000 }) });
+    await expect(started).rejects.toThrow('destinations.shop.timeoutMs applies only to listeners');
   });
 });

@@ -152,12 +152,16 @@ describe('the destination of a listener without a transaction', () => {
 
 describe('the input of a listener without a transaction', () => {
   it('is validated, and an invalid event becomes a dead letter without a call', async () => {
+    // A later release of the class, with a new required field.
     @OutboxEvent('item.sold', { aggregate: 'item' })
-    class PricedItemSold extends ItemSold {
+    class ItemSold {
+      @AggregateId()
+      sku!: string;
+
       @Min(1)
       price!: number;
     }
-    const mail = recordingListener('mail', { transaction: false }, PricedItemSold);
+    const mail = recordingListener('mail', { transaction: false }, ItemSold);
     const app = await start({ outbox: routedTo(['mail'], { maxAttempts: 5 }), providers: [mail.provider] });
     await sell(app);
     const { left } = await drain(app);

@@ -22,6 +22,8 @@ import { isListener, type ResolvedDestination, resolveDestination } from './reso
 export interface DeclaredListener {
   readonly consumer: string;
   readonly events: readonly EventClass[];
+  /** The classes of which the application's code gets instances. */
+  readonly takenClasses: readonly EventClass[];
   /** `Class.method`, for messages. */
   readonly where: string;
   /** False if the class is listed in `listeners.classes`, but is not a provider in this process. */
@@ -55,6 +57,8 @@ export interface Routing {
   readonly aggregateTypes: ReadonlySet<string>;
   /** Destinations of listeners that run in other processes. This one queues their events and does not dispatch them. */
   readonly remoteDestinations: Pick<ReadonlySet<string>, 'has'>;
+  /** The event classes of which a listener, in any process, gets instances. */
+  readonly listenerClasses: Pick<ReadonlySet<EventClass>, 'has'>;
   /** True when listeners add destinations but no application is loaded to discover them, as in the CLI. */
   readonly hasUnknownListeners: boolean;
   /** The settings of the `listeners` option, as a destination of that name. */
@@ -114,6 +118,7 @@ export function resolveRouting(
     typesRoutedToNone: new Set(routes.flatMap(({ events, to }) => (to.length === 0 ? events.map(typeOf) : []))),
     aggregateTypes: new Set(eventClasses.flatMap((event) => findEventDefinition(event)?.aggregateType ?? [])),
     remoteDestinations: { has: (name) => isRemote(listeners.filter(({ consumer }) => consumer === name)) },
+    listenerClasses: new Set([...listeners, ...unrouted].flatMap(({ takenClasses }) => takenClasses)),
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
     unroutedListeners: unrouted,

@@ -5,7 +5,7 @@ import type { EntityManager } from 'typeorm';
 import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
-import { type OptionNames, warnAboutUnknownOptions } from '../support/options.js';
+import { checkOptions, type OptionNames } from '../support/options.js';
 import { refuseObservable } from '../transaction/refuse-observable.js';
 import { rememberSavedObjects, warnAboutEntity } from './diagnostics/entity-result.js';
 import { type Emission, OutboxService } from './outbox.service.js';
@@ -14,7 +14,11 @@ import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-even
 /** The result of a mapping: an event, its fields, a list of either, or nothing to emit no event. */
 export type MappedEvent<E> = E | EventFields<E> | readonly (E | EventFields<E>)[] | undefined | null;
 
-const OPTION_NAMES: OptionNames<ComputedEmitsEventOptions<never>> = { ...EMIT_OPTION_NAMES, dataSource: true };
+const OPTION_NAMES: OptionNames<ComputedEmitsEventOptions<never>> = {
+  ...EMIT_OPTION_NAMES,
+  moduleHeaders: true,
+  dataSource: true,
+};
 
 /** What a mapping can return for an event class with a schema. */
 type MappedInput<Schema> = Schema extends StandardSchema<infer Input> ? Input | readonly Input[] : never;
@@ -65,7 +69,7 @@ export function EmitsEvent(
   return (target, member, descriptor) => {
     const method = requireMethod(target, member, descriptor);
     requireEventDefinition(eventClass);
-    warnAboutUnknownOptions(`@EmitsEvent on ${target.constructor.name}.${String(member)}`, options, OPTION_NAMES);
+    checkOptions(`@EmitsEvent on ${target.constructor.name}.${String(member)}`, options, OPTION_NAMES);
     const spec: EmitsEventSpec = {
       eventClass,
       map: (map as EmitsEventSpec['map'] | undefined) ?? ((result) => result),

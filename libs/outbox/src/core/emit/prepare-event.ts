@@ -66,7 +66,7 @@ export interface PerEventOptions {
 export const EMIT_OPTION_NAMES: OptionNames<EmitOptions> = {
   headers: 'opaque',
   each: 'opaque',
-  moduleHeaders: (value) => value !== false,
+  moduleHeaders: 'boolean',
   delayMs: true,
   deliverAt: 'opaque',
   cancelKey: true,

@@ -106,18 +106,6 @@ export function requireUpcastChain(where: string, version: number, upcast: Upcas
   }
 }
 
-/**
- * Chooses among the classes of one type, given in ascending order of version. A class without `upcast` also reads older
- * versions, and newer ones if it is the only class, because most changes only add fields.
- */
-export function chooseVersion(classes: readonly EventDefinition[], version: number): EventDefinition | undefined {
-  return (
-    classes.find((one) => one.version === version) ??
-    classes.find(({ upcast }) => upcast?.[version] !== undefined) ??
-    classes.find((one) => one.upcast === undefined && (one.version > version || classes.length === 1))
-  );
-}
-
 /** Converts a copy of the payload to the version of the class. */
 export async function upcastPayload(upcast: Upcast, version: number, payload: unknown): Promise<unknown> {
   const step = upcast[version];
@@ -144,13 +132,13 @@ export interface OutboxEventOptions<Key extends string = string> {
   /** Properties to mask as `@Sensitive()` does, such as `'email'` or `'address.street'`; default none. */
   readonly sensitive?: readonly Key[];
   /**
-   * Whether the emitted values are already the output of the class's schema, as after a request pipe; default false. If
-   * true, the schema neither validates nor transforms them again.
+   * True if the emitted values are already the output of the class's schema, which then neither validates nor transforms them.
+   * False if they are the input of its transforms. If unset, an emit is rejected if a transform would change a value.
    */
   readonly parsed?: boolean;
   /** Version of the payload's shape; default 1. */
   readonly version?: number;
-  /** Lets a handler of this class receive older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; default none. */
+  /** Converts older versions: `{ 1: (v1) => v2, 2: (v2) => v3 }`; `{}` rejects them. Required above version 1 in a handler's only class. */
   readonly upcast?: Upcast;
   /**
    * If unset, the events of an aggregate arrive one at a time and in order. `true` also gives each a gapless `sequence`, and

@@ -13,6 +13,9 @@ export const LISTENER_HANDLERS = Symbol.for('nestjs-transactional-outbox:listene
  */
 export const BEFORE_CALL = Symbol('nestjs-transactional-outbox:before-call');
 
+/** Marks an event class of the library that takes its aggregate id from a stored event, where it can be a placeholder. */
+export const INHERITS_AGGREGATE = Symbol('nestjs-transactional-outbox:inherits-aggregate');
+
 /** One run of a handler, as `@InboxAttempt()` provides it. */
 export interface HandlerAttempt {
   /** From 1. Deferrals and outages do not count. Undefined if the sender of a request does not report it. */

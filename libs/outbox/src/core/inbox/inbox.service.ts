@@ -26,7 +26,7 @@ import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
 import { isTooLateToRollBack } from '../transaction/outer-transaction.js';
 import { refuseObservable } from '../transaction/refuse-observable.js';
-import type { ManagedCall } from '../transaction/scope/separate-writes.js';
+import type { ManagedCall } from '../transaction/scope/scope.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
 import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';

@@ -12,8 +12,7 @@ import { clientOf, depthOf, destroyConnection, libraryErrorBehind } from './conn
 import { holdsConnection } from './connection/second-connections.js';
 import { type FirstStatement, sendBegin } from './connection/send-with-begin.js';
 import { sharedRunnerError } from './connection/test-wrappers.js';
-import { ambientScope, runInScope, type Scope } from './scope/scope.js';
-import type { ManagedCall } from './scope/separate-writes.js';
+import { ambientScope, type ManagedCall, runInScope, type Scope } from './scope/scope.js';
 import { leaveToNode } from './scope/unhandled-rejections.js';
 import type { TrackedTransaction } from './tracked-transaction.js';
 import { notCommittedError, unfinishedWorkError } from './transaction-errors.js';

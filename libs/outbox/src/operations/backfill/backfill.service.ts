@@ -2,7 +2,7 @@ import { checkFilter } from '../../core/manual-changes/filters.js';
 import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { requireDestination } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
@@ -150,9 +150,14 @@ export class BackfillService {
    */
   async backfill(filter: BackfillFilter, change: ManualChange, options: BackfillOptions = {}): Promise<BackfillResult> {
     checkChange('backfill', change);
+    checkOptions('backfill()', options, {
+      allowOutOfOrder: 'boolean',
+      perSecond: true,
+      onProgress: true,
+      signal: 'opaque',
+    });
     const { allowOutOfOrder = false, onProgress, signal = new AbortController().signal } = options;
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
-    if (typeof allowOutOfOrder !== 'boolean') throw refusal('backfill', 'needs "allowOutOfOrder" as true or false');
     const checked = await this.check('backfill', filter);
     const selection = await this.untilNow(checked);
     const { count, outOfOrder, orderedTypes, hasUnnumbered } = await this.count(selection);

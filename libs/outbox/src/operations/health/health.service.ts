@@ -6,6 +6,7 @@ import { type FirstTickAge, readTicks } from '../../core/dispatch/schedule/cron-
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { type RelayHealth, readRelay, relayHealthOf } from '../../wal/relay-state.js';
+import { missedEventAdvice } from '../backfill/missed-event-advice.js';
 import { retireCommand } from '../destinations/retirement.js';
 import { durationInWords } from '../doctor/in-words.js';
 import { describeObstacle, type Obstacle } from '../recovery/obstacles.js';
@@ -26,7 +27,7 @@ export interface HealthThresholds {
   readonly laggingAfterMs?: number;
 }
 
-/** `degraded`: an operator should check the reasons. `down`: events are due, but none is delivered. */
+/** `degraded`: an operator should check the reasons. `down`: events are due but none is delivered, or a listener misses events. */
 export type HealthStatus = 'up' | 'degraded' | 'down';
 
 /**
@@ -35,7 +36,7 @@ export type HealthStatus = 'up' | 'degraded' | 'down';
  * `failing`: three attempts failed since the last delivery, or five of one event. `endpoints`: events wait for
  * failing endpoints or hosts. `database`: the tables are hidden or read-only, or their sequences are behind. `unconfigured`: events are
  * scheduled, overdue or dead for a destination that no running dispatcher has. `blocked`: events wait behind a dead letter,
- * or lag behind a deferred event.
+ * or lag behind a deferred event. `missed events`: another process has stored events without this listener.
  */
 export type DestinationCondition =
   | 'database'
@@ -49,6 +50,7 @@ export type DestinationCondition =
   | 'lagging'
   | 'dead letters'
   | 'blocked'
+  | 'missed events'
   | 'expired leases';
 
 /** The health of one destination. */
@@ -100,7 +102,7 @@ export function assessDestination(
   obstacles: readonly Obstacle[] = [],
   firstTickAge?: FirstTickAge,
 ): AssessedHealth {
-  const { destination, isPaused, mostAttempts, refusedEvent } = signs;
+  const { destination, isPaused, mostAttempts, refusedEvent, missedTypes, expectedSince } = signs;
   const counted = backlog.find((entry) => entry.destination === destination);
   const { dead, expiredLeases } = counted ?? signs;
   const oldestMs = counted === undefined ? signs.oldestMs : counted.oldestUndeliveredMs;
@@ -132,9 +134,12 @@ export function assessDestination(
   if (dead > 0) found.set('dead letters', `${dead} dead letter${dead === 1 ? '' : 's'}`);
   if (signs.holder === 'dead letter' || (signs.holder !== undefined && isLagging))
     found.set('blocked', heldBackAdvice(signs.holder, destination, signs.schema));
+  if (missedTypes && expectedSince)
+    found.set('missed events', missedEventAdvice({ destination, missedTypes, expectedSince }, signs.schema));
   if (expiredLeases > 0) found.set('expired leases', 'leases expired without an outcome');
   if (signs.isExternal) for (const condition of CAUSED_BY_ENDPOINTS) found.delete(condition);
-  const status = isStalled || worstOf(obstacles) === 'down' ? 'down' : found.size > 0 ? 'degraded' : 'up';
+  const isDown = isStalled || found.has('missed events') || worstOf(obstacles) === 'down';
+  const status = isDown ? 'down' : found.size > 0 ? 'degraded' : 'up';
   return {
     destination,
     status,

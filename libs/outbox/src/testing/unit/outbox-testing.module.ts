@@ -40,7 +40,7 @@ import { HttpAdapter } from '../../http/routes/http-adapter.js';
 import { InboxRouteCheckModule } from '../../http/routes/route-check.module.js';
 import { MemoryInboxStore } from './memory-inbox-store.js';
 import { RECORDING_OPTION_NAMES, RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
-import { MemoryEventQueue, TestListeners } from './test-listeners.js';
+import { listensTo, MemoryEventQueue, TestListeners } from './test-listeners.js';
 
 const UNLIMITED = { limit: Number.POSITIVE_INFINITY, ceiling: Number.POSITIVE_INFINITY };
 
@@ -161,16 +161,19 @@ function memoryInboxProviders(
         creator: ExternalContextCreator,
         modules: ModulesContainer,
         queue: MemoryEventQueue,
+        recording: RecordingOutbox,
         ...inboxes: InboxHandlers[]
       ) => {
         const caller = new HandlerCaller(creator, modules, options);
+        recording.hasListener = (eventClass) => listensTo(inboxes, eventClass);
         return new TestListeners(
           inboxes.map((inbox) => new InProcessHandlers(inbox, caller, UNLIMITED)),
           outbox,
           queue,
+          recording.hasListener,
         );
       },
-      inject: [ExternalContextCreator, ModulesContainer, MemoryEventQueue, ...handlerTokens],
+      inject: [ExternalContextCreator, ModulesContainer, MemoryEventQueue, RecordingOutbox, ...handlerTokens],
     },
   ];
 }

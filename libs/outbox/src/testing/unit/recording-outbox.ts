@@ -4,6 +4,7 @@ import { resolveOptions } from '../../core/config/resolved-options.js';
 import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
 import type { EmitOptions } from '../../core/emit/prepare-event.js';
+import type { EventClass } from '../../core/event/definition.js';
 import { LocalNotifier } from '../../core/support/background.js';
 import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
@@ -35,6 +36,8 @@ export const RECORDING_OPTION_NAMES: OptionNames<RecordingOutboxOptions> = {
 export class RecordingOutbox extends OutboxService {
   /** @internal */
   readonly transactions: MemoryTransactions;
+  /** @internal OutboxTestingModule sets it. */
+  hasListener: (eventClass: EventClass) => boolean = () => false;
   private readonly log: MemoryEventStore;
 
   constructor(given: RecordingOutboxOptions = {}) {
@@ -48,7 +51,7 @@ export class RecordingOutbox extends OutboxService {
       transactions,
       log,
       log,
-      { ...options, routes },
+      { ...options, routes, listenerClasses: { has: (eventClass) => this.hasListener(eventClass) } },
       new LocalNotifier(() => undefined),
       undefined,
       new OutboxTelemetry(),

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type InjectionToken, Logger } from '@nestjs/common';
+import type { InjectionToken } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/definition.js';
 import { warnAboutUnknownSensitivePaths } from '../../event/diagnostics/unknown-sensitive-paths.js';
@@ -165,9 +165,7 @@ export function checkListener(method: HandlerMethod): void {
   const problem = problemOf(method) ?? missingUpcastOf(method);
   if (problem !== undefined) throw new ConfigurationError(`${method.where} ${problem}`);
   if (expectsArrayWithoutBatch(method)) {
-    new Logger('OutboxListeners').warn(
-      `${method.where} declares an array, but gets one event. Add the option "batch".`,
-    );
+    throw new ConfigurationError(`${method.where} declares an array, but gets one event. Add the option "batch".`);
   }
 }
 

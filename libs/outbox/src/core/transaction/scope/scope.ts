@@ -5,11 +5,20 @@ import { currentContext, runWith } from '../ambient-context.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
 import { commitInOperationError, overlapError, partialWriteError, rolledBackError } from '../transaction-errors.js';
 import type { Savepoint } from './savepoint-stack.js';
-import type { ManagedCall } from './separate-writes.js';
 import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 
 /** See Scope. */
 type WorkKind = 'call' | 'emit' | 'operation';
+
+/** A managed transaction: one function of the application that runs in a scope. */
+export interface ManagedCall {
+  /** A handler records its event in its own transaction, so it may commit separately from the transactions around it. */
+  readonly kind: 'method' | 'callback' | 'handler';
+  /** Names the function in errors. */
+  readonly name: string;
+  /** The caller's `dataSource.transaction()`, if the call has opened its own transaction instead of joining that one. */
+  readonly unjoined?: { readonly state: string; commits(): Promise<boolean> } | undefined;
+}
 
 /** How to run a piece of work, for each result of `Scope.activeOrOutcome()`. */
 export interface Routes<T> {

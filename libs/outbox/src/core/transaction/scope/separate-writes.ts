@@ -3,24 +3,14 @@ import { ConfigurationError } from '../../support/errors.js';
 import { currentContext, enclosingEntries } from '../ambient-context.js';
 import { dataSourceOf, isSameRunner, poolOf } from '../connection/pg-client.js';
 import { rolledBackError } from '../transaction-errors.js';
-import { hasPlainTransaction, type PlainTransaction } from '../typeorm/plain-transaction.js';
+import { hasPlainTransaction } from '../typeorm/plain-transaction.js';
 import { unfinishedRoot } from '../typeorm/runner-hooks.js';
 import { tableWrittenBy, textOf } from '../typeorm/transaction-commands.js';
-import { currentScopes, type Scope } from './scope.js';
+import { currentScopes, type ManagedCall, type Scope } from './scope.js';
 import { asRefusal } from './unhandled-rejections.js';
 
 // Refuses a write or an emit that would not commit together with the transaction around it. Code in
 // `outsideTransaction()`, or in a transaction that another library has suspended, has no scope and is not checked.
-
-/** A managed transaction: one function of the application that runs in a scope. */
-export interface ManagedCall {
-  /** A handler records its event in its own transaction, so it may commit separately from the transactions around it. */
-  readonly kind: 'method' | 'callback' | 'handler';
-  /** Names the function in errors. */
-  readonly name: string;
-  /** The caller's `dataSource.transaction()`, if the call has opened its own transaction instead of joining that one. */
-  readonly unjoined?: PlainTransaction | undefined;
-}
 
 const SEPARATE_ON_PURPOSE = 'Only work that must commit separately belongs in outsideTransaction(() => …).';
 
