@@ -11,11 +11,13 @@ import {
   eventBridgeSource,
   Inbox,
   InboxModule,
+  InboxRetentionService,
   nestClientSource,
   OnOutboxEvent,
   OutboxEvent,
   OutboxHealthService,
   OutboxModule,
+  PartitionService,
   ReplayService,
   RetentionService,
   snsSource,
@@ -222,7 +224,10 @@ describe('unknown options of a method call', () => {
   });
 
   it('the health check and the changes of an operator refuse them', async () => {
-    const { module, close } = await startOutboxApp({ database });
+    const { module, close } = await startOutboxApp({
+      database,
+      imports: [InboxModule.forRoot({ allowUnsigned: true })],
+    });
     onTestFinished(close);
     const [filter, change] = [{ destination: 'memory' }, { by: 'test', reason: 'test' }];
     const dryRun = untyped({ dryRun: true });
@@ -235,6 +240,10 @@ describe('unknown options of a method call', () => {
       () => module.get(EventLogService).retryNow(filter, change, dryRun),
       () => module.get(EventLogService).discardPending(filter, change, dryRun),
       () => module.get(RetentionService).prune(untyped({ olderThanMs: 0, dryRun: true })),
+      () => module.get(RetentionService).enforce(untyped({ deliveredForMs: 0, everyMs: 1000, dryRun: true })),
+      () => module.get(PartitionService).partition(dryRun),
+      () => module.get(PartitionService).maintain(dryRun),
+      () => module.get(InboxRetentionService).prune(dryRun),
     ])
       await expect(call()).rejects.toThrow('"dryRun" is not an option');
   });

@@ -262,3 +262,12 @@ describe('an undeclared Date in an application', () => {
     expect(await emit({ outbox: { listeners: true }, providers: [Audit] })).toHaveLength(1);
   });
 });
+
+it('createEvent() keeps the default of a field that is given as undefined, so that it is stored', () => {
+  @OutboxEvent('stamped', { aggregate: 'order' })
+  class Stamped {
+    @AggregateId() id = '1';
+    token?: string = 'generated';
+  }
+  expect(createEvent(Stamped, { id: '2', token: undefined })).toEqual({ id: '2', token: 'generated' });
+});

@@ -260,7 +260,11 @@ const FIELD_SOURCES = new WeakMap<object, unknown>();
 export function assignFields<E extends object>(event: E, fields: unknown): E {
   if (isObject(fields) && !isPlainObject(fields))
     FIELD_SOURCES.set(event, Object.create(Object.getPrototypeOf(fields), Object.getOwnPropertyDescriptors(fields)));
-  return Object.assign(event, fields);
+  const defaults = Object.entries(event);
+  Object.assign(event, fields);
+  // A default that is not stored would be generated again for each handler.
+  for (const [key, value] of defaults) if (Reflect.get(event, key) === undefined) Reflect.set(event, key, value);
+  return event;
 }
 
 /** The instance, such as an entity, whose fields `assignFields()` has copied into the event, as it was then. */

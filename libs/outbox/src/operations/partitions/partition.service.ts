@@ -3,7 +3,7 @@ import type { LockAttempt } from '../../core/database/maintenance-lock.js';
 import { isLockTimeout, sqlStateOf } from '../../core/database/sql-state.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, fullJitterMs, systemRandom, waitFor } from '../../core/support/timing.js';
 import { coversDay, type LogLayout, type LogPartition, startOfDay } from './log-layout.js';
 import { type PartitionContents, PostgresLogConversion, PostgresPartitionStore } from './postgres-partition-store.js';
@@ -98,6 +98,7 @@ export class PartitionService {
    * @throws ConfigurationError before any change, listing every obstacle, such as ids that are not version 7 UUIDs.
    */
   async partition(options: PartitionOptions = {}, signal?: AbortSignal): Promise<'partitioned' | 'already'> {
+    checkOptions('partition()', options, { lockTimeoutMs: true, attempts: true });
     const timeoutMs = lockTimeoutMs(options.lockTimeoutMs);
     const attempts = wholeNumber('attempts', options.attempts, 50, 1, 10_000);
     const { isPartitioned, nowMs } = await this.store.layout();
@@ -133,6 +134,7 @@ export class PartitionService {
    * does the work and the others return.
    */
   async maintain(options: MaintainOptions = {}, signal?: AbortSignal): Promise<MaintainedPartitions> {
+    checkOptions('maintain()', options, { lockTimeoutMs: true, aheadDays: true, deliveredForMs: true, onDenied: true });
     const aheadDays = wholeNumber('aheadDays', options.aheadDays, DEFAULT_AHEAD_DAYS, 1, 60);
     const timeoutMs = lockTimeoutMs(options.lockTimeoutMs);
     const layout = await this.store.layout();

@@ -1,9 +1,11 @@
 import type { DataSource } from 'typeorm';
 import { FailedMessageStore } from '../../brokers/shared/parking/failed-message-store.js';
+import { namesOf } from '../../core/config/option-checks.js';
+import { PRUNING_NUMBERS } from '../../core/config/resolve-retention.js';
 import { type LockAttempt, MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import type { SqlClient } from '../../core/database/sql.js';
 import type { InboxNames } from '../../core/database/table-names.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import type { PruneRequest } from './retention.service.js';
 import { pruneConsumersSql, pruneProcessedEventsOnSqliteSql, pruneProcessedEventsSql } from './retention.sql.js';
 
@@ -40,6 +42,7 @@ export class InboxRetentionService {
    * @throws database errors, including lock timeouts. Earlier batches stay committed.
    */
   async prune(options: InboxPruneOptions = {}, signal?: AbortSignal): Promise<InboxPrunedRows> {
+    checkOptions<object>('prune()', options, namesOf(PRUNING_NUMBERS));
     const request = {
       olderThanMs: this.dedupeWindowMs,
       batchSize: wholeNumber('batchSize', options.batchSize, 1000, 1, 100_000),

@@ -48,7 +48,7 @@ export function outboxRetentionLoop(
   const logger = new Logger('OutboxRetention');
   // A kept partition is logged again only when its reason changes.
   let loggedReasons = new Map<string, string>();
-  return new RetentionLoop(logger, options, shutdown, async (policy, signal) => {
+  return new RetentionLoop(logger, options, shutdown, async ({ warnings, periodWarnings, ...policy }, signal) => {
     const { partitions, yielded, deliveries, events } = await retention.enforce(policy, signal);
     const { made, dropped, moved } = partitions;
     if (deliveries + events + made.length + dropped.length > 0) {

@@ -1,5 +1,6 @@
 import type { OutboxRetentionOptions } from '../../core/config/module-options.js';
-import { refuseMissingPeriod, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
+import { namesOf } from '../../core/config/option-checks.js';
+import { RETENTION_NUMBERS, refuseMissingPeriod, resolveShorterPeriods } from '../../core/config/resolve-retention.js';
 import { MaintenanceLock } from '../../core/database/maintenance-lock.js';
 import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
@@ -118,6 +119,12 @@ export class RetentionService {
    */
   async enforce(policy: RetentionPolicy, signal?: AbortSignal): Promise<RetentionReport> {
     const request = requestOf('deliveredForMs', policy.deliveredForMs, policy);
+    // The module's own `retention` options are a valid policy.
+    checkOptions<object>('enforce()', policy, {
+      ...namesOf(RETENTION_NUMBERS),
+      aggregateTypes: 'opaque',
+      onDenied: true,
+    });
     const run = new RetentionRun(this.client, this.names, this.lock, request, signal);
     const partitions = await run.pruneByTypeThen(this.aggregateTypes, async () => {
       // Completed deliveries go first, because they prevent the partition of their events from being dropped.
