@@ -310,6 +310,15 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
     expect(await countEvents(app)).toBe(count);
   });
 
+  it('fails its caller too, which would otherwise commit a row without its event', async () => {
+    const app = await start();
+    const register = app.dataSource.transaction((manager) =>
+      save(manager).then(() => app.outbox.transaction(app.emit).catch(String)),
+    );
+    await expect(register).rejects.toThrow(OPEN_MANAGED);
+    expect(await app.dataSource.manager.count(Order)).toBe(0);
+  });
+
   it.each(['cancel', 'erase'] as const)(
     'refuses %s(), which a rollback undoes after following the advice',
     async (method) => {
@@ -355,6 +364,8 @@ describe('outbox.transaction() inside dataSource.transaction()', () => {
     await app.other.transaction(() => app.outbox.transaction(app.emit));
     await app.module.get(getOutboxToken(OutboxService, OTHER)).transaction(() => app.receive(app.saveAmbient));
     expect(await app.dataSource.manager.count(Order)).toBe(2);
+    const aggregate = { aggregateType: 'order', aggregateId: '7' };
+    await app.placeInOther(() => app.outbox.erase(aggregate).then(() => app.module.get(InboxService).erase(aggregate)));
   });
 });
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Controller, Injectable, Post, Res } from '@nestjs/common';
+import { Controller, Injectable, Next, Post, Res } from '@nestjs/common';
 import type { TestingModule } from '@nestjs/testing';
 import {
   AggregateId,
@@ -321,6 +321,13 @@ describe('a managed transaction still allows', () => {
     expect(await late).toEqual({ orders: 0, others: 1, events: 1 });
   });
 
+  it('a subscriber that records the rollback of a nested transaction in another DataSource', async () => {
+    dataSource.subscribers.push({ afterTransactionRollback: () => save(other.manager) });
+    onTestFinished(() => void dataSource.subscribers.pop());
+    await decorated(() => dataSource.transaction(() => Promise.reject(failure)).catch(ignore))();
+    expect(await stored()).toEqual({ ...NOTHING, others: 1, events: 1 });
+  });
+
   it('a query runner in a test that rolls back, outside any call', async () => {
     await rollBackAfter(app, () => dataSource.transaction(() => inRunnerTransaction(save)));
     expect(await stored()).toMatchObject({ orders: 1 });
@@ -373,6 +380,7 @@ describe('an Observable as the result', () => {
     ['a method', () => decorated(async () => write())()],
     ['outbox.transaction()', () => outbox.transaction(() => outbox.emit(noted(randomUUID())).then(write))],
     ['InboxService.process()', () => app.get(InboxService).process(message(), async () => write())],
+    ['another copy of rxjs', () => outbox.transaction(async () => Object.create({ lift: ignore, subscribe: ignore }))],
     ['a unit test', () => new RecordingOutbox().transaction(async () => write())],
   ])('of %s is refused', async (_, call) => {
     await expect(call()).rejects.toMatchObject(refusal(/returned an Observable.*lastValueFrom/));
@@ -385,6 +393,13 @@ describe('an Observable as the result', () => {
     expect((await outbox.transaction(async () => strict)) === strict).toBe(true);
   });
 
+  it('is refused like a generator', async () => {
+    async function* rows() {
+      yield save(dataSource.manager);
+    }
+    await expect(decorated(async () => rows())()).rejects.toMatchObject(refusal(/returned a generator/));
+  });
+
   it('commits with the event if the method follows the advice', async () => {
     await decorated(() => lastValueFrom(write()))();
     expect(await stored()).toEqual({ ...NOTHING, orders: 1, events: 1 });
@@ -392,12 +407,12 @@ describe('an Observable as the result', () => {
 });
 
 describe('a route with @EmitsEvent and @Res()', () => {
-  async function start(passthrough: boolean): Promise<unknown> {
+  async function start(Response: ParameterDecorator): Promise<unknown> {
     @Controller()
     class OrdersController {
       @Post()
       @EmitsEvent(OrderNoted, () => undefined)
-      place(@Res({ passthrough }) response: object): Promise<object> {
+      place(@Response response: object): Promise<object> {
         return Promise.resolve(response);
       }
     }
@@ -408,11 +423,15 @@ describe('a route with @EmitsEvent and @Res()', () => {
   }
 
   it('fails the start', async () => {
-    await expect(start(false)).rejects.toMatchObject(refusal(/^OrdersController\.place\(\).*to a service method/));
+    await expect(start(Res())).rejects.toMatchObject(refusal(/^OrdersController\.place\(\).*to a service method/));
+  });
+
+  it('fails the start with @Next() too', async () => {
+    await expect(start(Next())).rejects.toMatchObject(refusal(/@Next\(\)/));
   });
 
   it('starts with passthrough', async () => {
-    await expect(start(true)).resolves.toBeDefined();
+    await expect(start(Res({ passthrough: true }))).resolves.toBeDefined();
   });
 });
 

@@ -273,7 +273,9 @@ describe.each([
       run = (mode) =>
         runInTransaction(() => audit(second.manager), { connectionName: 'second', propagation: Propagation[mode] });
     }
-    await expect(decorated(() => run('REQUIRED'))).rejects.toThrow('in another DataSource');
+    for (const mode of ['REQUIRED', 'SUPPORTS'] as const) {
+      await expect(decorated(() => run(mode))).rejects.toThrow('in another DataSource');
+    }
     await expect(decorated(() => run('REQUIRES_NEW').then(fail))).rejects.toBe(failure);
     expect(await effects()).toEqual(['audit']);
   });

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import type { Readable } from 'node:stream';
-import { OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { type Readable, Writable } from 'node:stream';
+import { finished } from 'node:stream/promises';
+import { OutboxModule, OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { gate } from '../../support/gate.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
 import { noted } from '../../support/outbox-app.js';
@@ -60,9 +61,11 @@ it('a stream that reads ahead while a nested transaction has failed continues af
     const rows = await numbers().stream();
     const failed = gate();
     const reading = failed.opened.then(() => rows.toArray());
+    const errors = vi.spyOn(dataSource.logger, 'logQueryError');
+    onTestFinished(() => errors.mockRestore());
     const nested = dataSource.transaction(async () => {
       await dataSource.query('select 1 / 0').catch(() => failed.open());
-      await expect.poll(() => rows.readableDidRead).toBe(true);
+      await expect.poll(() => errors.mock.calls.at(-1)?.[1]).toMatch(/^fetch/);
     });
     await expect(nested).rejects.toThrow();
     expect(await reading).toEqual(upTo(500));
@@ -96,6 +99,42 @@ it('a stream that a transaction returns can be read after the commit', async () 
   expect(await rows.toArray()).toEqual(upTo(500));
 });
 
+it('the commit waits for a stream that is being read, instead of loading its rows', async () => {
+  let read = 0;
+  const sink = new Writable({
+    objectMode: true,
+    write(_row, _encoding, done) {
+      read += 1;
+      setImmediate(done);
+    },
+  });
+  await outbox.transaction(async () => void (await streamSql('select generate_series(1, 5000)')).pipe(sink));
+  expect(read).toBeGreaterThan(4500);
+  await finished(sink);
+  expect(read).toBe(5000);
+});
+
+it('a stream that is left early neither computes nor locks its remaining rows', async () => {
+  await outbox.transaction(async () => {
+    const rows = await streamSql('select n, 1 / (400 - n) from numbers for update skip locked');
+    for await (const { n } of rows) if (n === 1) break;
+    await copy(1);
+    const free = await outsideTransaction(() => count('numbers for update skip locked'));
+    expect(free).toBeGreaterThanOrEqual(300);
+  });
+});
+
+it('two streams can be read in turn', async () => {
+  await outbox.transaction(async () => {
+    const second = (await numbers().stream())[Symbol.asyncIterator]();
+    for await (const row of await numbers().stream()) {
+      expect((await second.next()).value).toEqual(row);
+      await copy(row.n);
+    }
+    expect((await second.next()).done).toBe(true);
+  });
+});
+
 it('a stream fails after a rollback', async () => {
   let rows: Readable | undefined;
   const failing = outbox.transaction(async () => {
@@ -106,7 +145,9 @@ it('a stream fails after a rollback', async () => {
   await expect(rows?.toArray()).rejects.toMatchObject({ name: 'TransactionEndedError' });
 });
 
-it('a statement that writes can be streamed', async () => {
+it('a statement that is not a query can be streamed', async () => {
+  const plan = await outbox.transaction(async () => (await streamSql('explain select 1')).toArray());
+  expect(plan).toHaveLength(1);
   const rows = await outbox.transaction(async () =>
     (await streamSql('insert into copies select n from numbers order by n returning n')).toArray(),
   );

@@ -46,9 +46,11 @@ export class EmitsEventExplorer implements OnModuleInit {
 
 function refuseEarlyResponse({ owner, className, method }: EmitsEventSpec): void {
   const parameters = Object.keys(Reflect.getMetadata(ROUTE_ARGS_METADATA, owner, method) ?? {});
-  const takesResponse = parameters.some((key) => key.startsWith(`${RouteParamtypes.RESPONSE}:`));
+  const takesResponse = parameters.some((key) =>
+    [RouteParamtypes.RESPONSE, RouteParamtypes.NEXT].includes(Number.parseInt(key, 10)),
+  );
   if (!takesResponse || Reflect.getMetadata(RESPONSE_PASSTHROUGH_METADATA, owner, method)) return;
   throw new ConfigurationError(
-    `${className}.${method}() has @EmitsEvent and responds through @Res(), so a client could get a success although the commit then fails. Move @EmitsEvent to a service method, and respond after it.`,
+    `${className}.${method}() has @EmitsEvent and responds through @Res() or @Next(), so a client could get a success although the commit then fails. Move @EmitsEvent to a service method, and respond after it.`,
   );
 }

@@ -6,7 +6,7 @@ import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { checkOptions, type OptionNames } from '../support/options.js';
-import { refuseObservable } from '../transaction/refuse-observable.js';
+import { refuseLazyResult } from '../transaction/refuse-lazy-result.js';
 import { rememberSavedObjects, warnAboutEntity } from './diagnostics/entity-result.js';
 import { type Emission, OutboxService } from './outbox.service.js';
 import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
@@ -100,7 +100,7 @@ function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapp
     return outbox.runEmitting(name, args.filter(isEntityManager), async () => {
       const storing = specs.filter(({ storesResult }) => storesResult);
       if (storing.length > 0) rememberSavedObjects();
-      const result = refuseObservable(name, await method.apply(this, args));
+      const result = refuseLazyResult(name, await method.apply(this, args));
       for (const spec of storing) warnAboutEntity(result, name, spec.eventClass.name, spec);
       return { result, emissions: specs.map((spec) => emissionOf(spec, result, args)) };
     });

@@ -20,7 +20,7 @@ import { outsideTransaction } from '../transaction/ambient-context.js';
 import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { IsolationLevel } from '../transaction/owned-transaction.js';
-import { refuseObservable } from '../transaction/refuse-observable.js';
+import { refuseLazyResult } from '../transaction/refuse-lazy-result.js';
 import type { EmitClient, TransactionContext } from '../transaction/transaction-context.js';
 import { asNotStored } from '../transaction/transaction-errors.js';
 import { asCounterConflict } from './counter-conflict.js';
@@ -133,7 +133,7 @@ export class OutboxService {
     const erase = (manager: EntityManager): Promise<ErasedEvents> =>
       withExplanation(dataSourceOf(manager), this.erasure.erase(manager, request, origin));
     return this.context.run(erase, {
-      call: { kind: 'method', name: 'erase()' },
+      call: { kind: 'method', name: 'erase()', isRepeatable: true },
       managers,
       joinsPlainTransaction: true,
       precedesEmits: true,
@@ -157,7 +157,7 @@ export class OutboxService {
       return Promise.reject(error);
     }
     const call = { kind: 'callback', name: 'a callback of outbox.transaction()' } as const;
-    const run = async (manager: EntityManager): Promise<T> => refuseObservable(call.name, await work(manager));
+    const run = async (manager: EntityManager): Promise<T> => refuseLazyResult(call.name, await work(manager));
     return this.context.run(run, { call, isolation: options.isolation });
   }
 

@@ -25,7 +25,7 @@ import { withExplanation } from '../transaction/connection/explain-failure.js';
 import { dataSourceOf } from '../transaction/connection/pg-client.js';
 import type { FirstStatement } from '../transaction/connection/send-with-begin.js';
 import { isTooLateToRollBack } from '../transaction/outer-transaction.js';
-import { refuseObservable } from '../transaction/refuse-observable.js';
+import { refuseLazyResult } from '../transaction/refuse-lazy-result.js';
 import type { ManagedCall } from '../transaction/scope/scope.js';
 import type { RunOptions, TransactionContext } from '../transaction/transaction-context.js';
 import { toUnavailableError } from './failure.js';
@@ -92,7 +92,7 @@ export class InboxService {
     const work = (): Promise<InboxResult<T>> => {
       const entry = toProcessedEntry(message);
       const call = handlerCall(message.consumer, options.method);
-      const checked = async (manager: EntityManager): Promise<T> => refuseObservable(call.name, await handler(manager));
+      const checked = async (manager: EntityManager): Promise<T> => refuseLazyResult(call.name, await handler(manager));
       const apply: Apply<T> = (manager, limits, first) =>
         this.apply(manager, entry, this.store.record(manager, entry, limits, first), message, checked);
       const outer = this.outerManager(options.manager);
@@ -124,7 +124,7 @@ export class InboxService {
     const erase = (manager: EntityManager): Promise<InboxErasureResult> =>
       withExplanation(dataSourceOf(manager), this.eraseFromInbox(manager, request));
     return this.context.run(erase, {
-      call: { kind: 'method', name: 'erase()' },
+      call: { kind: 'method', name: 'erase()', isRepeatable: true },
       managers,
       joinsPlainTransaction: true,
     });
@@ -319,7 +319,11 @@ export class InboxService {
 }
 
 function handlerCall(consumer: string, method?: { readonly where: string }): ManagedCall {
-  return { kind: 'handler', name: method ? `${method.where}()` : `the handler of consumer "${consumer}"` };
+  return {
+    kind: 'handler',
+    isRepeatable: true,
+    name: method ? `${method.where}()` : `the handler of consumer "${consumer}"`,
+  };
 }
 
 /** Runs `work`, but rejects on `abandon(signal)`, so that the transaction is rolled back. */

@@ -23,7 +23,7 @@ export interface AmbientContext {
   readonly isOutside?: boolean;
   /** The scopes and transactions that the code has left, as by `outsideTransaction()`. They may still await it. */
   readonly left?: readonly Entry[];
-  /** The scopes of other DataSources from which another library has separated the code, as for REQUIRES_NEW. */
+  /** The scopes beside which the code may write elsewhere, as with REQUIRES_NEW on another DataSource. */
   readonly separatedFrom?: readonly Entry[];
   /** The enclosing `save()` or similar operation, which TypeORM would have run in a transaction of its own. */
   readonly atomic?: { writes: number };

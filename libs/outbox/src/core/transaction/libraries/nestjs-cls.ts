@@ -48,9 +48,9 @@ function hookHost(prototype: TransactionHost): void {
     const dataSource = enlistedDataSourceOf(host.tx);
     const [propagation] = args;
     if (propagation === 'REQUIRES_NEW') return suspending(host.tx, proceed);
-    if (dataSource === undefined || host.isTransactionActive()) return proceed();
+    if (host.isTransactionActive()) return proceed();
     const work = args.find((argument) => typeof argument === 'function');
-    const isInScope = ambientScope(dataSource) !== undefined;
+    const isInScope = dataSource !== undefined && ambientScope(dataSource) !== undefined;
     if (propagation === 'NEVER' && isInScope) throw neverError(work?.name);
     // For MANDATORY and SUPPORTS, `host.tx` is the DataSource's manager, which joins the ambient transaction.
     if (propagation === 'MANDATORY' && isInScope) return work?.();

@@ -85,9 +85,14 @@ class StorageHooks {
     if (run === undefined || run.hasStarted) return own;
     run.hasStarted = true;
     run.dataSource = this.found.dataSourceOfKey(key);
-    if (!own && (currentScopes().length === 0 || this.found.isRequired(run.callback))) return own;
+    if (!own && (currentScopes().length === 0 || this.found.hasMode(run.callback, 'REQUIRED'))) return own;
+    if (!own && ambientScope(run.dataSource) === undefined) {
+      // The scopes are those of other DataSources.
+      run.isInTransaction = !this.found.hasMode(run.callback, 'SUPPORTS');
+      return own;
+    }
     run.isInTransaction = true;
-    return own || ambientScope(run.dataSource) === undefined ? own : run.dataSource?.createEntityManager();
+    return own || run.dataSource?.createEntityManager();
   }
 
   /** Makes `outsideTransaction()` leave the package's transaction too. */
@@ -147,7 +152,7 @@ interface Package {
   readonly storage: Storage;
   dataSourceOfKey(key: string): DataSource | undefined;
   /** @param decide the callback in which the package applies the propagation mode of a method. */
-  isRequired(decide: () => unknown): boolean;
+  hasMode(decide: () => unknown, mode: 'REQUIRED' | 'SUPPORTS'): boolean;
 }
 
 interface Enums {
@@ -167,7 +172,7 @@ function loadPackage(): Package | undefined {
       return {
         storage,
         dataSourceOfKey: (key) => getDataSourceByName(key.slice(MARK.length + 1)),
-        isRequired: (decide) => isRequired(decide, storage, enums),
+        hasMode: (decide, mode) => hasMode(decide, mode, storage, enums),
       };
     } catch {
       // Not installed there, or not initialized. The caller warns if no copy is found.
@@ -178,21 +183,21 @@ function loadPackage(): Package | undefined {
 
 /**
  * The options of a method are private to its wrapper, so this is a synchronous dry run of the wrapper's `switch`. With
- * REQUIRED as the only mode, any other method matches no case and nothing happens. A REQUIRED method finds no
- * transaction and calls `run()` to open one, which is where the dry run stops. The method itself is never called.
+ * `mode` as the only one, any other method matches no case and nothing happens. A method of that mode finds no
+ * transaction and calls `run()`, which is where the dry run stops. The method itself is never called.
  */
-function isRequired(decide: () => unknown, storage: Storage, enums: Enums): boolean {
+function hasMode(decide: () => unknown, mode: string, storage: Storage, enums: Enums): boolean {
   const { get, run } = storage;
   const { Propagation } = enums;
-  let opensTransaction = false;
-  enums.Propagation = { REQUIRED: 'REQUIRED' };
+  let hasCalledRun = false;
+  enums.Propagation = { [mode]: mode };
   storage.get = () => undefined;
   storage.run = () => {
-    opensTransaction = true;
+    hasCalledRun = true;
   };
   try {
     decide();
-    return opensTransaction;
+    return hasCalledRun;
   } finally {
     enums.Propagation = Propagation;
     Object.assign(storage, { get, run });

@@ -1,9 +1,10 @@
 import type { EntityManager, QueryRunner } from 'typeorm';
 import { ConfigurationError } from '../../support/errors.js';
+import { runWith } from '../ambient-context.js';
 import { hasSingleConnection } from '../connection/check-out.js';
 import { NO_LIMIT, withWatchdog } from '../connection/connection-watchdog.js';
 import type { TrackedTransaction } from '../tracked-transaction.js';
-import type { Scope } from './scope.js';
+import { currentScopes, type Scope } from './scope.js';
 
 /** From the weakest to the strongest. PostgreSQL runs READ UNCOMMITTED as READ COMMITTED. */
 const ISOLATION_LEVELS = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'];
@@ -40,7 +41,9 @@ export async function runNestedTransaction<T>(
     });
   } catch (error) {
     // As TypeORM does, ignore a subscriber's error during the rollback and throw the original error.
-    if (hasStarted && !open.transaction.isOver) await broadcastRollback(runner).catch(() => undefined);
+    // What a subscriber writes elsewhere about a rollback is separate on purpose.
+    const broadcast = (): Promise<void> => runWith({ separatedFrom: currentScopes() }, () => broadcastRollback(runner));
+    if (hasStarted && !open.transaction.isOver) await broadcast().catch(() => undefined);
     throw error;
   }
   await broadcaster.broadcast('AfterTransactionCommit');

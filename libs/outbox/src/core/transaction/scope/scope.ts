@@ -10,14 +10,22 @@ import { logUnawaited, onUnhandled } from './unhandled-rejections.js';
 /** See Scope. */
 type WorkKind = 'call' | 'emit' | 'operation';
 
+/** See PlainTransaction. */
+interface UnjoinedTransaction {
+  readonly state: string;
+  refusal: Error | undefined;
+  commits(): Promise<boolean>;
+}
+
 /** A managed transaction: one function of the application that runs in a scope. */
 export interface ManagedCall {
-  /** A handler records its event in its own transaction, so it may commit separately from the transactions around it. */
   readonly kind: 'method' | 'callback' | 'handler';
+  /** A repetition does no harm, as for a handler or an erasure. It may then commit inside another DataSource's call. */
+  readonly isRepeatable?: boolean;
   /** Names the function in errors. */
   readonly name: string;
   /** The caller's `dataSource.transaction()`, if the call has opened its own transaction instead of joining that one. */
-  readonly unjoined?: { readonly state: string; commits(): Promise<boolean> } | undefined;
+  readonly unjoined?: UnjoinedTransaction | undefined;
 }
 
 /** How to run a piece of work, for each result of `Scope.activeOrOutcome()`. */

@@ -60,7 +60,7 @@ function scopeSeparatedFrom(runner: QueryRunner): Scope | undefined {
     const unjoined = scope.root.call?.unjoined;
     if (!isSameRunner(scope.transaction.runner, runner)) return isUnrelated(runner) ? undefined : scope;
     if (unjoined && unjoined.state !== 'committed') return scope;
-    if (calls.some(({ kind }) => kind === 'handler')) break;
+    if (calls.some(({ isRepeatable }) => isRepeatable)) break;
   }
   return undefined;
 }
@@ -74,12 +74,14 @@ function isUnrelated(runner: QueryRunner): boolean {
   return runner.isReleased || (hasCallback && enclosingEntries().every(({ openRunner }) => openRunner !== runner));
 }
 
-/** Also fails the outermost managed transaction, because code that catches the error would hide the mistake. */
+/** Also fails the transactions around the write, because code that catches the error would hide the mistake. */
 function refuse(scope: Scope, message: string): Promise<never> {
   const error = asRefusal(new ConfigurationError(message));
   for (let outer: Scope | undefined = scope; outer !== undefined; outer = outer.parent) {
     if (outer.call !== undefined) outer.fail(error, outer.savepoint);
   }
+  const unjoined = scope.root.call?.unjoined;
+  if (unjoined !== undefined) unjoined.refusal ??= error;
   return Promise.reject(error);
 }
 
@@ -93,7 +95,10 @@ function separateWrite({ kind, name }: ManagedCall, what: string, { dataSource }
       "Use the original DataSource, and set the tenant in the transaction: await dataSource.query('select set_config($1, $2, true)', [setting, tenant])",
     );
   }
-  if (poolOf(source) !== poolOf(dataSource)) return refusal('in another DataSource', STEP_FOR_DATA_SOURCE[kind]);
+  if (poolOf(source) !== poolOf(dataSource)) {
+    const step = `If it writes only there, ${USE_DATA_SOURCE[kind]}. Otherwise make that write in a listener with "transaction: false"`;
+    return refusal('in another DataSource', step);
+  }
   if (runner.isTransactionActive && !innerRunners.has(runner)) {
     return refusal("in its caller's transaction", STEP_TO_JOIN[kind]);
   }
@@ -114,10 +119,10 @@ const STEP_TO_JOIN: Readonly<Record<ManagedCall['kind'], string>> = {
   handler: "Write through a repository or the handler's own manager, which @InboxTransaction() provides",
 };
 
-const STEP_FOR_DATA_SOURCE: Readonly<Record<ManagedCall['kind'], string>> = {
-  method: 'Use an outbox of that DataSource: @EmitsEvent(Event, map, { dataSource: token })',
-  callback: 'Use an outbox of that DataSource: @InjectOutbox(token)',
-  handler: 'Use an inbox of that DataSource: pass { dataSource: token } to InboxModule and to the handler',
+const USE_DATA_SOURCE: Readonly<Record<ManagedCall['kind'], string>> = {
+  method: 'use an outbox of that DataSource: @EmitsEvent(Event, map, { dataSource: token })',
+  callback: 'use an outbox of that DataSource: @InjectOutbox(token)',
+  handler: 'use an inbox of that DataSource: pass { dataSource: token } to InboxModule and to the handler',
 };
 
 function sourceOf(runner: QueryRunner): DataSource | undefined {

@@ -8,6 +8,8 @@ import { currentContext, runWith } from '../ambient-context.js';
 export class StatementOrder {
   private readonly running = new Set<Promise<unknown>>();
   sent = 0;
+  /** What open cursors must do before the next statement or command. */
+  readonly beforeNext = new Set<() => Promise<void>>();
   private lastStep: Promise<unknown> | undefined;
 
   /** True in a command, and in the subscribers that TypeORM calls around it. Their statements pass unchecked. */
@@ -24,7 +26,11 @@ export class StatementOrder {
   }
 
   sendStatement<T>(send: () => Promise<T>): Promise<T> {
-    const result = send();
+    return this.track(this.beforeNext.size === 0 ? send() : Promise.all(this.prepareCursors()).then(send));
+  }
+
+  /** Makes commands wait for a statement that has been sent. */
+  track<T>(result: Promise<T>): Promise<T> {
     this.sent += 1;
     this.running.add(result);
     return whenSettled(result, () => this.running.delete(result));
@@ -32,8 +38,8 @@ export class StatementOrder {
 
   /** Sends a command once the running statements have ended. Call it inside `step()`. */
   sendCommand<T>(send: () => Promise<T>): Promise<T> {
-    if (this.running.size === 0) return this.asCommand(send);
-    return Promise.allSettled(this.running).then(() => this.asCommand(send));
+    if (this.running.size + this.beforeNext.size === 0) return this.asCommand(send);
+    return Promise.allSettled([...this.running, ...this.prepareCursors()]).then(() => this.asCommand(send));
   }
 
   /** Runs the steps that change the transaction or its savepoints one after another, whether or not they succeed. */
@@ -41,5 +47,9 @@ export class StatementOrder {
     const result = this.lastStep?.then(work, work) ?? work();
     this.lastStep = result;
     return result;
+  }
+
+  private prepareCursors(): Promise<void>[] {
+    return [...this.beforeNext].map((prepare) => prepare());
   }
 }

@@ -1,9 +1,10 @@
 import { Readable } from 'node:stream';
+import { resolvesWithin } from '../../support/timing.js';
 import { hasState, IN_FAILED_TRANSACTION } from '../connection/pg-client.js';
 import type { Savepoint } from '../scope/savepoint-stack.js';
 import { currentScopes, type Scope } from '../scope/scope.js';
 import { rolledBackError } from '../transaction-errors.js';
-import { tableWrittenBy, withoutFinalSemicolon } from './transaction-commands.js';
+import { asSubquery } from './transaction-commands.js';
 
 const BATCH_ROWS = 100;
 
@@ -12,81 +13,89 @@ const BATCH_ROWS = 100;
  * so code that writes for each row would wait forever. A cursor frees the connection between batches.
  */
 export async function streamInScope(scope: Scope, sql: string, parameters: unknown[] | undefined): Promise<Readable> {
-  const { runner } = scope.transaction;
-  const query = withoutFinalSemicolon(sql);
-  // A cursor cannot write. PostgreSQL computes the whole result of such a statement before it returns a row.
-  if (tableWrittenBy(query) !== undefined) return Readable.from((await runner.query(sql, parameters, true)).records);
-  const cursor = new Cursor(scope);
-  await cursor.open(query, parameters);
-  return new Readable({
-    objectMode: true,
-    read(): void {
-      cursor.nextBatch().then(
-        (rows) => {
-          for (const row of rows ?? [null]) this.push(row);
-        },
-        (error: Error) => this.destroy(error),
-      );
-    },
-    destroy(error, done): void {
-      void cursor.discard().then(() => done(error));
-    },
-  });
+  const query = asSubquery(sql);
+  // PostgreSQL computes the whole result of any other statement before it returns a row.
+  if (query === undefined) return Readable.from((await scope.transaction.runner.query(sql, parameters, true)).records);
+  const stream = new CursorStream(scope);
+  await stream.open(query, parameters);
+  return stream;
 }
 
-/** The rows of one query, which PostgreSQL keeps until they are fetched. */
-class Cursor {
-  private readonly name: string;
+class CursorStream extends Readable {
+  private readonly cursor: string;
   private readonly savepoint: Savepoint;
   private readonly batches: object[][] = [];
+  private position = 0;
   private isOpen = true;
+  private onCursorClosed: (() => void) | undefined;
+  private computed: Promise<void> | undefined;
   private lastStep: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly scope: Scope) {
-    this.name = `outbox_stream_${++scope.transaction.cursorCount}`;
+    super({ objectMode: true });
+    this.cursor = `outbox_stream_${++scope.transaction.cursorCount}`;
     this.savepoint = scope.currentSavepoint;
   }
 
-  /**
-   * The count makes the first fetch compute all rows. A later fetch can then run beside any nested transaction, because
-   * it neither takes a lock that a rollback would release, nor depends on a setting such as the tenant.
-   */
+  /** The common table expression keeps the rows that `computeRest` skips. */
   async open(query: string, parameters: unknown[] | undefined): Promise<void> {
-    const { transaction } = this.scope;
-    const rows = `with outbox_rows as materialized (${query}\n) select * from outbox_rows`;
-    await transaction.runner.query(
-      `declare ${this.name} no scroll cursor for ${rows} where (select count(*) from outbox_rows) > 0`,
-      parameters,
+    const { runner, order, beforeCommit } = this.scope.transaction;
+    const rows = `with outbox_rows as materialized (${query}) select * from outbox_rows`;
+    await runner.query(`declare ${this.cursor} scroll cursor for ${rows}`, parameters);
+    order.beforeNext.add(this.computeRest);
+    beforeCommit.add(this.finish);
+    await this.step(() => this.fetch());
+  }
+
+  override _read(): void {
+    const fetched = this.batches.length > 0 ? Promise.resolve() : this.step(() => this.fetch());
+    fetched.then(
+      () => {
+        for (const row of this.batches.shift() ?? [null]) this.push(row);
+      },
+      (error: Error) => this.destroy(error),
     );
-    transaction.beforeCommit.add(this.fetchRest);
-    await this.step(async () => this.keep(await transaction.runner.query(this.fetchSql)));
   }
 
-  /** Undefined after the last batch. */
-  async nextBatch(): Promise<object[] | undefined> {
-    if (this.batches.length === 0) await this.step(() => this.fetch());
-    return this.batches.shift();
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    // If this fails, the end of the transaction closes the cursor.
+    const closed = this.step(() => this.close()).catch(() => undefined);
+    void closed.then(() => done(error));
   }
 
-  /** Never rejects, because the end of the transaction closes the cursor too. */
-  discard(): Promise<void> {
-    return this.step(() => this.close()).catch(() => undefined);
-  }
-
-  /** The commit closes the cursor, so a stream that is read later needs its remaining rows in memory. */
-  private readonly fetchRest = async (): Promise<void> => {
-    while (this.isOpen && this.savepoint.undone === undefined) await this.step(() => this.fetch());
+  /**
+   * Runs before any other statement of the transaction. The remaining rows then neither depend on a setting that it
+   * changes, such as the tenant, nor take locks that the rollback of a nested transaction would release.
+   */
+  private readonly computeRest = (): Promise<void> => {
+    this.computed ??= this.step(async () => {
+      try {
+        if (!this.isOpen || this.savepoint.undone !== undefined) return;
+        await this.sendNow(`move forward all in ${this.cursor}; move absolute ${this.position} in ${this.cursor}`);
+      } finally {
+        this.scope.transaction.order.beforeNext.delete(this.computeRest);
+      }
+    });
+    return this.computed;
   };
 
-  private get fetchSql(): string {
-    return `fetch ${BATCH_ROWS} from ${this.name}`;
-  }
+  /** The commit closes the cursor. It waits for a reader that makes progress, and then loads the remaining rows. */
+  private readonly finish = async (): Promise<void> => {
+    const closed = new Promise<void>((resolve) => {
+      this.onCursorClosed = resolve;
+    });
+    for (let seen = -1; this.isOpen && this.readableFlowing !== null && seen !== this.position; ) {
+      seen = this.position;
+      await resolvesWithin(this.scope.transaction.timeoutMs, closed);
+    }
+    do await this.step(() => this.fetch());
+    while (this.isOpen);
+  };
 
   private async fetch(): Promise<void> {
-    if (this.isOpen) await this.keep(await this.send(this.fetchSql));
-  }
-
-  private async keep(rows: object[]): Promise<void> {
+    if (!this.isOpen) return;
+    const rows = await this.send(`fetch ${BATCH_ROWS} from ${this.cursor}`);
+    this.position += rows.length;
     if (rows.length > 0) this.batches.push(rows);
     if (rows.length < BATCH_ROWS) await this.close();
   }
@@ -94,8 +103,14 @@ class Cursor {
   private async close(): Promise<void> {
     if (!this.isOpen) return;
     this.isOpen = false;
-    this.scope.transaction.beforeCommit.delete(this.fetchRest);
-    await this.send(`close ${this.name}`);
+    this.onCursorClosed?.();
+    const { order, beforeCommit } = this.scope.transaction;
+    try {
+      await this.send(`close ${this.cursor}`);
+    } finally {
+      order.beforeNext.delete(this.computeRest);
+      beforeCommit.delete(this.finish);
+    }
   }
 
   private step(work: () => Promise<void>): Promise<void> {
@@ -107,21 +122,22 @@ class Cursor {
   /** A stream reads ahead, so a nested transaction may have failed just then. The statement is repeated after its end. */
   private async send(sql: string): Promise<object[]> {
     const { transaction } = this.scope;
-    const { order, runner } = transaction;
-    // Sent like a command, because it is no write that the rollback of a concurrent nested transaction would lose.
-    const sendNow = (): Promise<object[]> =>
-      this.savepoint.undone === undefined
-        ? order.asCommand(() => order.sendStatement(() => runner.query(sql)))
-        : Promise.reject(rolledBackError());
     try {
-      return await sendNow();
+      return await this.sendNow(sql);
     } catch (error) {
-      if (!hasState(error, IN_FAILED_TRANSACTION) || transaction.hasTriedCommit) throw error;
-      const reader = currentScopes().find((scope) => scope.transaction === transaction) ?? this.scope;
-      const active = reader.activeOrOutcome();
-      const open = typeof active === 'string' ? this.scope.activeOrOutcome() : active;
-      if (typeof open === 'string') throw error;
-      return open.runCall(sendNow, open.currentSavepoint);
+      const mayRepeat = hasState(error, IN_FAILED_TRANSACTION) && !transaction.hasTriedCommit;
+      if (!mayRepeat || transaction.order.beforeNext.has(this.computeRest)) throw error;
+      const scopes = [...currentScopes().filter((scope) => scope.transaction === transaction), this.scope];
+      const open = scopes.map((scope) => scope.activeOrOutcome()).find((active) => typeof active !== 'string');
+      if (open === undefined) throw error;
+      return open.runCall(() => this.sendNow(sql), open.currentSavepoint);
     }
+  }
+
+  /** Sent like a command, because it is no write that the rollback of a concurrent nested transaction would lose. */
+  private sendNow(sql: string): Promise<object[]> {
+    const { order, runner } = this.scope.transaction;
+    if (this.savepoint.undone !== undefined) return Promise.reject(rolledBackError());
+    return order.track(order.asCommand(() => runner.query(sql)));
   }
 }

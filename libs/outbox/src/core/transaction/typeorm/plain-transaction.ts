@@ -15,6 +15,8 @@ const plainRunners = new WeakSet<QueryRunner>();
 export class PlainTransaction implements Opener {
   state: 'open' | 'ending' | 'committed' | 'rolled-back' = 'open';
   afterRelease: Opener['afterRelease'] = [];
+  /** Fails the transaction, which would otherwise commit its rows without an event that was refused. */
+  refusal: Error | undefined;
   /** Cleared when the transaction ends, because a timer created in the callback would keep the manager in memory. */
   private openManager: EntityManager | undefined;
   private rolledBackManager: WeakRef<EntityManager> | undefined;
@@ -74,6 +76,7 @@ export class PlainTransaction implements Opener {
     );
     try {
       const result = await runWith({ plain: [this, ...enclosing] }, () => work(manager));
+      if (this.refusal !== undefined) throw this.refusal;
       this.state = 'ending';
       return result;
     } catch (error) {

@@ -91,8 +91,10 @@ export function tableWrittenBy(sql: string): string | undefined {
   return WRITE.exec(withoutStringsAndComments(sql))?.[1]?.replace(/["`]/g, '');
 }
 
-/** Lets a statement be part of another one. */
-export function withoutFinalSemicolon(sql: string): string {
+/** The statement in a form that can stand in parentheses. Undefined unless it is a query that visibly writes nothing. */
+export function asSubquery(sql: string): string | undefined {
   const blanked = withoutStringsAndComments(sql, (text) => ' '.repeat(text.length));
-  return blanked.trimEnd().endsWith(';') ? sql.slice(0, blanked.lastIndexOf(';')) : sql;
+  if (!/^[\s(]*(select|with|values|table)\b/i.test(blanked) || WRITE.test(blanked)) return undefined;
+  // The line break ends a comment.
+  return blanked.trimEnd().endsWith(';') ? sql.slice(0, blanked.lastIndexOf(';')) : `${sql}\n`;
 }
