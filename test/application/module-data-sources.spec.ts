@@ -147,10 +147,9 @@ describe('an application with an outbox in each of two databases', () => {
     );
   });
 
-  it('keeps what a nested method committed in the second database when the outer method rolls back', async () => {
-    await expect(shop.sellAndRegret(order())).rejects.toThrow('regret');
+  it('refuses a nested method of the second database, whose rows would stay if the outer method rolled back', async () => {
+    await expect(shop.sellAndRegret(order())).rejects.toThrow('in another DataSource');
     expect([await events(shopDatabase), await orders(shopDatabase)]).toEqual([[], []]);
-    expect(await events(ledgerDatabase)).toEqual(await orders(ledgerDatabase));
-    expect(await events(ledgerDatabase)).toHaveLength(1);
+    expect([await events(ledgerDatabase), await orders(ledgerDatabase)]).toEqual([[], []]);
   });
 });

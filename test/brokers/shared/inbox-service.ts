@@ -47,7 +47,7 @@ export class ShippingHandlers {
   @Inbox('shipping')
   @EventPattern<string[]>(PATTERNS)
   async onPlaced(
-    @InboxEvent(OrderPlaced) event: OrderPlaced,
+    @InboxEvent(OrderPlaced, Specimen) event: OrderPlaced,
     @InboxTransaction() manager: EntityManager,
   ): Promise<void> {
     await manager.insert(Shipment, { orderId: event.orderId, consumer: 'shipping' });

@@ -129,7 +129,7 @@ it('a hybrid application without init() is told to call it, and then delivers', 
   app.connectMicroservice({ transport: Transport.TCP, options: { host: '127.0.0.1', port: 0 } });
   await app.startAllMicroservices();
   await emit(app.get(OutboxService));
-  await expect.poll(() => logged('Call `await app.init()`'), { timeout: 20_000 }).toHaveLength(1);
+  await expect.poll(() => logged('add `await app.init()`'), { timeout: 40_000 }).toHaveLength(1);
   await app.init();
   await expect.poll(() => mail.calls).toHaveLength(1);
   await app.close();

@@ -257,10 +257,10 @@ describe.each(PLATFORMS)('an inbox handler on %s', (platform) => {
     expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
   });
 
-  it('does not roll back writes on a separate connection when it fails, as documented', async () => {
+  it('cannot write on a separate connection, which a retry would repeat', async () => {
     await app.deliver(orderPlaced(), { path: '/outside' });
 
-    expect(await app.counts()).toEqual({ shipments: 1, records: 0 });
+    expect(await app.counts()).toEqual({ shipments: 0, records: 0 });
   });
 
   it('runs a returned Observable in the transaction, and responds with its last value', async () => {

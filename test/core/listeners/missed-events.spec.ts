@@ -361,6 +361,17 @@ describe('there is no gap', () => {
     expect(await check()).toHaveLength(1);
   });
 
+  it('for an event that was scheduled before the listener, and is due just after the first ten minutes', async () => {
+    const shop = (await startShop()).get(OutboxService);
+    await shop.transaction(() => shop.emit(Object.assign(new ItemSold(), { sku: 'lamp' }), { delayMs: 90_000 }));
+    const { query, check, untilPaused } = await startIndex({}, { minutes: 9 });
+    await untilPaused();
+    aheadMs += 1.5 * MINUTE_MS;
+    await query('update outbox_event_scheduled set due_at = now()');
+    await eventually(async () => expect(await query('select from outbox_event')).toHaveLength(1));
+    expect([await check(0.4), await check(11)]).toEqual([[], []]);
+  });
+
   it('for stored background requests and webhook messages', async () => {
     @OutboxEvent('webhook:item.sold', { aggregate: 'item', aggregateId: 'sku' })
     class Message {

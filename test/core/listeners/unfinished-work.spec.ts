@@ -7,6 +7,7 @@ import {
   type OnOutboxEventOptions,
   OutboxDispatcher,
   OutboxService,
+  outsideTransaction,
 } from 'nestjs-transactional-outbox';
 import { catchError, of } from 'rxjs';
 import { DataSource, type QueryRunner } from 'typeorm';
@@ -125,15 +126,19 @@ describe('when the grace period of a shutdown ends', () => {
 });
 
 describe('when its lease is lost', () => {
-  async function loseLease(work: (attempt: ListenerAttempt, isLost: Promise<unknown>) => Promise<unknown>) {
+  async function loseLease(
+    work: (attempt: ListenerAttempt, isLost: Promise<unknown>, write: () => unknown) => Promise<unknown>,
+  ) {
     let isLost: Promise<unknown> | undefined;
     @Injectable()
     class Import {
       @OnOutboxEvent('import', ItemSold, { leaseMs: 1000, publishTimeoutMs: 900 })
       async onSold(_: ItemSold, @InboxAttempt() attempt: ListenerAttempt): Promise<void> {
         await query(app, INSERT);
-        await query(observer, 'update outbox_delivery set lease_version = lease_version + 1');
-        await work(attempt, isLost ?? Promise.reject(new Error('the transport was not called')));
+        await outsideTransaction(() => query(observer, 'update outbox_delivery set lease_version = lease_version + 1'));
+        await work(attempt, isLost ?? Promise.reject(new Error('the transport was not called')), () =>
+          query(app, INSERT),
+        );
       }
     }
     const outbox = automatic();
@@ -151,12 +156,12 @@ describe('when its lease is lost', () => {
     return query(observer, 'select id from imported');
   }
 
-  it('a listener that returns on its signal is rolled back', async () => {
-    expect(await loseLease(({ signal }) => once(signal, 'abort'))).toEqual([]);
-  });
-
-  it('a listener that ignores its signal commits', async () => {
-    expect(await loseLease((_, isLost) => isLost)).toHaveLength(1);
+  it('a listener with a transaction is not asked to stop, and commits all of its work', async () => {
+    const rows = await loseLease(async ({ signal }, isLost, write) => {
+      await isLost;
+      if (!signal.aborted) await write();
+    });
+    expect(rows).toHaveLength(2);
   });
 });
 

@@ -41,6 +41,7 @@ it.each([
   const reverting = revertAll(dataSource);
   await expect(reverting).rejects.toThrow(SchemaVersionError);
   await expect(reverting).rejects.toThrow(text);
+  expect(await dataSource.query('select from outbox_event_dedupe')).toEqual([]);
   await dataSource.runMigrations();
   expect(await dataSource.query(`select from ${rows}`)).toHaveLength(1);
 });

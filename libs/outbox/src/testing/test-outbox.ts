@@ -8,6 +8,7 @@ import { OutboxService } from '../core/emit/outbox.service.js';
 import { SchemaStartup } from '../core/schema/schema-startup.js';
 import { ConfigurationError } from '../core/support/errors.js';
 import { wholeNumber } from '../core/support/options.js';
+import { outsideTransaction } from '../core/transaction/ambient-context.js';
 import { PostgresTestStore } from './test-store.js';
 
 /**
@@ -27,7 +28,7 @@ export async function rollBackAfter<T>(
   const runner = dataSource.createQueryRunner();
   try {
     await runner.startTransaction();
-    return await service.enlist(runner, () => work(runner.manager));
+    return await outsideTransaction(() => service.enlist(runner, () => work(runner.manager)));
   } finally {
     // Several rollbacks are needed if a nested transaction was not awaited.
     while (runner.isTransactionActive && !runner.isReleased) await runner.rollbackTransaction();

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { EventNotStoredError } from 'nestjs-transactional-outbox';
+import { EventNotStoredError, outsideTransaction } from 'nestjs-transactional-outbox';
 import type { EntityManager } from 'typeorm';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { eventually } from '../../../support/eventually.js';
@@ -97,7 +97,7 @@ describe('the counters of ordered aggregates', () => {
     const id = randomUUID();
     const second = app.dataSource.transaction('REPEATABLE READ', async (manager) => {
       await manager.query('select 1 from outbox_aggregate');
-      await app.outbox.transaction(() => app.outbox.emit(step(id, 1)));
+      await outsideTransaction(() => app.outbox.transaction(() => app.outbox.emit(step(id, 1))));
       await app.outbox.emit(manager, step(id, 2));
     });
     await expect(second).rejects.toMatchObject({ retryable: true, cause: { code: '40001' } });

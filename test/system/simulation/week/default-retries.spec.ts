@@ -64,11 +64,12 @@ describe.each(CASES)('the default retries at $rate ($form)', { timeout: 300_000 
   });
 
   it.each(['error', 'timeout'] as const)('deliver a good event behind 300 bad ones: %s', async (failure) => {
-    const fates = await simulate(300, ({ isBad }) => (isBad ? failure : 'success'), 15 * MINUTE, 20 * MINUTE);
+    const fates = await simulate(300, ({ isBad }) => (isBad ? failure : 'success'), 15 * MINUTE, 40 * MINUTE);
     const longestMs = most(fates.filter(({ isBad }) => !isBad).map(lifeOf));
     print(`behind 300 bad events: ${failure}`, `waits up to ${inWords(longestMs)}`);
-    // Calls that time out hold their slots, so a good event can wait for several rounds of them.
-    expect(longestMs).toBeLessThan(failure === 'timeout' ? 10 * MINUTE : MINUTE);
+    // Calls that time out hold their slots, a listener's for a minute, so a good event can wait for several rounds.
+    const afterTimeoutsMs = (week.receiver === 'listener' ? 25 : 10) * MINUTE;
+    expect(longestMs).toBeLessThan(failure === 'timeout' ? afterTimeoutsMs : MINUTE);
   });
 
   it('deliver an event that fails once within a minute, even behind 300 events that always fail', async () => {

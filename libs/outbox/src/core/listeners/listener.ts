@@ -8,7 +8,7 @@ import { ContentionError, DatabaseOutageError, logFailure, maskReceived } from '
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
-import { hasCommitted, setCommitCheck, statedLimitOf, wasCutOff } from '../support/abandonment.js';
+import { abandonmentOf, hasCommitted, setCommitCheck, statedLimitOf, wasCutOff } from '../support/abandonment.js';
 import { ConfigurationError, DestinationUnavailableError, RetryLaterError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
@@ -41,35 +41,16 @@ export class Listener {
   }
 
   /**
-   * A listener that has read its signal may return early when that aborts, so its transaction is then rolled back. Any other
-   * listener has finished its work when it returns, even if its lease is lost.
+   * A listener may return early when its signal aborts. With a transaction, that signal therefore aborts only together with
+   * the rollback. After a lost lease the run goes on, because its inbox record holds back a second one.
    */
   handle(
     event: ReceivedEvent,
     { number, signal }: HandlerAttempt = firstAttempt(),
   ): Promise<'processed' | 'duplicate'> {
-    let isSignalRead = false;
-    const context = new InProcessContext(event, {
-      number,
-      get signal() {
-        isSignalRead = true;
-        return signal;
-      },
-    });
-    const applyUnlessAborted: ApplyEvent = (handler, received, call) => {
-      const checked: typeof call = async (input) => {
-        const result = await call(input);
-        if (isSignalRead) signal.throwIfAborted();
-        return result;
-      };
-      return applyInTransaction(handler, received, checked, signal);
-    };
-    return this.call(
-      context,
-      event.payload,
-      this.form.transaction ? applyUnlessAborted : applyWithoutTransaction,
-      signal,
-    );
+    const { transaction } = this.form;
+    const context = new InProcessContext(event, { number, signal: transaction ? abandonmentOf(signal) : signal });
+    return this.call(context, event.payload, transaction ? applyInTransaction : applyWithoutTransaction, signal);
   }
 
   /** Takes one message through the method's enhancers. @param data the value of `@Payload()`. */
@@ -134,7 +115,7 @@ export class Listener {
           setCommitCheck(signal, input.manager && commitCheckOf(input.manager));
           return this.idleWatch.during(handler.where, input.manager, () => call(input));
         };
-        return apply(handler, event, watched).catch((error: unknown) => {
+        return apply(handler, event, watched, signal).catch((error: unknown) => {
           // The listener may have done part of its work, so a transient error of the database is a failure like any other.
           const isTransient = error instanceof ContentionError || error instanceof DatabaseOutageError;
           throw isCalled && isTransient ? error.cause : error;
@@ -161,13 +142,7 @@ function interceptedError(where: string, cause: unknown): ConfigurationError {
 
 function withKey(consumer: string, { attempt, event }: InProcessContext): ListenerAttempt {
   const idempotencyKey = hash('sha256', JSON.stringify([consumer, event.id]), 'base64url');
-  return {
-    number: attempt.number ?? 1,
-    get signal() {
-      return attempt.signal;
-    },
-    idempotencyKey,
-  };
+  return { number: attempt.number ?? 1, signal: attempt.signal, idempotencyKey };
 }
 
 function firstAttempt(): HandlerAttempt {

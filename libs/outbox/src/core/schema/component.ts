@@ -30,8 +30,8 @@ export interface SchemaComponent extends SchemaPlace {
 }
 
 export interface WaitingEvents {
-  readonly version: number;
-  /** What follows `from` in a query for them. It must be valid at `version`. */
+  readonly versions: readonly number[];
+  /** What follows `from` in a query for them. It must be valid at each of these versions. */
   readonly rows: string;
   /** What they are, and how to get rid of them. */
   readonly advice: string;

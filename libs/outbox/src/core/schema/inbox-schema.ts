@@ -99,7 +99,7 @@ function sqliteInboxComponent(names: InboxNames): SchemaComponent {
 /** Their broker no longer has them. */
 function parkedMessages({ failed }: InboxNames): WaitingEvents {
   return {
-    version: 1,
+    versions: [1, 2, 3],
     rows: `${failed} where parked_at is not null`,
     advice:
       'parked messages. Run the migrations again, and then redrive or discard those that `outbox inbox parked` lists',

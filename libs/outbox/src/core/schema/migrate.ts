@@ -177,13 +177,11 @@ export async function revertStep(runner: QueryRunner, component: SchemaComponent
 }
 
 async function refuseLoss(run: StepRun, { version }: SchemaStep): Promise<void> {
-  const waiting = run.component.waiting.find((one) => one.version === version);
-  if (waiting === undefined) return;
-  const rows: unknown[] = await run.runner.query(`select 1 from ${waiting.rows} limit 1`);
-  if (rows.length === 0) return;
-  throw new SchemaVersionError(
-    `migration ${titleOf(run)} was not reverted, because that would lose ${waiting.advice}.`,
-  );
+  for (const { rows, advice } of run.component.waiting.filter(({ versions }) => versions.includes(version))) {
+    const found: unknown[] = await run.runner.query(`select 1 from ${rows} limit 1`);
+    if (found.length === 0) continue;
+    throw new SchemaVersionError(`migration ${titleOf(run)} was not reverted, because that could lose ${advice}.`);
+  }
 }
 
 async function requireNoRows(run: StepRun, later: SchemaStep): Promise<void> {

@@ -61,19 +61,20 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       { table: names.delivery, column: 'is_erased' },
       { table: names.event, column: 'ordered_for' },
     ],
+    // Step 8 can be reverted under traffic. The refusal comes at the next one, before pauses or dedupe keys are dropped.
     waiting: [
       {
-        version: 1,
+        versions: [1, 2, 3, 4, 5, 6, 7],
         rows: `${names.delivery} where status <> ${DONE}`,
         advice: `undelivered events or dead letters. ${EMPTY_THE_QUEUE}`,
       },
       {
-        version: 3,
+        versions: [3, 4, 5, 6, 7],
         rows: `${names.event} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}`,
         advice:
           'events that the WAL relay has not read. Run the migrations again, and then `outbox relay switch poll --reason revert`',
       },
-      { version: 4, rows: names.scheduled, advice: `scheduled events. ${EMPTY_THE_QUEUE}` },
+      { versions: [4, 5, 6, 7], rows: names.scheduled, advice: `scheduled events. ${EMPTY_THE_QUEUE}` },
     ],
   };
 }

@@ -39,6 +39,15 @@ export function abandon(signal: AbortSignal, reason: unknown = signal.reason): v
   signal.dispatchEvent(new Event('abandon'));
 }
 
+/** Returns a signal that aborts when the call is abandoned, and not when it is merely asked to stop. */
+export function abandonmentOf(signal: AbortSignal): AbortSignal {
+  if (reasons.has(signal)) return AbortSignal.abort(reasons.get(signal));
+  const abandonment = new AbortController();
+  setMaxListeners(0, signal);
+  signal.addEventListener('abandon', () => abandonment.abort(reasons.get(signal)));
+  return abandonment.signal;
+}
+
 /** Abandons a call at shutdown. Unlike at a time limit, a commit that has begun is left to finish. */
 export function abandonRunningWork(signal: AbortSignal): void {
   if (reasons.has(signal)) return;

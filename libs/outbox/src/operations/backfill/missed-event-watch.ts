@@ -78,7 +78,7 @@ export class MissedEventWatch implements OnApplicationBootstrap {
 
   private async check(signal: AbortSignal): Promise<void> {
     await this.nextPoll();
-    if (signal.aborted || wallClockMs() <= this.fromMs) return;
+    if (signal.aborted) return;
     const { dataSource, names } = this.parts;
     const client = new LogScanClient(dataSource);
     await this.exemptScheduled(client);

@@ -3,11 +3,11 @@ import { type LocalNotifier, runDetached } from '../../support/background.js';
 
 const LONGEST_WAIT_MS = 60_000;
 /** A hook that has emitted an event may be waiting for its delivery. */
-const WAIT_AFTER_EMIT_MS = 3000;
+const WAIT_AFTER_EMIT_MS = 10_000;
 
 /**
  * Waits for the steps of Nest's startup, so that a delivery finds what the application's hooks have loaded. No wait is
- * endless: it is overdue after a minute, or soon after this process has committed an event.
+ * endless: it is overdue after a minute, or ten seconds after the latest event that this process has committed.
  */
 export class DeliveryStart {
   private cancel: (() => void) | undefined;
@@ -22,7 +22,7 @@ export class DeliveryStart {
   waitForInit(): void {
     this.whenOverdue(() =>
       this.logger.error(
-        'This process delivers no events, because the application has not been initialized. Call `await app.init()` in main.ts: startAllMicroservices() does not.',
+        'This process delivers no events until the application is initialized. If main.ts calls only startAllMicroservices(), add `await app.init()`.',
       ),
     );
   }
@@ -60,7 +60,8 @@ export class DeliveryStart {
     const longest = after(LONGEST_WAIT_MS);
     let afterEmit: NodeJS.Timeout | undefined;
     const unsubscribe = this.emitted.subscribe(() => {
-      afterEmit ??= after(WAIT_AFTER_EMIT_MS);
+      clearTimeout(afterEmit);
+      afterEmit = after(WAIT_AFTER_EMIT_MS);
     });
     this.cancel = () => {
       unsubscribe();
