@@ -6,9 +6,6 @@ import { posix } from 'node:path';
  */
 const PACKAGES = ['typeorm', 'uuid'];
 
-/** Packages that many applications never use. Both formats load them when one of their functions is first called. */
-const DEFERRED = ['class-validator'];
-
 /**
  * Makes ES modules import those packages through a CommonJS file that exports only the names in use.
  *
@@ -18,16 +15,6 @@ export function addCommonJsBridges(files) {
   for (const specifier of PACKAGES) {
     const exports = redirectImports(files, specifier).map((name) => `exports.${name} = loaded.${name};\n`);
     files.set(bridgeOf(specifier), `const loaded = require("${specifier}");\n${exports.join('')}`);
-  }
-  for (const specifier of DEFERRED) {
-    const call = `require("${specifier}")`;
-    for (const [path, code] of files) {
-      if (path.endsWith('.cjs')) files.set(path, code.replaceAll(call, `require("${bridgeFrom(path, specifier)}")`));
-    }
-    const exports = redirectImports(files, specifier).map(
-      (name) => `exports.${name} = (...args) => (loaded ??= ${call}).${name}(...args);\n`,
-    );
-    files.set(bridgeOf(specifier), `let loaded;\n${exports.join('')}`);
   }
   addCronBridge(files);
 }

@@ -67,7 +67,7 @@ async function main(): Promise<void> {
   const outbox = app.get(OutboxService);
   await outbox.transaction(() => outbox.emit(createEvent(UserJoined, { name: 'ada' })));
   await app.get(OutboxDispatcher).drain();
-  const wasLoaded = Object.keys(require.cache).some((path) => path.includes('class-validator/'));
+  const wasLoaded = Object.keys(require.cache).some((path) => path.endsWith('class-validator/cjs/index.js'));
   const stack = await outbox.transaction(() => outbox.emit(invalidEvent())).catch((error: Error) => error.stack);
   await app.close();
   await dataSource.destroy();

@@ -1,4 +1,6 @@
-import { type ValidationError, validate } from 'class-validator';
+import type { ValidationError, ValidatorOptions } from 'class-validator';
+// @ts-expect-error The package has no declaration at this path.
+import { ValidationExecutor } from 'class-validator/cjs/validation/ValidationExecutor.js';
 import { maskText, sensitivePaths, sensitiveValues } from '../sensitive.js';
 import { validationRulesOf } from '../validation-rules.js';
 
@@ -8,24 +10,81 @@ export interface Violation {
   readonly message: string;
 }
 
-/** Runs the class-validator rules of the instance's class. A class without rules has no violations. */
-export async function findViolations(instance: object): Promise<Violation[]> {
-  // The build defers loading class-validator until `validate` is called.
-  if (validationRulesOf(instance.constructor).length === 0) return [];
-  const errors = await validate(instance, {
-    forbidUnknownValues: false,
-    validationError: { target: false, value: false },
-  });
-  if (errors.length === 0) return [];
-  // A custom message can quote the value.
-  const values = sensitiveValues(instance, sensitivePaths(instance));
-  return errors
-    .flatMap((error) => violationsOf(error, ''))
-    .map(({ path, message }) => ({ path, message: maskText(message, values) }));
+/** The members of class-validator 0.14 and 0.15 that are used. */
+interface Executor {
+  readonly awaitingPromises: readonly Promise<unknown>[];
+  execute(instance: object, schema: undefined, errors: ValidationError[]): void;
+  performValidations(
+    list: object,
+    item: unknown,
+    key: string,
+    defined: [],
+    rules: unknown[],
+    errors: ValidationError[],
+  ): void;
+  nestedValidations(value: unknown, rules: unknown[], error: ValidationError): void;
 }
 
-function violationsOf({ property, constraints = {}, children = [] }: ValidationError, parent: string): Violation[] {
-  const path = `${parent}${property}.`;
-  const own = Object.values(constraints).map((message) => ({ path, message: `${parent}${message}` }));
-  return [...own, ...children.flatMap((child) => violationsOf(child, path))];
+const Executor: new (validator: undefined, options: ValidatorOptions) => Executor = ValidationExecutor;
+const MOST_VIOLATIONS = 100;
+const ITEMS_PER_RUN = 500;
+
+/** Postpones long lists, because class-validator keeps an object for each property of each item, valid or not. */
+class SlicingExecutor extends Executor {
+  readonly errors: ValidationError[] = [];
+  readonly postponed = new Map<ValidationError, { items: [unknown, unknown][]; rules: unknown[]; list: object }>();
+  private itemCount = 0;
+
+  constructor() {
+    super(undefined, { forbidUnknownValues: false, validationError: { target: false, value: false } });
+  }
+
+  override nestedValidations(value: unknown, rules: unknown[], error: ValidationError): void {
+    if (rules.length > 0 && (Array.isArray(value) || value instanceof Set || value instanceof Map)) {
+      this.itemCount += Array.isArray(value) ? value.length : value.size;
+      if (this.itemCount > ITEMS_PER_RUN) {
+        this.postponed.set(error, {
+          items: [...(value instanceof Set ? [...value] : value).entries()],
+          rules,
+          list: value,
+        });
+        return;
+      }
+    }
+    super.nestedValidations(value, rules, error);
+  }
+}
+
+/** Returns the first 100 violations of the class-validator rules of the instance's class. */
+export async function findViolations(instance: object): Promise<Violation[]> {
+  if (validationRulesOf(instance.constructor).length === 0) return [];
+  const executor = new SlicingExecutor();
+  const found: Violation[] = [];
+  executor.execute(instance, undefined, executor.errors);
+  await collect(executor, '', found);
+  if (found.length === 0) return [];
+  // A custom message can quote the value.
+  const values = sensitiveValues(instance, sensitivePaths(instance));
+  return found.slice(0, MOST_VIOLATIONS).map(({ path, message }) => ({ path, message: maskText(message, values) }));
+}
+
+async function collect(executor: SlicingExecutor, root: string, found: Violation[]): Promise<void> {
+  await Promise.all(executor.awaitingPromises);
+  for (const [error, parent] of executor.errors.flatMap((one) => withChildren(one, root))) {
+    const path = `${parent}${error.property}.`;
+    for (const message of Object.values(error.constraints ?? {})) found.push({ path, message: `${parent}${message}` });
+    const { list = [], items = [], rules = [] } = executor.postponed.get(error) ?? {};
+    for (let start = 0; start < items.length && found.length < MOST_VIOLATIONS; start += ITEMS_PER_RUN) {
+      const next = new SlicingExecutor();
+      for (const [key, item] of items.slice(start, start + ITEMS_PER_RUN)) {
+        next.performValidations(list, item, String(key), [], rules, next.errors);
+      }
+      await collect(next, path, found);
+    }
+  }
+}
+
+function withChildren(error: ValidationError, parent: string): [ValidationError, string][] {
+  const { property, children = [] } = error;
+  return [[error, parent], ...children.flatMap((child) => withChildren(child, `${parent}${property}.`))];
 }
