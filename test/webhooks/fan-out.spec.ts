@@ -7,6 +7,7 @@ import {
   createEvent,
   type EmitOptions,
   OutboxDispatcher,
+  OutboxEvent,
   type OutboxRootOptions,
   OutboxService,
   ReplayService,
@@ -80,6 +81,18 @@ async function startApp({ batch = true, map = content, aroundHandler, providers,
 }
 
 describe.each([false, true])('with batch: %s', (batch) => {
+  it('the start names webhook() if its class cannot read an earlier version', async () => {
+    @OutboxEvent('invoice.voided', { aggregate: 'invoice', aggregateId: 'id', version: 2 })
+    class InvoiceVoided {
+      id = '1';
+    }
+    const events = [webhook('invoice.voided', InvoiceVoided, ({ id }) => ({ tenant: 'a', data: id }))];
+    const imports = [WebhooksModule.forRoot({ keys: [KEY], events, batch, migrate: 'auto' })];
+    await expect(start({ outbox: { listeners: { transport: new InProcessTransport() } }, imports })).rejects.toThrow(
+      'webhook() takes InvoiceVoided, which is version 2',
+    );
+  });
+
   it('each message has the endpoint, context, cause and trace of its own event', async () => {
     const telemetry = new Telemetry().start();
     onTestFinished(() => telemetry.stop());

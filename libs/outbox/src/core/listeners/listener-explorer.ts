@@ -4,8 +4,8 @@ import { type DiscoveryService, MetadataScanner } from '@nestjs/core';
 import type { FeatureRoutes } from '../config/feature-routes.js';
 import type { OutboxRootOptions } from '../config/module-options.js';
 import type { DeclaredListener } from '../config/resolve-routing.js';
-import { BEFORE_CALL, type EventQueue } from '../event/handlers.js';
-import { type FormedListener, groupForms } from '../inbox/discovery/describe-handler.js';
+import type { EventQueue } from '../event/handlers.js';
+import { type FormedListener, groupForms, takenClassesOf } from '../inbox/discovery/describe-handler.js';
 import { findLostDeclarations, type LostDeclaration } from '../inbox/discovery/lost-declarations.js';
 import {
   classesBehind,
@@ -171,10 +171,8 @@ export class ListenerExplorer implements OnModuleInit {
       const events = isBackgroundRoute
         ? []
         : (declaration.events ?? inboxParametersOf(candidate.prototype, name) ?? []);
-      // The library's own listener turns events into webhooks, whose data is JSON anyway.
-      const takesInstances = !isBackgroundRoute && !(BEFORE_CALL in candidate.prototype);
       return {
-        takenClasses: takesInstances ? (inboxParametersOf(candidate.prototype, name) ?? []) : [],
+        takenClasses: isBackgroundRoute ? [] : takenClassesOf(candidate.prototype, name),
         consumer: declaration.consumer,
         form: declaration.form,
         events: events.filter((event) => typeof event !== 'string'),

@@ -18,6 +18,7 @@ import { FEATURE_ROUTES } from '../../core/config/feature-routes.js';
 import { outboxToken } from '../../core/config/tokens.js';
 import { OutboxService } from '../../core/emit/outbox.service.js';
 import { ConsumerHealth } from '../../core/inbox/consumer-health.js';
+import { takenClassesOf } from '../../core/inbox/discovery/describe-handler.js';
 import { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import type { InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboxService } from '../../core/inbox/inbox.service.js';
@@ -40,7 +41,7 @@ import { HttpAdapter } from '../../http/routes/http-adapter.js';
 import { InboxRouteCheckModule } from '../../http/routes/route-check.module.js';
 import { MemoryInboxStore } from './memory-inbox-store.js';
 import { RECORDING_OPTION_NAMES, RecordingOutbox, type RecordingOutboxOptions } from './recording-outbox.js';
-import { listensTo, MemoryEventQueue, TestListeners } from './test-listeners.js';
+import { MemoryEventQueue, TestListeners } from './test-listeners.js';
 
 const UNLIMITED = { limit: Number.POSITIVE_INFINITY, ceiling: Number.POSITIVE_INFINITY };
 
@@ -165,7 +166,13 @@ function memoryInboxProviders(
         ...inboxes: InboxHandlers[]
       ) => {
         const caller = new HandlerCaller(creator, modules, options);
-        recording.hasListener = (eventClass) => listensTo(inboxes, eventClass);
+        recording.hasListener = (eventClass) =>
+          inboxes
+            .flatMap(({ all }) => all)
+            .some(
+              ({ method: { isInProcess, controller, name } }) =>
+                isInProcess && takenClassesOf(controller.prototype, name).includes(eventClass),
+            );
         return new TestListeners(
           inboxes.map((inbox) => new InProcessHandlers(inbox, caller, UNLIMITED)),
           outbox,

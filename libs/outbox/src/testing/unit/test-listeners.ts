@@ -1,8 +1,7 @@
 import { type EmitOptions, perEventOptionsOf } from '../../core/emit/prepare-event.js';
-import { definitionOf, type EventClass, findEventDefinition } from '../../core/event/definition.js';
+import { definitionOf } from '../../core/event/definition.js';
 import { newEventId, type ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../core/event/handlers.js';
-import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import { fromStoredEvent } from '../../core/inbox/routes/background-event.js';
 import type { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
 import type { Listener } from '../../core/listeners/listener.js';
@@ -183,15 +182,6 @@ export class TestListeners {
       `No @OnOutboxEvent method handles "${type}". Add the listener to the providers of the testing module.`,
     );
   }
-}
-
-/** Whether a listener of these inboxes gets instances of the class. */
-export function listensTo(inboxes: readonly InboxHandlers[], eventClass: EventClass): boolean {
-  const definition = findEventDefinition(eventClass);
-  if (definition === undefined) return false;
-  return inboxes.some(({ all }) =>
-    all.some(({ method, handler }) => method.isInProcess && handler.classesOf(definition.type)?.includes(definition)),
-  );
 }
 
 /** Sets `isOrdered` as a claim does. A recorded event has no class, so that of the listener stands in. */

@@ -3,6 +3,7 @@ import type { InjectionToken } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/definition.js';
 import { warnAboutUnknownSensitivePaths } from '../../event/diagnostics/unknown-sensitive-paths.js';
+import { BEFORE_CALL } from '../../event/handlers.js';
 import { ConfigurationError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
@@ -69,6 +70,11 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
 /** The declaration on the method overrides the one on the class. */
 export function consumerOf({ method, controller }: HandlerMethod): ConsumerDeclaration | undefined {
   return findConsumer(method) ?? findConsumer(controller);
+}
+
+/** The classes of which a listener gets instances. The library's own listener makes webhooks, whose data is JSON anyway. */
+export function takenClassesOf(prototype: object, name: string): readonly EventClass[] {
+  return BEFORE_CALL in prototype ? [] : (inboxParametersOf(prototype, name) ?? []);
 }
 
 function requireConsumer(handler: HandlerMethod): ConsumerDeclaration {
@@ -163,7 +169,8 @@ export function conflictOf(one: ListenerForm, other: ListenerForm): string | und
  */
 export function checkListener(method: HandlerMethod): void {
   const problem = problemOf(method) ?? missingUpcastOf(method);
-  if (problem !== undefined) throw new ConfigurationError(`${method.where} ${problem}`);
+  const where = BEFORE_CALL in method.controller.prototype ? 'webhook()' : method.where;
+  if (problem !== undefined) throw new ConfigurationError(`${where} ${problem}`);
   if (expectsArrayWithoutBatch(method)) {
     throw new ConfigurationError(`${method.where} declares an array, but gets one event. Add the option "batch".`);
   }
