@@ -80,6 +80,7 @@ describe('an emit whose value a transform would change', () => {
   it.each([
     ['a boolean', z.preprocess((text) => text === 'true', z.boolean()), false, true],
     ['a list', z.any().transform((text) => text.split?.(',') ?? []), [], ['a']],
+    ['a removed number', z.number().transform((count) => (count > 1 ? null : count)), 1, 5],
     ['an escaped text', z.string().transform((text) => text.trim().replaceAll('&', '&amp;')), 'a ', '&amp;'],
   ])('is refused when %s would be damaged, also after a harmless value', async (_, value, harmless, damaged) => {
     const { emit } = await listen(eventWith(eventSchema(z.object({ id: z.string(), value }))));
@@ -92,11 +93,13 @@ describe('an emit whose value a transform would change', () => {
       id: z.string().toLowerCase(),
       at: z.coerce.date(),
       count: z.number().transform(Math.round),
+      euros: z.number().transform((euros) => Math.round(euros * 100) / 100),
       size: z.string().transform(BigInt),
       token: z.number().default(Math.random),
     });
     const { emit } = await listen(eventWith(eventSchema(schema)));
-    expect(await emit({ id: 'A', at: '2026-03-01', count: 1.5, size: '1' })).toMatchObject({
+    expect(await emit({ id: 'A', at: '2026-03-01', count: 1.5, euros: 0.1 + 0.2, size: '1' })).toMatchObject({
+      euros: 0.3,
       id: 'a',
       count: 2,
       size: 1n,
@@ -151,6 +154,8 @@ describe('a value that the schema generates', () => {
   });
 
   it.each([
+    ['in place of null', id.nullish().transform((text) => text ?? randomUUID()), null, 'value'],
+    ['in place of an invalid null', z.uuid().catch(() => randomUUID()), null, 'value'],
     ['in a record', z.record(id, z.object({ token })), { a: {} }, 'value.a.token'],
     ['in a transform', z.object({}).transform(() => ({ at: new Date() })), {}, 'value.at'],
   ])('fails every emit if it cannot be stored: %s', async (_, value, emitted, path) => {
@@ -158,6 +163,32 @@ describe('a value that the schema generates', () => {
     const body = { id: '7', value: emitted };
     for (const _attempt of [1, 2, 3]) await expect(emit(body)).rejects.toThrow(`another value for ${path}.`);
     expect(await queue(body)).toHaveProperty(path);
+  });
+
+  it('may replace null if it is constant', async () => {
+    const value = id.nullish().transform((text) => text ?? 'none');
+    const { emit } = await listen(eventWith(eventSchema(z.object({ id, value }))));
+    expect(await emit({ id: '7', value: null })).toEqual({ id: '7', value: 'none' });
+  });
+
+  it('is stored after an emit for which the default was undefined', async () => {
+    let user: string | undefined;
+    const by = id.optional().default(() => user as string);
+    const { emit, stored } = await listen(eventWith(eventSchema(z.object({ id, by, token }))));
+    for (user of ['ann', undefined, 'bob']) await emit({ id: '7' });
+    const rows: { payload: { by?: string } }[] = await stored();
+    expect(rows.map(({ payload }) => payload.by)).toEqual(['ann', undefined, 'bob']);
+  });
+
+  it.each([
+    ['a constant key of the same name', { a: {} }],
+    ['a large dictionary', Object.fromEntries(Array.from({ length: 150 }, (_, index) => [`k${index}`, {}]))],
+  ])('is still refused after %s', async (_, entries) => {
+    const constant = z.record(id, z.object({ id: id.default('fixed') }));
+    const random = z.object({}).transform(() => ({ id: randomUUID() }));
+    const { emit } = await listen(eventWith(eventSchema(z.object({ id, constant, random: random.optional() }))));
+    expect(await emit({ id: '7', constant: entries })).toHaveProperty('constant');
+    await expect(emit({ id: '7', constant: {}, random: {} })).rejects.toThrow('another value for random.id.');
   });
 });
 

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { Exclude, Expose, Transform, Type } from 'class-transformer';
@@ -13,6 +14,7 @@ import {
   type ReceivedEvent,
 } from 'nestjs-transactional-outbox';
 import { OutboxTestingModule, RecordingOutbox, TestListeners } from 'nestjs-transactional-outbox/testing';
+import { RelationLoader } from 'typeorm/query-builder/RelationLoader.js';
 import ts from 'typescript';
 import { describe, expect, it, vi } from 'vitest';
 import { closedAfterTest } from '../../brokers/shared/server-harness.js';
@@ -20,13 +22,12 @@ import { importExample } from '../../docs/load-example.js';
 import { useApplications } from '../listeners/listener-app.js';
 
 const AT = new Date(0);
-const compute = vi.fn();
 
 class Money {
   @IsInt() cents = 1250;
 
   get euros() {
-    return compute(this.cents);
+    return this.cents / 100;
   }
 }
 
@@ -80,10 +81,68 @@ class Line {
 }
 
 class Priced {
+  base = 1;
+
   add(): number {
-    return 1;
+    return this.base;
   }
 }
+
+class Express extends Priced {
+  kind = 'express';
+
+  override add(): number {
+    return this.base + 9;
+  }
+}
+
+class Labeled extends Priced {
+  label = 'a';
+}
+
+class Opaque {
+  readonly #cents: number;
+
+  constructor(cents = 0) {
+    this.#cents = cents;
+  }
+
+  toCents(): number {
+    return this.#cents;
+  }
+}
+
+class Formatted {
+  currency = 'EUR';
+  readonly #cents: number;
+
+  constructor(cents = 0) {
+    this.#cents = cents;
+  }
+
+  get text() {
+    return `${this.currency} ${this.#cents}`;
+  }
+}
+
+class Filter {
+  @IsOptional() declare text?: string;
+
+  isEmpty(): boolean {
+    return this.text === undefined;
+  }
+}
+
+class Tagged {
+  tag = randomUUID();
+}
+
+const byKind = Type(() => Priced, {
+  discriminator: { property: 'kind', subTypes: [{ name: 'express', value: Express }] },
+  keepDiscriminatorProperty: true,
+});
+const toNothing = Transform(({ obj }) => obj.user?.id);
+const toTwoPlaces = Transform(({ value }) => Math.round(value * 100) / 100);
 
 const lineAt = (due: Date): Line => Object.assign(new Line(), { due });
 const toCents = Transform(({ value }) => value * 100);
@@ -109,7 +168,6 @@ async function deliver(event: object, payload?: object): Promise<object | undefi
   const outbox = module.get(RecordingOutbox);
   await outbox.emit(event);
   await module.get(TestListeners).deliver({ ...outbox.events[0], ...(payload && { payload }) });
-  expect(compute).not.toHaveBeenCalled();
   return seen[0];
 }
 
@@ -122,7 +180,31 @@ it.each([
   ['an undeclared object with a Date', eventWith(lineAt(AT)), 'value would reach a listener as a plain object'],
   ['an undeclared Date of a declared object', eventWith(lineAt(AT), [Type(() => Line)]), 'value.due would'],
   ['an undeclared object with toJSON()', eventWith(new Serializable(5)), 'Declare it with @Transform()'],
-  ['a declared object with a private field', eventWith(new Hidden(5), [Type(() => Hidden)]), 'value.cents would'],
+  ['a declared object with a private field', eventWith(new Hidden(5), [Type(() => Hidden)]), 'value would'],
+  [
+    'an undeclared object with only private fields',
+    eventWith(new Opaque(5)),
+    'toJSON() and restore it with @Transform()',
+  ],
+  ['a list of objects with only private fields', eventWith([new Opaque(5)], [Type(() => Opaque)]), '"private"'],
+  [
+    'a transform without toJSON() for a private field',
+    eventWith(new Opaque(5), [Transform(({ value }) => new Opaque(value.cents))]),
+    'toJSON()',
+  ],
+  [
+    'a getter that reads a public field first',
+    eventWith(new Formatted(5), [Type(() => Formatted)]),
+    'value.text would',
+  ],
+  ['a subclass with a method', eventWith(new Express(), [Type(() => Priced)]), '"discriminator"'],
+  ['a random fallback', eventWith(null, [Transform(({ value }) => value ?? randomUUID())]), 'another value for value.'],
+  ['a random default of a nested class', eventWith([{}], [Type(() => Tagged)]), 'another value for value.*.tag.'],
+  ['a transform that removes a value', eventWith('u-7', [toNothing]), '"parsed: false"'],
+  ['a transform that removes a Date', eventWith(AT, [toNothing]), '"parsed: false"'],
+  ['a transform that returns null', eventWith(5, [Transform(() => null)]), '"parsed: false"'],
+  ['a transform that doubles a fraction', eventWith(0.1, [Transform(({ value }) => value * 2)]), '"parsed: false"'],
+  ['a transform that adds a tenth', eventWith(0.2, [Transform(() => 0.3)]), '"parsed: false"'],
   [
     'a private field that toJSON() reads',
     eventWith(new Serializable(5), [Type(() => Serializable)]),
@@ -147,7 +229,19 @@ it.each<[string, object, unknown]>([
   ['a Date inside a plain object', eventWith([{ at: AT }]), [{ at: AT.toISOString() }]],
   ['an undeclared object that has only fields', eventWith(new Line()), { sku: 'a' }],
   ['an extra Date of a nested plain object', eventWith({ seenAt: AT }, [Type(() => Line)]), expect.any(Line)],
-  ['a private field with its default', eventWith(new Hidden(), [Type(() => Hidden)]), expect.any(Hidden)],
+  ['a private field with its default', eventWith(new Formatted(), [Type(() => Formatted)]), expect.any(Formatted)],
+  [
+    'an object whose optional fields are all missing',
+    eventWith(new Filter(), [Type(() => Filter)]),
+    expect.any(Filter),
+  ],
+  ['a subclass that a discriminator names', eventWith(new Express(), [byKind]), expect.any(Express)],
+  ['a subclass that adds only fields', eventWith(new Labeled(), [Type(() => Priced)]), { base: 1, label: 'a' }],
+  ['a constant fallback', eventWith(null, [Transform(({ value }) => value ?? 'none')]), 'none'],
+  ['a number that is rounded to two places', eventWith(0.1 + 0.2, [toTwoPlaces]), 0.3],
+  ['a blank that a transform removes', eventWith('', [Transform(({ value }) => value || undefined)]), undefined],
+  ['an excluded field with a transform', eventWith('u-7', [toNothing, Exclude()]), undefined],
+  ['an excluded object with only private fields', eventWith(new Opaque(5), [Exclude()]), undefined],
   [
     'a private field that is restored',
     eventWith(new Serializable(5), [Transform(({ value }) => new Serializable(value.cents))]),
@@ -166,8 +260,30 @@ it('a transform applies once with "parsed: false"', async () => {
   class Paid {
     @AggregateId() id = '1';
     @toCents amount = 12.5;
+    @toNothing user = 'u-7';
   }
-  expect(await deliver(new Paid())).toMatchObject({ amount: 1250 });
+  expect(await deliver(new Paid())).toEqual({ id: '1', amount: 1250 });
+});
+
+it('an emit does not load a lazy relation, and does not keep calling a getter of public fields', async () => {
+  const [load, compute] = [vi.fn(async () => []), vi.fn()];
+  class Order {
+    cents = 5;
+    declare lines: Promise<unknown[]>;
+
+    get count() {
+      return this.lines.then(({ length }) => length);
+    }
+
+    get euros() {
+      return compute(this.cents);
+    }
+  }
+  const relation = { propertyName: 'lines' };
+  RelationLoader.prototype.enableLazyLoad.call({ load }, relation as never, Order.prototype);
+  for (const _attempt of [1, 2]) await deliver(eventWith(new Order(), [Type(() => Order)]));
+  expect(load).not.toHaveBeenCalled();
+  expect(compute).toHaveBeenCalledOnce();
 });
 
 it('a Date of a copied entity keeps its JSON form if the class has no such field', async () => {

@@ -1,8 +1,9 @@
 import { isDeepStrictEqual, types } from 'node:util';
 import { type EventClass, type EventDefinition, fieldSourceOf } from '../event/definition.js';
-import { isComposite, isPlainObject, type JsonObject, jsonOf } from '../event/json.js';
+import { isComposite, isObject, isPlainObject, type JsonObject, jsonOf } from '../event/json.js';
 import { isFieldOf } from '../event/validation/declared-fields.js';
-import { hasTransform, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
+import { hasTransform, isExcluded, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
+import { validationRulesOf } from '../event/validation-rules.js';
 import { InvalidEventError, UnexpectedStateError } from '../support/errors.js';
 import { changedPaths } from './repeated-transform.js';
 
@@ -13,17 +14,11 @@ interface Journey<Value = unknown> {
   readonly received: Value;
 }
 
-/** What a class has beside its public fields. */
-interface Members {
-  readonly hasBehavior: boolean;
-  readonly privateGetters: readonly string[];
-}
-
-const MEMBERS = new WeakMap<object, Members>();
+const PRIVATE_GETTERS = new WeakMap<object, readonly string[]>();
 
 /** Whether an event whose fields are all primitive needs `refuseLostValues`. */
 export function mayLoseValues(event: object): boolean {
-  if ('toJSON' in event || membersOf(event).privateGetters.length > 0) return true;
+  if ('toJSON' in event || privateGettersOf(event).length > 0) return true;
   return Object.keys(event).some((key) => mayConvert(event.constructor, key));
 }
 
@@ -51,24 +46,23 @@ class ValueCheck {
     for (const key of Object.keys(sent)) {
       if (!Object.hasOwn(stored, key) || key in Object.prototype || !isField(key)) continue;
       const member = { sent: sent[key], stored: stored[key], received: received[key] };
-      if (
-        isHiddenByExpose(type, key) &&
-        !isDeepStrictEqual(
+      const isSameJson = (): boolean =>
+        isDeepStrictEqual(
           jsonOf(() => member.received),
           member.stored,
-        )
-      ) {
-        throw lost(
-          `${path}.${key}`,
-          'another value',
-          'Remove the @Expose() that limits it to groups, or gives its name to another field',
         );
+      if (isHiddenByExpose(type, key) && !isSameJson()) {
+        const step = 'Remove the @Expose() that limits it to groups, or gives its name to another field';
+        throw lost(`${path}.${key}`, 'another value', step);
       }
-      if (hasTransform(type, key) && isRestored(member)) this.refuseRepeatedTransform(member, `${path}.${key}`);
+      if (member.received === undefined && isExcluded(type, key)) continue;
+      if ([member.sent].flat().some(hasOnlyPrivateState)) throw lostPrivateField(`${path}.${key}`);
+      const isTransformed = hasTransform(type, key) && (member.received == null || isRestored(member));
+      if (isTransformed) this.refuseRepeatedTransform(member, `${path}.${key}`);
       else this.compare(member, `${path}.${key}`);
     }
     if (isPlainObject(sent)) return;
-    const getter = membersOf(received).privateGetters.find((key) => differs(journey, (value) => value[key]));
+    const getter = privateGettersOf(received).find((key) => differs(journey, (value) => value[key]));
     if (getter !== undefined) throw lostPrivateField(`${path}.${getter}`);
   }
 
@@ -96,6 +90,10 @@ class ValueCheck {
     if (isPlainObject(received) || types.isDate(received) || ArrayBuffer.isView(received)) return;
     const type: EventClass = Object.getPrototypeOf(received).constructor;
     const isSameClass = sent instanceof type;
+    if (isSameClass && hasBehavior(sent, type.prototype)) {
+      const step = `Name ${sent.constructor.name} in the "discriminator" option of @Type()`;
+      throw lost(path, `its base class ${type.name}`, step);
+    }
     this.compareMembers(journey, path, (key) => isSameClass || isFieldOf(type, key) !== false);
     const isWhole = isSameClass && 'toJSON' in sent && Object.keys(sent).every((key) => key in Object(stored));
     if (isWhole && differs(journey, (value) => value)) throw lostPrivateField(path);
@@ -118,8 +116,14 @@ function isRestored({ sent, received }: Journey): boolean {
 /** An instance may arrive as a plain object if neither it nor an instance in it has a method or a getter. */
 function needsClass(value: unknown): boolean {
   if (!isComposite(value) || isPlainObject(value)) return false;
-  if ('toJSON' in value || (!Array.isArray(value) && membersOf(value).hasBehavior)) return true;
+  if ('toJSON' in value || (!Array.isArray(value) && hasBehavior(value))) return true;
   return Object.values(value).some(needsClass);
+}
+
+/** A class with rules may have fields that are all optional, and that the compiler has removed. */
+function hasOnlyPrivateState(value: unknown): boolean {
+  if (!isObject(value) || 'toJSON' in value || !hasBehavior(value)) return false;
+  return Object.keys(value).length === 0 && validationRulesOf(value.constructor).length === 0;
 }
 
 /** The sent value is read twice, because a result that depends on the time or on chance proves nothing. */
@@ -133,37 +137,41 @@ function settled(value: unknown): unknown {
   return value;
 }
 
-function membersOf(instance: object): Members {
+/** The prototypes of an instance below `base`, or below that of `Object`. */
+function prototypesOf(instance: object, base?: object): object[] {
   const prototype: object | null = Object.getPrototypeOf(instance);
-  if (prototype === null || Object.getPrototypeOf(prototype) === null)
-    return { hasBehavior: false, privateGetters: [] };
-  const known = MEMBERS.get(prototype);
-  if (known !== undefined) return known;
-  const inherited = membersOf(prototype);
-  const own = Object.entries(Object.getOwnPropertyDescriptors(prototype));
-  const members: Members = {
-    hasBehavior:
-      inherited.hasBehavior ||
-      own.some(([key, { get, value }]) => key !== 'constructor' && (get ?? value) instanceof Object),
-    privateGetters: [
-      ...own.flatMap(([key, { get }]) => (get !== undefined && readsPrivateField(get) ? key : [])),
-      ...inherited.privateGetters.filter((key) => !Object.hasOwn(prototype, key)),
-    ],
-  };
-  MEMBERS.set(prototype, members);
-  return members;
+  if (prototype === null || prototype === base || Object.getPrototypeOf(prototype) === null) return [];
+  return [prototype, ...prototypesOf(prototype, base)];
 }
 
-/**
- * Whether a getter starts by reading a `#private` field, which throws a TypeError on a foreign object. An emit calls no other
- * getter, because that could load a lazy relation.
- */
-function readsPrivateField(get: () => unknown): boolean {
+function hasBehavior(instance: object, base?: object): boolean {
+  return prototypesOf(instance, base)
+    .flatMap(Object.getOwnPropertyNames)
+    .some((key) => key !== 'constructor');
+}
+
+/** The getters that read a `#private` field. An emit compares no other getter, because that could load a lazy relation. */
+function privateGettersOf(instance: object): readonly string[] {
+  const known = PRIVATE_GETTERS.get(Object.getPrototypeOf(instance));
+  if (known !== undefined) return known;
+  const getters = prototypesOf(instance)
+    .flatMap((prototype) => Object.entries(Object.getOwnPropertyDescriptors(prototype)))
+    .flatMap(([key, { get }]) => (get !== undefined && readsPrivateField(instance, key) ? key : []));
+  PRIVATE_GETTERS.set(Object.getPrototypeOf(instance), getters);
+  return getters;
+}
+
+/** A `#private` field throws a TypeError on a proxy. This one stops the getter at anything but a primitive field. */
+function readsPrivateField(instance: object, getter: string): boolean {
   const stop = (): never => {
-    throw new UnexpectedStateError('the getter uses a public member');
+    throw new UnexpectedStateError('the getter may load a relation');
+  };
+  const get = (_: object, key: string | symbol): unknown => {
+    const value: unknown = Object.getOwnPropertyDescriptor(instance, key)?.value;
+    return ['string', 'number', 'boolean'].includes(typeof value) ? value : stop();
   };
   try {
-    settled(get.call(new Proxy({}, { get: stop, has: stop, set: stop })));
+    settled(Reflect.get(instance, getter, new Proxy({}, { get, has: stop, set: stop })));
     return false;
   } catch (error) {
     return Object(error).name === 'TypeError';
@@ -171,11 +179,8 @@ function readsPrivateField(get: () => unknown): boolean {
 }
 
 function lostPrivateField(path: string): InvalidEventError {
-  return lost(
-    path,
-    'another value, because a #private field is not stored',
-    `Use TypeScript's "private" for that field`,
-  );
+  const step = `Use TypeScript's "private" for it, or give the value a toJSON() and restore it with @Transform()`;
+  return lost(path, 'another value, because a #private field is not stored', step);
 }
 
 function lost(path: string, form: string, step: string): InvalidEventError {

@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { EventDefinition } from '../event/definition.js';
 import type { SchemaResult, StandardSchema } from '../event/event-schema.js';
-import { copyJson, isComposite, isPlainObject, jsonOf, memberAt } from '../event/json.js';
+import { copyJson, isComposite, isPlainObject, jsonOf } from '../event/json.js';
 import { validateWithDates, withDeclaredDates } from '../event/validation/schema-dates.js';
 import { shapeOf } from '../event/validation/schema-shape.js';
-import { droppedKeys } from '../event/validation/schema-warnings.js';
+import { shownPath } from '../event/validation/schema-warnings.js';
+import { InvalidEventError } from '../support/errors.js';
 
-/** The schemas of fields that have no default, or one that they would change if it were stored. */
-const WITHOUT_DEFAULT = new WeakSet<StandardSchema>();
-/** For each schema, the names of the added keys that had the same value in two runs. */
-const STABLE_KEYS = new WeakMap<StandardSchema, Set<string>>();
+/** For each event class, the paths of the fallbacks that had the same value in two runs. */
+const STABLE_PATHS = new WeakMap<EventDefinition, ReadonlySet<string>>();
 /** A dictionary can have new keys in every event. */
-const MOST_KEYS = 100;
+const MOST_PATHS = 100;
 const CLOCK_TICK_MS = 2;
 
 /** Returns valid JSON with the defaults that its schema's shape shows, or the same object if it lacks none. */
@@ -38,14 +38,12 @@ async function withDefaultsOfUnion(options: readonly StandardSchema[], json: unk
   return json;
 }
 
+/** Undefined if the field has no default, or one that it would change if it were stored. */
 async function defaultOf(field: StandardSchema): Promise<unknown> {
-  if (WITHOUT_DEFAULT.has(field)) return undefined;
   const { value, issues } = await parse(field, undefined);
-  const json = issues ? undefined : jsonOf(() => value);
+  const json = issues || value === undefined ? undefined : jsonOf(() => value);
   const stored = json === undefined ? undefined : await parse(field, json);
-  if (stored !== undefined && !stored.issues && isDeepStrictEqual(stored.value, value)) return json;
-  WITHOUT_DEFAULT.add(field);
-  return undefined;
+  return stored !== undefined && !stored.issues && isDeepStrictEqual(stored.value, value) ? json : undefined;
 }
 
 /** A part of a schema may throw on a value that the whole would not give it. */
@@ -57,31 +55,42 @@ function parse(schema: StandardSchema, json: unknown): Promise<SchemaResult> {
   return validateWithDates(withDeclaredDates(schema, json, 'input'), validate).catch(() => ({ issues: [] }));
 }
 
-/**
- * Finds a value that the schema adds to the stored payload, and that differs in a second run. Each key is tested until it
- * passes once.
- */
-export async function findUnstablePath(
-  schema: StandardSchema,
-  payload: unknown,
-  output: object,
-  runAgain: () => Promise<object>,
-): Promise<string | undefined> {
-  const stable = STABLE_KEYS.get(schema) ?? new Set();
-  const nameOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1);
-  const untested = [...new Set(droppedKeys(output, payload))].filter((path) => !stable.has(nameOf(path)));
-  if (untested.length === 0 || stable.size >= MOST_KEYS) return undefined;
-  // A timestamp must differ every time, not only under load. A timer would never fire in a test with fake timers.
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, CLOCK_TICK_MS);
-  const again = await runAgain();
-  const unstable = untested.find((path) => !isDeepStrictEqual(jsonAt(output, path), jsonAt(again, path)));
-  if (unstable === undefined) STABLE_KEYS.set(schema, new Set([...stable, ...untested.map(nameOf)]));
-  return unstable;
+/** The values that a handler gets where the JSON has null or nothing. In a path, `*` stands for the items of an array. */
+export function fallbacksOf(json: unknown, output: unknown, path = ''): [path: string, value: unknown][] {
+  if (output == null) return [];
+  if (json == null) return [[path.slice(1), output]];
+  if (!isComposite(json) || !isComposite(output)) return [];
+  // What toJSON() leaves out is left out on purpose.
+  return Object.keys('toJSON' in output ? json : output).flatMap((key) =>
+    fallbacksOf(json[key], output[key], `${path}.${Array.isArray(output) ? '*' : key}`),
+  );
 }
 
-/** The JSON of the values at a path in which `*` stands for the items of an array. */
-function jsonAt(root: unknown, path: string): unknown {
-  const step = (values: unknown[], name: string): unknown[] =>
-    name === '*' ? values.flat() : values.map((value) => memberAt(value, name));
-  return jsonOf(() => path.split('.').reduce(step, [root]));
+/** @throws InvalidEventError if a fallback differs in a second run. Each path is tested until it passes once. */
+export async function refuseUnstableFallbacks(
+  definition: EventDefinition,
+  json: unknown,
+  output: unknown,
+  runAgain: () => unknown,
+): Promise<void> {
+  const stable = STABLE_PATHS.get(definition) ?? new Set();
+  const fallbacks = fallbacksOf(json, output);
+  if (fallbacks.every(([path]) => stable.has(path))) return;
+  const isFull = stable.size >= MOST_PATHS;
+  // A timestamp must differ every time, not only under load. A timer would never fire in a test with fake timers.
+  if (!isFull) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, CLOCK_TICK_MS);
+  const again = fallbacksOf(json, await runAgain());
+  for (const [index, [path, value]] of fallbacks.entries()) {
+    if (
+      isDeepStrictEqual(
+        jsonOf(() => value),
+        jsonOf(() => again[index]?.[1]),
+      )
+    )
+      continue;
+    throw new InvalidEventError(
+      `event ${definition.type} is not valid: each handler would get another value for ${shownPath(definition, path)}. Nothing was stored. Emit that value, instead of generating it in the schema or class.`,
+    );
+  }
+  if (!isFull) STABLE_PATHS.set(definition, new Set([...stable, ...fallbacks.map(([path]) => path)]));
 }

@@ -1,17 +1,16 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { EventDefinition } from '../event/definition.js';
 import { warnAboutUnknownSensitivePaths } from '../event/diagnostics/unknown-sensitive-paths.js';
 import type { StandardSchema } from '../event/event-schema.js';
-import { isComposite } from '../event/json.js';
+import { isComposite, isPlainObject } from '../event/json.js';
 import { declaresField } from '../event/validation/declared-fields.js';
 import { type Instantiated, instantiate, mayConvert } from '../event/validation/instantiate.js';
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { findViolations, type Violation } from '../event/validation/violations.js';
 import { InvalidEventError } from '../support/errors.js';
-import { compareReceived } from './compare-received.js';
 import { mayLoseValues, refuseLostValues } from './lost-values.js';
+import { refuseUnstableFallbacks } from './schema-defaults.js';
 import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
-
-const MOST_LISTED = 100;
 
 interface AsReceived {
   readonly received?: object;
@@ -22,7 +21,7 @@ interface AsReceived {
 /**
  * Runs the class-validator rules of the event's class; a class without rules passes.
  *
- * @throws InvalidEventError with every message.
+ * @throws InvalidEventError with the messages.
  */
 export async function validateEvent(event: object, type: string): Promise<void> {
   rejectViolations(type, await findViolations(event));
@@ -54,14 +53,15 @@ export function readAsReceived(
   if (!Object.values(event).some(isComposite) && !(hasListener && mayLoseValues(event))) return {};
   const { instance: received, requiresArguments } = readBack(definition, json, options) ?? {};
   if (received === undefined) return {};
-  if (hasListener) refuseLostValues(definition, { sent: event, stored: JSON.parse(json), received });
-  const { changed, hasNewInstances } = compareReceived(event, received);
-  // Another class may accept a changed value, or an instance whose constructor got no arguments.
-  const needsValidation = hasListener ? hasNewInstances || changed.size > 0 : hasNewInstances && !requiresArguments;
-  if (!needsValidation) return { received };
-  const isCertain = ({ path }: Violation): boolean => hasListener || !overlaps(path, changed);
-  const validate = async (): Promise<void> =>
+  const stored: unknown = hasListener && JSON.parse(json);
+  if (hasListener) refuseLostValues(definition, { sent: event, stored, received });
+  // Another class may accept an instance whose constructor got no arguments.
+  if ((requiresArguments && !hasListener) || isDeepStrictEqual(event, received)) return { received };
+  const validate = async (): Promise<void> => {
+    const isCertain = ({ path }: Violation): boolean => hasListener || isOfPlainObject(path, event, received);
     rejectViolations(definition.type, (await findViolations(received)).filter(isCertain));
+    await refuseUnstableFallbacks(definition, stored, received, () => readBack(definition, json, options)?.instance);
+  };
   return { received, validate };
 }
 
@@ -78,13 +78,16 @@ function readWithSchema(
     ([key, value]) => isComposite(value) || (hasListener && mayConvert(definition.eventClass, key)),
   );
   // A decorator that fails on one of the schema's fields does not fail a handler.
-  const received = mayDiffer ? readBack(definition, json, { hasListener: false })?.instance : undefined;
+  const read = (): object | undefined => readBack(definition, json, { hasListener: false })?.instance;
+  const received = mayDiffer ? read() : undefined;
   const sent = Object.fromEntries(own);
   const validate = async (): Promise<unknown> => {
     const { added, completed } = await validateWithSchema(schema, json, definition);
     if (hasListener && received !== undefined) {
-      const stored = Object.entries(JSON.parse(json)).filter(([key]) => added.includes(key));
-      refuseLostValues(definition, { sent, stored: Object.fromEntries(stored), received });
+      const addedOf = (all: unknown): object => Object.fromEntries(added.map((key) => [key, Object(all)[key]]));
+      const stored = addedOf(JSON.parse(json));
+      refuseLostValues(definition, { sent, stored, received });
+      await refuseUnstableFallbacks(definition, stored, addedOf(received), () => addedOf(read()));
     }
     return completed;
   };
@@ -107,12 +110,15 @@ function readBack(
   }
 }
 
-function overlaps(path: string, others: ReadonlySet<string>): boolean {
-  return others.has(path) || [...others].some((other) => other.startsWith(path) || path.startsWith(other));
+/** Whether a value was emitted in a plain object, whose rules have not run yet, and reaches any receiver unchanged. */
+function isOfPlainObject(path: string, event: object, received: object): boolean {
+  const keys = path.split('.').slice(0, -1);
+  const at = (root: object, names: string[]): unknown => names.reduce((value, name) => Object(value)[name], root);
+  return isPlainObject(at(event, keys.slice(0, -1))) && isDeepStrictEqual(at(event, keys), at(received, keys));
 }
 
 function rejectViolations(type: string, violations: readonly Violation[]): void {
   if (violations.length === 0) return;
-  const messages = violations.slice(0, MOST_LISTED).map(({ message }) => message);
+  const messages = violations.map(({ message }) => message);
   throw new InvalidEventError(`event ${type} is not valid: ${messages.join('; ')}. Nothing was stored.`);
 }

@@ -6,7 +6,7 @@ import { keysOutsideOutput } from '../event/validation/schema-shape.js';
 import { droppedKeys, PropertyWarning, shownPath } from '../event/validation/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
 import { changedPaths } from './repeated-transform.js';
-import { findUnstablePath, withDefaults } from './schema-defaults.js';
+import { fallbacksOf, refuseUnstableFallbacks, withDefaults } from './schema-defaults.js';
 
 const MOST_LISTED = 10;
 const DROPPED_KEY = new PropertyWarning('a key that the schema removes from its output is stored and sent');
@@ -35,8 +35,8 @@ export async function validateWithSchema(
   const emitted: unknown = JSON.parse(json);
   const apply = (payload: unknown): Promise<AppliedSchema> => requireValid(schema, payload, definition);
   const first = await apply(emitted);
-  const hasNewKeys = droppedKeys(first.output, emitted).length > 0;
-  const payload = hasNewKeys ? await withDefaults(schema, emitted) : emitted;
+  const hasFallbacks = fallbacksOf(emitted, first.output).length > 0;
+  const payload = hasFallbacks ? await withDefaults(schema, emitted) : emitted;
   const { output, added, input, unread } = payload === emitted ? first : await apply(payload);
   readEverything([output, ...added.map((key) => input[key])]);
   const isOfSchema = (path: string): boolean => !added.includes(path);
@@ -49,15 +49,8 @@ export async function validateWithSchema(
       ' In @OutboxEvent, set "parsed: true" if a request pipe has already applied the schema, and "parsed: false" if not.',
     );
   }
-  const unstable =
-    hasNewKeys && (await findUnstablePath(schema, payload, output, async () => (await apply(payload)).output));
-  if (unstable) {
-    throw invalid(
-      definition,
-      `its schema would give each handler another value for ${shownPath(definition, unstable)}`,
-      ' Emit that value, instead of generating it in the schema.',
-    );
-  }
+  if (hasFallbacks)
+    await refuseUnstableFallbacks(definition, payload, output, async () => (await apply(payload)).output);
   DROPPED_KEY.logOnce(definition, droppedKeys(input, output).filter(isOfSchema));
   return { added, completed: payload === emitted ? undefined : payload };
 }

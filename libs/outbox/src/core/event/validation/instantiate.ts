@@ -111,6 +111,11 @@ export function hasTransform(type: object, key: string): boolean {
   return defaultMetadataStorage.findTransformMetadatas(type, key, TransformationType.PLAIN_TO_CLASS).length > 0;
 }
 
+/** Whether `@Exclude()`, on the field or its class, keeps the field from a handler. */
+export function isExcluded(type: object, key: string): boolean {
+  return !new LosslessExecutor().getKeys(type, { [key]: null }).includes(key);
+}
+
 /** Whether `@Expose()` limits the field to groups, of which a handler has none, or gives its name to another field. */
 export function isHiddenByExpose(type: object, key: string): boolean {
   const owner: string = defaultMetadataStorage.findExposeMetadataByCustomName(type, key)?.propertyName ?? key;
