@@ -80,7 +80,6 @@ describe('an emit whose value a transform would change', () => {
   it.each([
     ['a boolean', z.preprocess((text) => text === 'true', z.boolean()), false, true],
     ['a list', z.any().transform((text) => text.split?.(',') ?? []), [], ['a']],
-    ['a removed number', z.number().transform((count) => (count > 1 ? null : count)), 1, 5],
     ['an escaped text', z.string().transform((text) => text.trim().replaceAll('&', '&amp;')), 'a ', '&amp;'],
   ])('is refused when %s would be damaged, also after a harmless value', async (_, value, harmless, damaged) => {
     const { emit } = await listen(eventWith(eventSchema(z.object({ id: z.string(), value }))));

@@ -100,7 +100,8 @@ class ValueCheck {
   }
 
   private refuseRepeatedTransform({ stored, received }: Journey, path: string): void {
-    if (this.definition.parsed === false || changedPaths(stored, received).length === 0) return;
+    const isRemoved = received == null && (typeof stored === 'string' ? stored.trim() !== '' : stored != null);
+    if (this.definition.parsed === false || (!isRemoved && changedPaths(stored, received).length === 0)) return;
     throw lost(
       path,
       'another value',

@@ -3,7 +3,7 @@ import { isPlainObject } from '../event/json.js';
 import { parseTimestamp } from '../event/validation/instantiate.js';
 
 /**
- * The paths at which a transform, such as one from euros to cents, has changed a value but kept its type, or removed it. A request pipe may
+ * The paths at which a transform, such as one from euros to cents, has changed a value but kept its type. A request pipe may
  * have applied it already, which the payload does not show. The transform is not run on its own output to find out, because
  * it may query the database or call a service.
  */
@@ -14,16 +14,13 @@ export function changedPaths(input: unknown, output: unknown, path: readonly str
     return input.flatMap((item, index) => changedPaths(item, output[index], [...path, '*']));
   }
   if (isPlainObject(input) && isPlainObject(output)) {
-    return Object.keys(input).flatMap((key) =>
-      key in output ? changedPaths(input[key], output[key], [...path, key]) : [],
-    );
+    return Object.keys(input).flatMap((key) => changedPaths(input[key], output[key], [...path, key]));
   }
   return mayChangeAgain(input, output) ? [path.join('.')] : [];
 }
 
 /** Trimming, a change of case and rounding do no harm twice. */
 function mayChangeAgain(input: unknown, output: unknown): boolean {
-  if (output == null) return typeof input === 'string' ? input.trim() !== '' : input != null;
   if (typeof input === 'string' && typeof output === 'string') return normalized(input) !== normalized(output);
   if (typeof input === 'number' && typeof output === 'number') return !isRounded(input, output);
   if (types.isDate(output)) return (parseTimestamp(input) ?? output).getTime() !== output.getTime();
