@@ -23,6 +23,7 @@ function answeredWith(answer: () => Promise<'processed' | 'duplicate'>): {
       {
         typesOf: () => new Set(['order.placed']),
         takesBatches: () => false,
+        requireCallable: () => undefined,
         handle: () => {
           started.asked += 1;
           return answer();
