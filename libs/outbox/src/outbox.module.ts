@@ -335,8 +335,8 @@ function optionProviders(dataSource: InjectionToken): Provider[] {
         checkModuleOptions('OutboxModule', options, OUTBOX_OPTION_NAMES);
         const destinations = withFeatureDestinations(options?.destinations, features, modules);
         const routes = features.map((feature) => feature.routes);
-        const { listeners, unrouted, lost, forms } = explorer;
-        const discovered = { features: routes, destinations, listeners, unrouted, lost, forms };
+        const { listeners, unrouted, forms } = explorer;
+        const discovered = { features: routes, destinations, listeners, unrouted, forms };
         return resolveOptions(options, discovered, new InProcessTransport());
       },
       inject: [MODULE_OPTIONS_TOKEN, featureRoutes, ListenerExplorer, ModuleRef],

@@ -1,5 +1,5 @@
 import { DataSource, type DataSourceOptions } from 'typeorm';
-import { checkSharedOptions, OUTBOX_OPTION_NAMES } from '../core/config/option-names.js';
+import { EXTRA_NAMES, OUTBOX_OPTION_NAMES } from '../core/config/option-names.js';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { type ResolvedOptions, resolveOptions } from '../core/config/resolved-options.js';
 import { DataSourceClient } from '../core/database/application-clients.js';
@@ -12,6 +12,7 @@ import { readVersion } from '../core/schema/migrate.js';
 import { outboxComponent } from '../core/schema/outbox-schema.js';
 import { LocalNotifier } from '../core/support/background.js';
 import { describeError } from '../core/support/log-text.js';
+import { checkOptions } from '../core/support/options.js';
 import { type InboxDatabase, inboxDatabaseOf } from '../operations/choose-inbox-database.js';
 import { DatabaseInspection } from '../operations/doctor/database-inspection.js';
 import { checkSchemaVersion } from '../operations/doctor/examine.js';
@@ -82,7 +83,7 @@ export class Session {
   /** Undefined without a configuration of the outbox. @throws ConfigurationError if it is invalid. */
   get outboxOptions(): ResolvedOptions | undefined {
     const { outbox } = this.config ?? {};
-    checkSharedOptions('"outbox" of the configuration file', outbox, OUTBOX_OPTION_NAMES);
+    checkOptions('"outbox" of the configuration file', outbox, { ...OUTBOX_OPTION_NAMES, ...EXTRA_NAMES });
     return outbox && resolveOptions({ ...outbox, ...this.chosenSchema }, undefined, new InProcessTransport());
   }
 
@@ -94,7 +95,7 @@ export class Session {
   /** Undefined without a configuration of the inbox. @throws ConfigurationError if it is invalid. */
   get inboxOptions(): ResolvedInboxOptions | undefined {
     const { inbox } = this.config ?? {};
-    checkSharedOptions('"inbox" of the configuration file', inbox, INBOX_OPTION_NAMES);
+    checkOptions('"inbox" of the configuration file', inbox, { ...INBOX_OPTION_NAMES, ...EXTRA_NAMES });
     return inbox && resolveInboxOptions({ ...inbox, ...this.chosenSchema });
   }
 

@@ -81,7 +81,7 @@ export function isDestinationSetting(name: string): name is keyof DestinationSet
 
 type AsyncOptions = ConfigurableModuleAsyncOptions<unknown> & OutboxModuleExtras;
 
-const EXTRA_NAMES: OptionNames<OutboxModuleExtras> = { isGlobal: 'boolean', dataSource: true };
+export const EXTRA_NAMES: OptionNames<OutboxModuleExtras> = { isGlobal: 'boolean', dataSource: true };
 
 const ASYNC_NAMES: OptionNames<AsyncOptions> = {
   ...EXTRA_NAMES,
@@ -101,15 +101,6 @@ export function checkModuleOptions<Options>(
 ): void {
   const misplaced = adviceFor(EXTRA_NAMES, 'Pass it directly to forRoot() or forRootAsync().');
   checkOptions(module, options, names, misplaced);
-}
-
-/** Checks the options that the command reads from its configuration file, where they may still have the extras. */
-export function checkSharedOptions<Options>(
-  module: string,
-  options: Options | undefined,
-  names: NoInfer<OptionNames<Options>>,
-): void {
-  checkOptions<Options>(module, options, { ...names, ...EXTRA_NAMES });
 }
 
 /** Nest removes this option before the module receives the others. */

@@ -43,7 +43,6 @@ export interface DiscoveredRouting {
   readonly listeners: readonly DeclaredListener[];
   /** The listeners of an application without the `listeners` option. */
   readonly unrouted?: readonly DeclaredListener[];
-  readonly lost?: Routing['lostListeners'];
   /** By consumer: the decorator options of its listeners, whether they are routed automatically or manually. */
   readonly forms?: ReadonlyMap<string, readonly { readonly where: string; readonly form: ListenerForm }[]>;
 }
@@ -63,10 +62,6 @@ export interface Routing {
   readonly hasUnknownListeners: boolean;
   /** The settings of the `listeners` option, as a destination of that name. */
   readonly listenerDefaults: ResolvedDestination | undefined;
-  /** The listeners of an application without the `listeners` option, for error messages. */
-  readonly unroutedListeners: readonly { readonly where: string; readonly events: readonly EventClass[] }[];
-  /** The listeners whose decorators have no effect, for error messages. */
-  readonly lostListeners: readonly { readonly types: readonly string[]; readonly message: string }[];
   /** Whether the application has a route that stores received events in an outbox. */
   readonly hasBackgroundRoutes: boolean;
 }
@@ -83,7 +78,7 @@ export function resolveRouting(
   discovered: DiscoveredRouting | undefined,
   listenerTransport?: Transport,
 ): Routing {
-  const { features = [], listeners = [], unrouted = [], lost = [], forms } = discovered ?? {};
+  const { features = [], listeners = [], unrouted = [], forms } = discovered ?? {};
   const destinations = new Map(
     Object.entries(discovered?.destinations ?? options.destinations ?? {}).map(([name, given]) => [
       name,
@@ -121,8 +116,6 @@ export function resolveRouting(
     listenerClasses: new Set([...listeners, ...unrouted].flatMap(({ takenClasses }) => takenClasses)),
     hasUnknownListeners: shared !== undefined && discovered === undefined,
     listenerDefaults,
-    unroutedListeners: unrouted,
-    lostListeners: lost,
     hasBackgroundRoutes: [...listeners, ...unrouted].some(({ isBackgroundRoute }) => isBackgroundRoute),
   };
 }

@@ -1,4 +1,4 @@
-import type { InjectionToken, OnModuleInit } from '@nestjs/common';
+import type { InjectionToken, OnApplicationBootstrap } from '@nestjs/common';
 import { RESPONSE_PASSTHROUGH_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
 import type { DiscoveryService } from '@nestjs/core';
@@ -11,14 +11,15 @@ import { OutboxService } from './outbox.service.js';
 import { adviseOnRoute } from './prepare-event.js';
 
 /** Checks the methods with `@EmitsEvent` at startup. An event without a route is an error, and so is an early response. */
-export class EmitsEventExplorer implements OnModuleInit {
+export class EmitsEventExplorer implements OnApplicationBootstrap {
   constructor(
     private readonly discovery: DiscoveryService,
     private readonly options: ResolvedOptions,
     private readonly dataSource: InjectionToken | undefined,
   ) {}
 
-  onModuleInit(): void {
+  /** Runs after the checks of the listeners, whose errors name the cause of a missing route. */
+  onApplicationBootstrap(): void {
     const controllers = this.discovery.getControllers();
     for (const { metatype } of [...this.discovery.getProviders(), ...controllers]) {
       for (const spec of this.specsOfOutbox(metatype)) this.requireRoute(spec);
@@ -39,7 +40,7 @@ export class EmitsEventExplorer implements OnModuleInit {
     const { type } = requireEventDefinition(spec.eventClass);
     if (this.options.routes.destinationsOf(type)) return;
     throw new ConfigurationError(
-      `${spec.className}.${spec.method}() emits "${type}" (${spec.eventClass.name}), but no route names it. ${adviseOnRoute(type, this.options)}`,
+      `${spec.className}.${spec.method}() emits "${type}" (${spec.eventClass.name}), but no route names it. ${adviseOnRoute(this.options)}`,
     );
   }
 }

@@ -3,13 +3,7 @@ import { inspect, types } from 'node:util';
 import type { RouteOptions } from '../config/module-options.js';
 import { orderedFor } from '../config/order.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
-import {
-  aggregateIdProperty,
-  definitionOf,
-  type EventClass,
-  type EventDefinition,
-  requireEventDefinition,
-} from '../event/definition.js';
+import { aggregateIdProperty, definitionOf, type EventClass, type EventDefinition } from '../event/definition.js';
 import { warnAboutExcludedFields } from '../event/diagnostics/excluded-properties.js';
 import { warnAboutRenamedSensitiveFields } from '../event/diagnostics/renamed-sensitive-fields.js';
 import {
@@ -233,7 +227,7 @@ async function prepareEvent(
   const destinations = options.routes.destinationsOf(definition.type);
   if (destinations === undefined) {
     throw new UnroutedEventError(
-      `no route names the event type "${definition.type}" (${definition.eventClass.name}), so it would not be delivered. ${adviseOnRoute(definition.type, options)}`,
+      `no route names the event type "${definition.type}" (${definition.eventClass.name}), so it would not be delivered. ${adviseOnRoute(options)}`,
     );
   }
   // Measure first: validation needs many times the memory of the event.
@@ -381,19 +375,10 @@ function matchRoutes(routes: readonly RouteOptions[], event: object, headers: Ev
   return [...new Set(matching.flatMap(({ to }) => to))];
 }
 
-export function adviseOnRoute(type: string, options: ResolvedOptions): string {
-  const { unroutedListeners, lostListeners, listenerDefaults } = options;
-  const lost = lostListeners.find(({ types }) => types.includes(type));
-  if (lost !== undefined) return lost.message;
-  const listener = unroutedListeners.find(({ events }) =>
-    events.some((event) => requireEventDefinition(event).type === type),
-  );
-  if (listener === undefined) {
-    const routes =
-      listenerDefaults === undefined
-        ? 'Add it to "routes" of OutboxModule. For a listener, set the "listeners" option instead, and add the class to "listeners.classes" if it runs in another process, or to "providers" if it runs in this one.'
-        : 'If its listener runs in another process, add that class to "listeners.classes" of OutboxModule. Otherwise, add the listener to "providers", or the event to "routes".';
-    return `${routes} A route with "to: []" only stores the event: no destination gets it, and no listener in another process.`;
-  }
-  return `${listener.where} listens to it, but OutboxModule has no "listeners" option. Add listeners: true, or listeners: { transport: new InProcessTransport() } if you import InboxModule.`;
+export function adviseOnRoute({ listenerDefaults }: ResolvedOptions): string {
+  const routes =
+    listenerDefaults === undefined
+      ? 'Add it to "routes" of OutboxModule. For a listener, set the "listeners" option instead, and add the class to "listeners.classes" if it runs in another process, or to "providers" if it runs in this one.'
+      : 'If its listener runs in another process, add that class to "listeners.classes" of OutboxModule. Otherwise, add the listener to "providers", or the event to "routes".';
+  return `${routes} A route with "to: []" only stores the event: no destination gets it, and no listener in another process.`;
 }
