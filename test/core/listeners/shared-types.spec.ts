@@ -14,12 +14,12 @@ class ItemReturned {
   readonly sku = 'lamp';
 }
 
-function listenerOf(eventClass: Type<object>) {
+function listenerOf(eventClass: Type<object>, consumer = 'refunds') {
   @Injectable()
   class Refunds {
     readonly seen: object[] = [];
 
-    @OnOutboxEvent('refunds', eventClass)
+    @OnOutboxEvent(consumer, eventClass)
     take(event: object): void {
       this.seen.push(event);
     }
@@ -47,6 +47,37 @@ it('an emit of the second class is refused if nothing else names it', async () =
   const outbox = app.get(OutboxService);
   await expect(outbox.transaction(() => outbox.emit(new ItemReturned()))).rejects.toThrow(MESSAGE);
   expect(await drain(app)).toMatchObject({ delivered: 0 });
+});
+
+it('a unit test refuses that emit too', async () => {
+  const module = await Test.createTestingModule({ imports: [OutboxTestingModule], providers: [Mail] }).compile();
+  await expect(module.get(OutboxService).emit(new ItemReturned())).rejects.toThrow(MESSAGE);
+});
+
+function startWithClasses(...names: string[]): Promise<unknown> {
+  const providers = names.map((name, index) => {
+    @OutboxEvent('item.sold', { aggregate: 'item' })
+    class Copy {
+      @AggregateId()
+      sku!: string;
+    }
+    Object.defineProperty(Copy, 'name', { value: name });
+    return listenerOf(Copy, `listener-${index}`);
+  });
+  return start({ outbox: { listeners: true }, providers });
+}
+
+it('the startup fails for classes that are named as two versions, but have the same one', async () => {
+  await expect(startWithClasses('SoldV1', 'SoldV2')).rejects.toThrow(MESSAGE);
+});
+
+it.each([
+  ['_Sold', 'Sold'],
+  ['SoldV1', 'SoldV1$1'],
+  ['SoldV1', '_SoldV12'],
+  ['Sold2', 'Sold3', 'Sold'],
+])('the startup accepts copies that a bundler has renamed, such as %s and %s', async (...names) => {
+  await expect(startWithClasses(...names)).resolves.toBeDefined();
 });
 
 it('a module may keep its own copy of an event class', async () => {

@@ -6,6 +6,11 @@ export function declaredName(name: string): string {
   return name.replace(ADDED_BY_BUNDLERS, '');
 }
 
+/** Whether `name` is `declared`, with or without a bundler's additions. `declared` may itself end in a digit. */
+export function isBundledName(name: string, declared: string): boolean {
+  return name.includes(declared) && /^_? (\$?\d+)?$/.test(name.replace(declared, ' '));
+}
+
 /** Recognizes a class of a package that the library does not import. False for its subclasses. */
 export function isClassNamed(type: unknown, name: string): boolean {
   if (typeof type !== 'function' || typeof type.name !== 'string') return false;

@@ -4,7 +4,7 @@ import { resolveOptions } from '../../core/config/resolved-options.js';
 import { attachOutbox } from '../../core/emit/emits-event.decorator.js';
 import { isEvents, OutboxService } from '../../core/emit/outbox.service.js';
 import type { EmitOptions } from '../../core/emit/prepare-event.js';
-import type { EventClass } from '../../core/event/definition.js';
+import type { EventClass, EventDefinition } from '../../core/event/definition.js';
 import { LocalNotifier } from '../../core/support/background.js';
 import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { OutboxTelemetry } from '../../core/telemetry/outbox-telemetry.js';
@@ -38,6 +38,8 @@ export class RecordingOutbox extends OutboxService {
   readonly transactions: MemoryTransactions;
   /** @internal OutboxTestingModule sets it. */
   hasListener: (eventClass: EventClass) => boolean = () => false;
+  /** @internal The classes that listeners name. OutboxTestingModule sets them. */
+  listened: readonly EventDefinition[] = [];
   private readonly log: MemoryEventStore;
 
   constructor(given: RecordingOutboxOptions = {}) {
@@ -46,7 +48,9 @@ export class RecordingOutbox extends OutboxService {
     const transactions = new MemoryTransactions(manager);
     const log = new MemoryEventStore(transactions);
     const options = resolveOptions({ destinations: {}, routes: [], maxPayloadBytes, headers });
-    const routes = { ...options.routes, destinationsOf: () => [] };
+    const definitionOf = (type: string, version?: number): EventDefinition | undefined =>
+      this.listened.find((one) => one.type === type && one.version === version);
+    const routes = { ...options.routes, destinationsOf: () => [], definitionOf };
     super(
       transactions,
       log,

@@ -2,7 +2,6 @@ import type { InjectionToken } from '@nestjs/common';
 import { type DiscoveryService, MetadataScanner, ModuleRef } from '@nestjs/core';
 import { DataSource } from 'typeorm';
 import { nameOfToken } from '../../config/tokens.js';
-import { refuseSharedTypes } from '../../event/shared-types.js';
 import { ConfigurationError } from '../../support/errors.js';
 import type { GuardedHandler, InboxServices } from '../guarded-handler.js';
 import { methodOf } from '../inbound-message.js';
@@ -93,7 +92,6 @@ export class InboxHandlers {
       }));
     const called = own.filter(({ method }) => isCalled(method));
     refuseSharedEvents(called);
-    refuseSharedTypes(called.flatMap(({ method }) => (method.isInProcess && consumerOf(method)?.events) || []));
     for (const { method } of called) checkListener(method);
     groupForms(
       called.flatMap(({ handler: { consumer, where, form, isBackground } }) =>
