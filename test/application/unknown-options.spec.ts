@@ -214,6 +214,9 @@ describe('unknown options of a method call', () => {
       refusal('emit()', 'delay', 'Did you mean "delayMs"?'),
     );
     await expect(app.outbox.transaction(emit(5000))).rejects.toThrow('the options must be an object');
+    for (const misplaced of [new Date(), noted(orderId), [noted(orderId)]]) {
+      await expect(app.outbox.transaction(emit(misplaced))).rejects.toThrow('in place of its options');
+    }
     await expect(app.outbox.transaction(emit({}), untyped({ isolaton: 'SERIALIZABLE' }))).rejects.toThrow(
       refusal('transaction()', 'isolaton', 'Did you mean "isolation"?'),
     );

@@ -1,11 +1,23 @@
-import { Injectable, type ModuleMetadata, type Provider } from '@nestjs/common';
-import { AggregateRoot, CommandHandler, CqrsModule, EventBus, EventsHandler, ofType, Saga } from '@nestjs/cqrs';
-import { AggregateId, OutboxEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
+import { setImmediate } from 'node:timers/promises';
+import { Global, Injectable, Module, type ModuleMetadata, type Provider } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import {
+  AggregateRoot,
+  CommandBus,
+  CommandHandler,
+  CqrsModule,
+  EventBus,
+  EventsHandler,
+  ofType,
+  Saga,
+} from '@nestjs/cqrs';
+import { Test } from '@nestjs/testing';
+import { AggregateId, OnOutboxEvent, OutboxEvent, OutboxModule, OutboxService } from 'nestjs-transactional-outbox';
 import { DurableHandler, OutboxEventPublisher } from 'nestjs-transactional-outbox/cqrs';
 import { drain, OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
-import { map, type Observable } from 'rxjs';
+import { firstValueFrom, map, mergeMap, type Observable } from 'rxjs';
 import { DataSource } from 'typeorm';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { eventually } from '../support/eventually.js';
 import { ModuleHarness } from '../support/module-harness.js';
 
@@ -105,6 +117,90 @@ describe.each([
     expect(calls).toEqual([]);
   });
 
+  it('the EventBus refuses a second instance of an emitted event, and advises removing the call', async () => {
+    const { outbox, bus } = await start();
+    await outbox.transaction(() => outbox.emit(new Opened()));
+    expect(() => bus.publish(new Opened())).toThrow('If you already emit it, remove this call');
+  });
+
+  it('the EventBus refuses an instance whose emit has failed', async () => {
+    const { outbox, bus } = await start();
+    const event = new Opened();
+    await expect(outbox.transaction(() => outbox.emit(event, { headers: { a: 1 as never } }))).rejects.toThrow(
+      'header',
+    );
+    expect(() => bus.publish(event)).toThrow('cannot be published on the EventBus');
+  });
+
+  it('the EventBus refuses an event that only an @OnOutboxEvent listener takes', async () => {
+    @Injectable()
+    class Ledger {
+      @OnOutboxEvent('ledger', Paid)
+      onPaid(): void {
+        expect.unreachable();
+      }
+    }
+    const { bus } = await start(Ledger);
+    expect(() => bus.publish(new Paid())).toThrow('cannot be published on the EventBus');
+  });
+
+  it('a custom publisher gets no outbox event', async () => {
+    const { outbox, bus } = await start();
+    const publish = vi.fn();
+    bus.publisher = { publish };
+    const [event, viewed] = [new Opened(), new Viewed()];
+    await outbox.transaction(() => outbox.emit(event));
+    bus.publish(event);
+    bus.publishAll([event, viewed]);
+    expect(() => bus.publishAll([viewed, new Opened()])).toThrow('cannot be published on the EventBus');
+    expect(publish.mock.calls.map(([sent]) => sent)).toStrictEqual([viewed]);
+  });
+
+  it('a subscriber of subject$ gets an emitted event', async () => {
+    const { outbox, bus } = await start();
+    bus.subject$.pipe(ofType(Opened)).subscribe(() => calls.push('subscriber'));
+    await outbox.transaction(() => outbox.emit(new Opened()));
+    await eventually(() => expect(calls.toSorted()).toEqual(['saga', 'subscriber']));
+  });
+
+  it('a subscriber cannot emit the event that it has received', async () => {
+    const { outbox, bus } = await start();
+    const again = firstValueFrom(
+      bus.pipe(
+        ofType(Opened),
+        mergeMap((event) => outbox.transaction(() => outbox.emit(event))),
+      ),
+    );
+    const refused = expect(again).rejects.toThrow('Opened is already stored');
+    await outbox.transaction(() => outbox.emit(new Opened()));
+    await refused;
+  });
+
+  it('one instance can be emitted again after a rollback, and after a commit', async () => {
+    const { outbox } = await start();
+    const event = new Opened();
+    const failing = outbox.transaction(() => outbox.emit(event).then(() => Promise.reject(new Error('no'))));
+    await expect(failing).rejects.toThrow('no');
+    await outbox.transaction(() => outbox.emit(event));
+    await eventually(() => expect(calls).toEqual(['saga']));
+    await outbox.transaction(() => outbox.emit(event));
+    await eventually(() => expect(calls).toEqual(['saga', 'saga']));
+  });
+
+  it('a saga gets an event that is emitted in onModuleInit', async () => {
+    @Injectable()
+    class Seed {
+      constructor(private readonly outbox: OutboxService) {}
+
+      async onModuleInit(): Promise<void> {
+        await this.outbox.transaction(() => this.outbox.emit(new Opened()));
+        await setImmediate(); // lets the callbacks of the commit run
+      }
+    }
+    await start(Seed);
+    await eventually(() => expect(calls).toEqual(['saga']));
+  });
+
   it('the EventBus still delivers other events, also those of another service', async () => {
     @EventsHandler(Paid)
     class Payments {
@@ -156,3 +252,48 @@ it.each(['outbox.transaction()', 'dataSource.transaction()'])(
     await eventually(() => expect(counts).toEqual([1]));
   },
 );
+
+it('a listener that forwards its event to the EventBus is told to execute the command', async () => {
+  @Injectable()
+  class Forwarding {
+    constructor(
+      private readonly bus: EventBus,
+      private readonly commands: CommandBus,
+    ) {}
+
+    @OnOutboxEvent('forwarding', Opened)
+    async forward(event: Opened): Promise<void> {
+      expect(() => this.bus.publish(event)).toThrow("execute the saga's command in the listener");
+      await this.commands.execute(new Welcome());
+    }
+  }
+  const { app, outbox } = await startWith(await production(), Forwarding);
+  await outbox.transaction(() => outbox.emit(new Opened(), { delayMs: 0 }));
+  await drain(app);
+  expect(calls.toSorted()).toEqual(['handler of Opened', 'saga']);
+});
+
+it('a spy that a test puts on publish() before init() stays in place', async () => {
+  const module = await Test.createTestingModule({ imports: [CqrsModule, OutboxTestingModule] }).compile();
+  const bus = module.get(EventBus);
+  vi.spyOn(bus, 'publish');
+  await module.init();
+  bus.publish(new Viewed());
+  expect(bus.publish).toHaveBeenCalledOnce();
+  await module.close();
+});
+
+it('a saga gets the event of a module that Nest initializes before the outbox', async () => {
+  @Global()
+  @Module({})
+  class SeedModule {
+    // Nest 12 would initialize the module of an injected outbox first. Earlier versions do not.
+    constructor(private readonly modules: ModuleRef) {}
+
+    async onModuleInit(): Promise<void> {
+      await this.modules.get(OutboxService, { strict: false }).emit(new Opened());
+    }
+  }
+  await startWith([SeedModule, OutboxTestingModule]);
+  await eventually(() => expect(calls).toEqual(['saga']));
+});

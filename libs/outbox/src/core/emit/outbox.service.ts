@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import type { EntityManager, QueryRunner } from 'typeorm';
 import type { ResolvedOptions } from '../config/resolved-options.js';
 import { findEventDefinition } from '../event/definition.js';
@@ -12,7 +13,7 @@ import {
   type EventOrigin,
 } from '../manual-changes/erasure.js';
 import type { LocalNotifier } from '../support/background.js';
-import { InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
+import { ConfigurationError, InvalidEventError, NoActiveTransactionError } from '../support/errors.js';
 import { checkOptions } from '../support/options.js';
 import { carriesTrace } from '../telemetry/instrumentation.js';
 import type { OutboxTelemetry } from '../telemetry/outbox-telemetry.js';
@@ -241,13 +242,19 @@ export class OutboxService {
   }
 
   private async prepare({ events, options }: Emission, trace: EventHeaders | undefined): Promise<PreparedEmission> {
+    if (types.isDate(options) || Array.isArray(options) || isEvent(options)) {
+      throw new ConfigurationError(
+        'emit() received an event, an array or a Date in place of its options. Pass several events as one array, and a time as { deliverAt }.',
+      );
+    }
     checkOptions('emit()', options, EMIT_OPTION_NAMES);
     const storeOptions = storeOptionsOf(events, options);
     for (const event of events) {
       const own = findEventDefinition(event?.constructor);
-      if (own !== undefined) refuseSharedType(own, this.options.routes.definitionOf(own.type, own.version));
+      if (own === undefined) continue;
+      refuseSharedType(own, this.options.routes.definitionOf(own.type, own.version));
+      this.observer?.onEmit(event);
     }
-    this.observer?.onEmit(events);
     const instances = [...events];
     return { instances, events: await prepareEvents(events, options, this.options, trace), options: storeOptions };
   }
@@ -255,9 +262,12 @@ export class OutboxService {
   private announceAtCommit(client: EmitClient, emissions: readonly PreparedEmission[], ids: readonly string[]): void {
     const { observer } = this;
     if (observer === undefined) return;
-    // An emit that its dedupe key has suppressed returns the ids of the earlier one.
-    const due = emissions.filter(({ events, options }) => !options?.schedule && ids.includes(events[0]?.id ?? ''));
-    client.onCommit(() => observer.onCommit(due.flatMap(({ instances }) => instances)));
+    for (const { instances, events, options } of emissions) {
+      for (const event of instances) observer.onStored(event);
+      // An emit that its dedupe key has suppressed returns the ids of the earlier one.
+      if (options?.schedule || !ids.includes(events[0]?.id ?? '')) continue;
+      for (const event of instances) client.onCommit(() => observer.onCommit(event));
+    }
   }
 
   private async writeAll(client: EmitClient, emissions: readonly PreparedEmission[]): Promise<string[]> {
@@ -306,9 +316,10 @@ export interface Emission {
 /** Sees the instances that the application emits. */
 interface EmitObserver {
   /** Called before anything is stored. If it throws, the emit is refused. */
-  onEmit(events: readonly object[]): void;
-  /** Called after the commit, with the events that were neither scheduled nor suppressed as duplicates. */
-  onCommit(events: readonly object[]): void;
+  onEmit(event: object): void;
+  onStored(event: object): void;
+  /** Not called for an event that is scheduled, or suppressed as a duplicate. */
+  onCommit(event: object): void;
 }
 
 interface EmittingResult<T> {
@@ -349,7 +360,7 @@ export function isEvents(value: unknown): value is object | readonly object[] {
   return isEvent(value);
 }
 
-function isEvent(value: unknown): value is object {
+function isEvent(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const eventClass: unknown = value.constructor;
   return typeof eventClass === 'function' && findEventDefinition(eventClass) !== undefined;

@@ -1,14 +1,25 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import type { OnModuleInit, Type } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
-import { filter, Subject } from 'rxjs';
+import { filter, type Subject } from 'rxjs';
 import { eventSubclassesOf, findEventDefinition } from '../../event/definition.js';
+import { isMock } from '../../inbox/discovery/lost-declarations.js';
+import type { ProviderWrapper } from '../../inbox/discovery/overridden-class.js';
 import { isClassNamed } from '../../support/class-name.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { busIdOf, isDurable, namedEvents } from './handler-metadata.js';
 
-/** The instances that were given to an outbox. All outboxes of an application share its EventBus. */
-const emitted = new WeakSet<object>();
+interface EventBus {
+  readonly subject$: Subject<object>;
+  readonly publish: object;
+  readonly publishAll: object;
+}
+
+/** The instances that an outbox has stored. All outboxes of an application share its EventBus. */
+const stored = new WeakSet<object>();
+/** The event to which the running saga, command or subscriber reacts. */
+const announced = new AsyncLocalStorage<object>();
 
 /**
  * Gives an outbox event one path to each of its receivers in `@nestjs/cqrs`: the dispatcher calls its handlers, and its sagas
@@ -17,67 +28,91 @@ const emitted = new WeakSet<object>();
 export class EventBusBridge implements OnModuleInit {
   /** By the EventBus id of an event class: the name of a handler that lacks `@DurableHandler`. */
   private readonly plainHandlers = new Map<unknown, string>();
-  private readonly durableIds = new Set<unknown>();
-  private subjects: readonly Subject<unknown>[] = [];
+  /** The buses that have registered their sagas. */
+  private readonly readyBuses = new Set<EventBus>();
+  /** The events that have committed during the startup. Undefined once every bus is ready. */
+  private early: object[] | undefined = [];
+  private readonly providers: readonly ProviderWrapper[];
 
   constructor(
-    private readonly modules: ModulesContainer,
-    private readonly outbox: { observe(observer: EventBusBridge): void },
+    modules: ModulesContainer,
+    outbox: { observe(observer: EventBusBridge): void },
     private readonly isRouted: (type: string) => boolean,
-  ) {}
+  ) {
+    this.providers = [...modules.values()].flatMap(({ providers }) => [...providers.values()]);
+    // Observe now, because another module's hook can emit before `onModuleInit`.
+    if (this.providers.some(({ token }) => isClassNamed(token, 'EventBus'))) outbox.observe(this);
+  }
 
   /** Runs before the EventBus binds its handlers. @throws ConfigurationError if a handler would miss an outbox event. */
   onModuleInit(): void {
-    const providers = [...this.modules.values()].flatMap(({ providers }) => [...providers.values()]);
-    const buses = providers.filter(({ token }) => isClassNamed(token, 'EventBus'));
-    // A mock of the bus has no subject.
-    this.subjects = [...new Set(buses.map(({ instance }) => Object(instance).subject$))].filter(
-      (subject) => typeof subject?.pipe === 'function',
-    );
-    if (this.subjects.length === 0) return;
-    const classes = providers.flatMap(({ instance, metatype }): Type[] =>
+    const wrappers = this.providers.filter(({ token }) => isClassNamed(token, 'EventBus'));
+    const buses = new Set(wrappers.map(({ instance }): unknown => instance).filter(isRealBus));
+    if (buses.size === 0) {
+      this.early = undefined;
+      return;
+    }
+    const classes = this.providers.flatMap(({ instance, metatype }): Type[] =>
       [Object.getPrototypeOf(instance ?? {})?.constructor, metatype].filter((one) => typeof one === 'function'),
     );
     for (const handler of classes) {
-      for (const id of namedEvents(handler).map(busIdOf)) {
-        if (isDurable(handler)) this.durableIds.add(id);
-        else this.plainHandlers.set(id, handler.name);
-      }
+      for (const named of namedEvents(handler))
+        if (!isDurable(handler)) this.plainHandlers.set(busIdOf(named), handler.name);
     }
     const handled = classes.flatMap(namedEvents).flatMap((named) => [named, ...eventSubclassesOf(named)]);
     for (const eventClass of handled) if (this.isOutboxEvent(eventClass)) this.refusePlainHandler(eventClass);
-    for (const subject of this.subjects) this.connect(subject);
-    this.outbox.observe(this);
+    for (const bus of buses) this.connect(bus, buses.size);
   }
 
-  onEmit(events: readonly object[]): void {
-    for (const event of events) this.refusePlainHandler(event.constructor);
-    for (const event of events) emitted.add(event);
+  onEmit(event: object): void {
+    this.refusePlainHandler(event.constructor);
+    if (event !== announced.getStore()) return;
+    throw new ConfigurationError(
+      `${event.constructor.name} is already stored. The EventBus got it after its commit, so this emit would repeat it endlessly. Remove this emit.`,
+    );
   }
 
-  onCommit(events: readonly object[]): void {
-    // The method of the prototype, because `connect` has replaced that of the instance.
-    for (const event of events) for (const subject of this.subjects) Subject.prototype.next.call(subject, event);
+  onStored(event: object): void {
+    stored.add(event);
   }
 
-  private connect(subject: Subject<unknown>): void {
-    // The bus binds each handler with `pipe()` of its subject. Sagas subscribe to the bus itself.
-    const isForHandlers = filter((event) => !emitted.has(Object(event)));
-    wrapMethod(subject, 'pipe', (pipe, self, operators) => pipe.call(self, isForHandlers, ...operators));
-    wrapMethod(subject, 'next', (next, self, [event]) => {
-      if (emitted.has(Object(event))) return undefined;
-      const eventClass: Type = Object(event).constructor;
-      if (!this.isOutboxEvent(eventClass)) return next.call(self, event);
-      throw new ConfigurationError(
-        `${eventClass.name} is an outbox event, and cannot be published on the EventBus. Store it with outbox.emit() or OutboxEventPublisher.commit() instead, which also reaches its handlers and sagas.`,
-      );
+  onCommit(event: object): void {
+    this.early?.push(event);
+    for (const bus of this.readyBuses) announce(bus, event);
+  }
+
+  private connect(bus: EventBus, busCount: number): void {
+    wrapMethod(bus, 'bind', (bind, self, args) => {
+      const subject$ = self.subject$.pipe(filter((event) => !stored.has(event)));
+      return bind.apply(Object.create(self, { subject$: { value: subject$ } }), args);
     });
+    wrapMethod(bus, 'registerSagas', (register, self, args) => {
+      register.apply(self, args);
+      for (const event of this.early ?? []) announce(bus, event);
+      if (this.readyBuses.add(bus).size === busCount) this.early = undefined;
+    });
+    // A wrapper would hide the spy of a test.
+    if (isMock(bus.publish) || isMock(bus.publishAll)) return;
+    wrapMethod(bus, 'publish', (publish, self, args) => (this.admit(args[0]) ? publish.apply(self, args) : undefined));
+    wrapMethod(bus, 'publishAll', (publishAll, self, [events, ...context]) =>
+      publishAll.call(self, Array.isArray(events) ? events.filter((event) => this.admit(event)) : events, ...context),
+    );
+  }
+
+  /** False for a stored instance, which already has its path. @throws ConfigurationError for any other outbox event. */
+  private admit(event: unknown): boolean {
+    if (stored.has(Object(event))) return false;
+    const eventClass: Type = Object(event).constructor;
+    if (!this.isOutboxEvent(eventClass)) return true;
+    throw new ConfigurationError(
+      `${eventClass.name} is an outbox event, and cannot be published on the EventBus. If you already emit it, remove this call; otherwise, replace it with outbox.emit() or OutboxEventPublisher.commit(). If a listener forwards it to a saga, delete the saga, and execute the saga's command in the listener.`,
+    );
   }
 
   /** False for a class that only describes the events of another service. */
   private isOutboxEvent(eventClass: object): boolean {
     const type = findEventDefinition(eventClass)?.type;
-    return type !== undefined && (this.isRouted(type) || this.durableIds.has(busIdOf(eventClass)));
+    return type !== undefined && this.isRouted(type);
   }
 
   private refusePlainHandler(eventClass: { readonly name: string }): void {
@@ -87,4 +122,13 @@ export class EventBusBridge implements OnModuleInit {
       `${handler} would miss ${eventClass.name}, which is an outbox event. Add @DurableHandler('name') above its @EventsHandler.`,
     );
   }
+}
+
+/** A mock has no subject, or does not inherit from the class. */
+function isRealBus(instance: unknown): instance is EventBus {
+  return Object(instance).subject$ !== undefined && 'registerSagas' in (Object.getPrototypeOf(instance) ?? {});
+}
+
+function announce({ subject$ }: EventBus, event: object): void {
+  announced.run(event, () => subject$.next(event));
 }
