@@ -144,15 +144,15 @@ describe.each([
     expect(() => bus.publish(new Paid())).toThrow('cannot be published on the EventBus');
   });
 
-  it('a custom publisher gets no outbox event', async () => {
+  it('a custom publisher does not miss an outbox event in silence', async () => {
     const { outbox, bus } = await start();
     const publish = vi.fn();
     bus.publisher = { publish };
     const [event, viewed] = [new Opened(), new Viewed()];
     await outbox.transaction(() => outbox.emit(event));
-    bus.publish(event);
-    bus.publishAll([event, viewed]);
+    expect(() => bus.publish(event)).toThrow('add a route');
     expect(() => bus.publishAll([viewed, new Opened()])).toThrow('cannot be published on the EventBus');
+    bus.publish(viewed);
     expect(publish.mock.calls.map(([sent]) => sent)).toStrictEqual([viewed]);
   });
 

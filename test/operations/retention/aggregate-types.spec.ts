@@ -452,12 +452,12 @@ describe('a retention period of an aggregate type', () => {
     }
   });
 
-  it('deletes no other event if JavaScript leaves the general period out', async () => {
+  it('is refused if JavaScript leaves the general period out', async () => {
     const app = await start();
     await logEvents(app, { daysAgo: 8, delivered: 2 });
     const retention = app.module.get(RetentionService);
-    expect(await retention.enforce({ aggregateTypes: phoneFor(0) } as never)).toMatchObject({ events: 0 });
-    expect(await retention.prune({ aggregateTypes: phoneFor(0) } as never)).toMatchObject({ events: 0 });
+    await expect(retention.enforce({ aggregateTypes: phoneFor(0) } as never)).rejects.toThrow('is missing');
+    await expect(retention.prune({ aggregateTypes: phoneFor(0) } as never)).rejects.toThrow('is missing');
   });
 
   it('deletes from daily partitions, which it creates but does not drop without a general period', async () => {

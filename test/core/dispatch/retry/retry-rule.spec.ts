@@ -303,7 +303,9 @@ describe('the retry rule', { timeout: 90_000 }, () => {
           throw new NonRetryableError('deleted');
         },
       };
-      const app = await sender.start({ url: () => receiver.url, ...throwing }, throwing);
+      const app = await (option === 'backoff'
+        ? sender.start({ url: () => receiver.url }, throwing)
+        : sender.start({ url: () => receiver.url, ...throwing }));
       await sender.emit('o');
       expect(await app.dispatcher.drain()).toMatchObject({ dead: 1, retried: 0, unclassified: 0 });
     },

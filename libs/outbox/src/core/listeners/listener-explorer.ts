@@ -29,7 +29,7 @@ export class ListenerExplorer implements OnModuleInit {
   /** The listeners that the `listeners` option would route, if it is not set. */
   readonly unrouted: readonly DeclaredListener[];
   /** The listeners whose decorators have no effect, so that nothing routes their events. */
-  readonly lost: readonly LostDeclaration[];
+  private readonly lost: readonly LostDeclaration[];
   /** The decorator options of each consumer's listeners, including listeners that are routed manually. */
   readonly forms: ReadonlyMap<string, readonly FormedListener[]>;
   private readonly scanner = new MetadataScanner();

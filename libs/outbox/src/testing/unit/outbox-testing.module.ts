@@ -17,6 +17,7 @@ import { DataSource } from 'typeorm';
 import { FEATURE_ROUTES } from '../../core/config/feature-routes.js';
 import { outboxToken } from '../../core/config/tokens.js';
 import { OutboxService } from '../../core/emit/outbox.service.js';
+import { refuseSharedTypes } from '../../core/event/shared-types.js';
 import { ConsumerHealth } from '../../core/inbox/consumer-health.js';
 import { takenClassesOf } from '../../core/inbox/discovery/describe-handler.js';
 import { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
@@ -93,7 +94,7 @@ function metadataOf(options: OutboxTestingOptions): ModuleMetadata {
       {
         provide: EventBusBridge,
         useFactory: (modules: ModulesContainer, recording: RecordingOutbox) =>
-          new EventBusBridge(modules, recording, () => false),
+          new EventBusBridge(modules, recording, (type) => recording.listened.some((one) => one.type === type)),
         inject: [ModulesContainer, RecordingOutbox],
       },
       // Lets feature modules load. Their routes are not used.
@@ -148,13 +149,21 @@ function memoryInboxProviders(
     })),
     {
       provide: RequestReceiver,
-      useFactory: (host: HttpAdapterHost, queue: MemoryEventQueue, ...inboxes: InboxHandlers[]): RequestReceiver => {
+      useFactory: (
+        host: HttpAdapterHost,
+        queue: MemoryEventQueue,
+        recording: RecordingOutbox,
+        ...inboxes: InboxHandlers[]
+      ): RequestReceiver => {
         // Register here instead of in a lifecycle hook, because most unit tests never call init().
         for (const inbox of inboxes) inbox.register({ isUnitTest: true });
+        const listeners = inboxes.flatMap(({ all }) => all).filter(({ method }) => method.isInProcess);
+        recording.listened = listeners.flatMap(({ handler }) => handler.knownClasses ?? []);
+        refuseSharedTypes(recording.listened.map(({ eventClass }) => eventClass));
         const adapters = inboxes.map((inbox) => new HttpAdapter(inbox, host, () => [queue]));
         return { receive: (context) => adapters.map((adapter) => adapter.receive(context)).find(Boolean) };
       },
-      inject: [HttpAdapterHost, MemoryEventQueue, ...handlerTokens],
+      inject: [HttpAdapterHost, MemoryEventQueue, RecordingOutbox, ...handlerTokens],
     },
     {
       provide: TestListeners,

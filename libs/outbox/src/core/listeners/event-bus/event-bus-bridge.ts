@@ -12,6 +12,7 @@ import { busIdOf, isDurable, namedEvents } from './handler-metadata.js';
 
 interface EventBus {
   readonly subject$: Subject<object>;
+  readonly publisher?: object;
   readonly publish: object;
   readonly publishAll: object;
 }
@@ -93,19 +94,26 @@ export class EventBusBridge implements OnModuleInit {
     });
     // A wrapper would hide the spy of a test.
     if (isMock(bus.publish) || isMock(bus.publishAll)) return;
-    wrapMethod(bus, 'publish', (publish, self, args) => (this.admit(args[0]) ? publish.apply(self, args) : undefined));
+    wrapMethod(bus, 'publish', (publish, self, args) =>
+      this.admit(self, args[0]) ? publish.apply(self, args) : undefined,
+    );
     wrapMethod(bus, 'publishAll', (publishAll, self, [events, ...context]) =>
-      publishAll.call(self, Array.isArray(events) ? events.filter((event) => this.admit(event)) : events, ...context),
+      publishAll.call(
+        self,
+        Array.isArray(events) ? events.filter((event) => this.admit(self, event)) : events,
+        ...context,
+      ),
     );
   }
 
   /** False for a stored instance, which already has its path. @throws ConfigurationError for any other outbox event. */
-  private admit(event: unknown): boolean {
-    if (stored.has(Object(event))) return false;
+  private admit({ publisher }: EventBus, event: unknown): boolean {
+    // A custom publisher, such as one for a broker, would miss the event in silence.
+    if (stored.has(Object(event)) && isClassNamed(publisher?.constructor, 'DefaultPubSub')) return false;
     const eventClass: Type = Object(event).constructor;
     if (!this.isOutboxEvent(eventClass)) return true;
     throw new ConfigurationError(
-      `${eventClass.name} is an outbox event, and cannot be published on the EventBus. If you already emit it, remove this call; otherwise, replace it with outbox.emit() or OutboxEventPublisher.commit(). If a listener forwards it to a saga, delete the saga, and execute the saga's command in the listener.`,
+      `${eventClass.name} is an outbox event, and cannot be published on the EventBus. If you already emit it, remove this call, and add a route for any broker that a custom eventPublisher serves; otherwise, replace it with outbox.emit() or OutboxEventPublisher.commit(). If a listener forwards it to a saga, delete the saga, and execute the saga's command in the listener.`,
     );
   }
 
