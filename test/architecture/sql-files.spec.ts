@@ -39,7 +39,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'core/transaction/scope/local-settings.ts': 'Reads and applies the settings of the transaction.',
   'core/transaction/typeorm/runner-hooks.ts': "Releases the session's advisory locks.",
   'core/transaction/typeorm/savepoint-commands.ts': 'Controls savepoints.',
-  'core/transaction/diagnostics/watched-calls.ts': "Recognizes TypeORM's START TRANSACTION.",
+  'core/transaction/typeorm/cursor-stream.ts': "Declares a cursor for the application's query.",
   'operations/backfill/log-scan-client.ts': 'Applies planner settings to the transaction.',
   'operations/doctor/debezium-checks.ts': 'Advice that doctor prints.',
   'operations/doctor/index-check.ts': 'Advice that doctor prints.',

@@ -45,6 +45,18 @@ class Hidden {
   }
 }
 
+class Changes {
+  declare name?: string;
+
+  isEmpty() {
+    return this.name === undefined;
+  }
+}
+
+class Account {
+  @Exclude() isDeleted = false;
+}
+
 class Serializable extends Hidden {
   constructor(cents: number) {
     if (!Number.isInteger(cents)) throw new RangeError('not an amount');
@@ -241,6 +253,21 @@ it.each<[string, object, unknown]>([
   ['a number that is rounded to two places', eventWith(0.1 + 0.2, [toTwoPlaces]), 0.3],
   ['a blank that a transform removes', eventWith('', [Transform(({ value }) => value || undefined)]), undefined],
   ['an excluded field with a transform', eventWith('u-7', [toNothing, Exclude()]), undefined],
+  [
+    'an object whose optional fields are all missing',
+    eventWith(new Changes(), [Type(() => Changes)]),
+    expect.any(Changes),
+  ],
+  [
+    'a Set that toJSON() writes and a transform restores',
+    eventWith(new Set([1]), [Transform(({ value }) => new Set(value))], (value) => ({ value: [...value] })),
+    new Set([1]),
+  ],
+  [
+    'an excluded field that differs from its default',
+    eventWith(Object.assign(new Account(), { isDeleted: true }), [Type(() => Account)]),
+    new Account(),
+  ],
   ['an excluded object with only private fields', eventWith(new Opaque(5), [Exclude()]), undefined],
   [
     'a private field that is restored',

@@ -16,6 +16,7 @@ import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { HttpTransport } from 'nestjs-transactional-outbox/http';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { abandon } from '../../../libs/outbox/src/core/support/abandonment.js';
 import { startInboxMicroservice } from '../../brokers/shared/inbox-service.js';
 import { closedAfterTest, PATIENT } from '../../brokers/shared/server-harness.js';
 import { outgoingEvent, publishOne } from '../transport/transport-events.js';
@@ -88,7 +89,7 @@ describe('retry control when the sender retries', () => {
       const seen: unknown[] = [];
       work = async ({ number, signal }) => {
         seen.push(number, signal.aborted);
-        await Promise.all([once(signal, 'abort'), sender.abort()]);
+        await Promise.all([once(signal, 'abort'), sender.abort(), abandon(sender.signal)]);
         seen.push(signal.aborted);
       };
       await publishOne(await open(), outgoingEvent({}, 3), sender.signal);

@@ -120,12 +120,10 @@ it('a migration fails if the preceding migration was only recorded with fake: tr
 it("a revert fails instead of dropping rows from a table of a later migration that is missing from TypeORM's history", async () => {
   await database.query(`delete from migrations where name like 'Inbox%'`);
   await outboxHere(['migrate', '--yes', '--url', database.url]);
-  await database.query(`insert into outbox_event_scheduled
-    (id, due_at, aggregatetype, aggregateid, type, payload, payload_bytes, headers, version, destinations)
-    values (gen_random_uuid(), now(), 'order', '1', 'order.noted', '{}', 2, '{}', 1, '{memory}')`);
+  await database.query(`insert into outbox_event_dedupe values ('a', '{}', now())`);
   const source = await connect(database.url, CURRENT);
-  await expect(source.undoLastMigration()).rejects.toThrow(/outbox 3 .*outbox_event_scheduled/);
-  expect(await database.query('delete from outbox_event_scheduled returning id')).toHaveLength(1);
+  await expect(source.undoLastMigration()).rejects.toThrow(/outbox 3 .*outbox_event_dedupe/);
+  expect(await database.query('delete from outbox_event_dedupe returning digest')).toHaveLength(1);
   await source.undoLastMigration();
   expect(await versionsIn(database)).toMatchObject({ outbox: 2 });
 });

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { type Readable, Writable } from 'node:stream';
+import { PassThrough, type Readable, Writable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { OutboxModule, OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
@@ -32,6 +32,9 @@ const streamSql = (sql: string) => dataSource.manager.queryRunner?.stream(sql) a
 const copy = (n: number) => dataSource.query('insert into copies values ($1)', [n]);
 const count = async (table: string) => (await dataSource.query(`select from ${table}`)).length;
 const upTo = (length: number) => Array.from({ length }, (_, index) => ({ n: index + 1 }));
+
+const VISIBLE = "select n from numbers where n::text is distinct from current_setting('app.hidden', true)";
+const HIDE_ONE = "set local app.hidden = '400'";
 
 it.each([0, 5, 100, 101, 500])('a method writes and emits for each of %i streamed rows', async (length) => {
   const seen: unknown[] = [];
@@ -74,12 +77,44 @@ it('a stream that reads ahead while a nested transaction has failed continues af
 
 it('the rows do not depend on a setting that a nested transaction changes meanwhile', async () => {
   await outbox.transaction(async () => {
-    const rows = await streamSql("select n from numbers where current_setting('app.last', true) is distinct from '0'");
+    const rows = await streamSql(VISIBLE);
     await dataSource.transaction(async () => {
-      await dataSource.query("set local app.last = '0'");
+      await dataSource.query(HIDE_ONE);
       expect(await rows.toArray()).toEqual(upTo(500));
     });
   });
+});
+
+it('the rows do not depend on a setting that a concurrent statement changes', async () => {
+  await outbox.transaction(async () => {
+    const [rows] = await Promise.all([streamSql(VISIBLE), dataSource.query(HIDE_ONE)]);
+    expect(await rows.toArray()).toEqual(upTo(500));
+  });
+});
+
+it('a stream outlives the rollback of a nested transaction that was open when it started', async () => {
+  await outbox.transaction(async () => {
+    const [started, opened] = [gate(), gate()];
+    const nested = dataSource.transaction(async () => {
+      started.open();
+      await opened.opened;
+      throw new Error('failed');
+    });
+    await started.opened;
+    const rows = await numbers().stream();
+    opened.open();
+    await expect(nested).rejects.toThrow('failed');
+    expect(await rows.toArray()).toEqual(upTo(500));
+  });
+});
+
+it.each<[string, (rows: Readable) => Promise<unknown>]>([
+  ['a write', () => copy(1)],
+  ['a nested transaction', () => dataSource.transaction(() => copy(1))],
+  ['the commit', async () => undefined],
+])('an error in a later row is reported if %s follows', async (_, next) => {
+  const failing = outbox.transaction(async () => next(await streamSql('select 1 / (400 - n) from numbers')));
+  await expect(failing).rejects.toThrow('division by zero');
 });
 
 it('a stream sees the writes of its transaction, and frees its table when it is left early', async () => {
@@ -97,6 +132,10 @@ it('a stream sees the writes of its transaction, and frees its table when it is 
 it('a stream that a transaction returns can be read after the commit', async () => {
   const rows = await outbox.transaction(() => numbers().stream());
   expect(await rows.toArray()).toEqual(upTo(500));
+  const piped = await outbox.transaction(async () =>
+    (await numbers().stream()).pipe(new PassThrough({ objectMode: true })),
+  );
+  expect(await piped.toArray()).toEqual(upTo(500));
 });
 
 it('the commit waits for a stream that is being read, instead of loading its rows', async () => {
@@ -108,10 +147,10 @@ it('the commit waits for a stream that is being read, instead of loading its row
       setImmediate(done);
     },
   });
-  await outbox.transaction(async () => void (await streamSql('select generate_series(1, 5000)')).pipe(sink));
-  expect(read).toBeGreaterThan(4500);
+  await outbox.transaction(async () => void (await streamSql('select generate_series(1, 20000)')).pipe(sink));
+  expect(read).toBeGreaterThan(14_000);
   await finished(sink);
-  expect(read).toBe(5000);
+  expect(read).toBe(20_000);
 });
 
 it('a stream that is left early neither computes nor locks its remaining rows', async () => {

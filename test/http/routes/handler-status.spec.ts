@@ -267,18 +267,11 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
           await runner.release();
         },
       ],
-    ])('is warned that the write is lost with %s', async (_, transaction) => {
-      expect(await startWith(transaction)).toEqual({
-        counts: ONCE,
-        lines: [
-          expect.stringMatching(
-            /this write is lost, and the event still counts.*@InboxTransaction\(\).*outbox\.transaction\(\)/,
-          ),
-        ],
-      });
+    ])('fails and records nothing with %s', async (_, transaction) => {
+      expect((await startWith(transaction)).counts).toEqual(NOTHING);
     });
 
-    it('records nothing with outbox.transaction(), as that warning advises', async () => {
+    it('records nothing with outbox.transaction(), which it joins', async () => {
       expect(await startWith((nest, work) => nest.get(OutboxService).transaction(work))).toEqual({
         counts: NOTHING,
         lines: [],

@@ -231,7 +231,7 @@ async function preview(url: string, ...flags: string[]): Promise<string> {
     join(cwd, 'outbox.config.cjs'),
     `module.exports = {
       dataSource: { type: 'postgres', url: '${url}' },
-      outbox: { listeners: true, retention: { aggregateTypes: { order: { deliveredForMs: 0 } } } },
+      outbox: { listeners: true, retention: { deliveredForMs: Infinity, aggregateTypes: { order: { deliveredForMs: 0 } } } },
     }`,
   );
   return (await outboxHere([...PREVIEW, ...flags], { cwd })).out;

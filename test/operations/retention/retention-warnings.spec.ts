@@ -7,7 +7,7 @@ import { outboxHere } from '../../cli/outbox-cli.js';
 import { recordingListener } from '../../core/listeners/recording-listener.js';
 import { createMigratedDatabase, type TestDatabase } from '../../support/database.js';
 import { type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
-import { DAY_MS, logEvents, makeDay, partitionOf, partitionsOf } from '../../support/partitioned-log.js';
+import { DAY_MS, logEvents, makeDay } from '../../support/partitioned-log.js';
 
 const aggregateTypes = { phone: { deliveredForMs: 0 } };
 let database: TestDatabase;
@@ -78,14 +78,10 @@ it('a period of null drops no partition', async () => {
   expect(await countEvents()).toBe(2);
 });
 
-it('maintain() accepts null without partitions, and otherwise creates the coming ones before it refuses', async () => {
+it('maintain() refuses a period of null', async () => {
   app = await startOutboxApp({ database });
-  const partitions = app.module.get(PartitionService);
-  const options = { aheadDays: 20, deliveredForMs: null as never };
-  expect(await partitions.maintain(options)).toMatchObject({ isPartitioned: false });
-  await partitions.partition();
-  await expect(partitions.maintain(options)).rejects.toThrow(ConfigurationError);
-  expect(await partitionsOf(app)).toContain(partitionOf(-15));
+  const maintaining = app.module.get(PartitionService).maintain({ deliveredForMs: null as never });
+  await expect(maintaining).rejects.toThrow(ConfigurationError);
 });
 
 it('enforce() reads a policy whose settings are getters of a class', async () => {

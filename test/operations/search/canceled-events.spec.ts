@@ -128,8 +128,10 @@ describe('a canceled event', () => {
     await log.cancel(byOperator, CHANGE);
     await app.database.query("update outbox_delivery_operation set at = at - interval '8 days'");
     await cancel('C');
-    const periods = { olderThanMs: 7 * 86_400_000, deliveredForMs: 7 * 86_400_000 };
-    await app.module.get(RetentionService)[method](periods);
+    const [retention, weekMs] = [app.module.get(RetentionService), 7 * 86_400_000];
+    await (method === 'prune'
+      ? retention.prune({ olderThanMs: weekMs })
+      : retention.enforce({ deliveredForMs: weekMs }));
     expect(await canceledIds()).toEqual([recent, byOperator]);
   });
 

@@ -214,6 +214,7 @@ describe('InProcessTransport', () => {
     [
       'a destination without handlers',
       {
+        listeners: { transport: new InProcessTransport() },
         destinations: { accounting: { transport: new InProcessTransport() } },
         routes: [{ events: [OrderPlaced], to: ['accounting'] }],
       },

@@ -43,7 +43,7 @@ export function addBackfill(cli: CommandContext): void {
   withRate(withRecordedChange(withFilter(command, ['emittedBefore', 'emittedAfter']), { repeatable: ['type'] }))
     .option('--allow-out-of-order', 'also send ordered events that follow a newer one of their aggregate')
     .option('--progress', 'show progress');
-  const dismissal = 'accept that a listener has missed events, without a backfill';
+  const dismissal = 'end the condition "missed events" without a backfill; retention may then delete them';
   withRecordedChange(addCommand(cli, cli.program, 'dismiss-missed <destination>', dismissal, dismissMissed));
 }
 

@@ -252,7 +252,7 @@ export interface OutboxRootOptions {
   readonly migrate?: MigrateMode;
   /**
    * Runs the fast checks of `outbox doctor` at startup: leases, indexes, partitions, connections, clocks, vacuum and
-   * orphans. `off` also turns off the warning about a listener that keeps missing events. Default `warn`.
+   * orphans. `off` also turns off the check for listeners that miss events. Default `warn`.
    */
   readonly startUpChecks?: StartUpChecks;
   /** What happens to a delivery row after delivery; default `delete`. */

@@ -3,7 +3,6 @@ import { type EventClass, type EventDefinition, fieldSourceOf } from '../event/d
 import { isComposite, isObject, isPlainObject, type JsonObject, jsonOf } from '../event/json.js';
 import { isFieldOf } from '../event/validation/declared-fields.js';
 import { hasTransform, isExcluded, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
-import { validationRulesOf } from '../event/validation-rules.js';
 import { InvalidEventError, UnexpectedStateError } from '../support/errors.js';
 import { changedPaths } from './repeated-transform.js';
 
@@ -55,8 +54,9 @@ class ValueCheck {
         const step = 'Remove the @Expose() that limits it to groups, or gives its name to another field';
         throw lost(`${path}.${key}`, 'another value', step);
       }
-      if (member.received === undefined && isExcluded(type, key)) continue;
-      if ([member.sent].flat().some(hasOnlyPrivateState)) throw lostPrivateField(`${path}.${key}`);
+      if (isExcluded(type, key)) continue;
+      const isEmpty = [member.stored].flat().some((item) => isObject(item) && Object.keys(item).length === 0);
+      if (isEmpty && [member.sent].flat().some(hasOnlyPrivateState)) throw lostPrivateField(`${path}.${key}`);
       const isTransformed = hasTransform(type, key) && (member.received == null || isRestored(member));
       if (isTransformed) this.refuseRepeatedTransform(member, `${path}.${key}`);
       else this.compare(member, `${path}.${key}`);
@@ -121,10 +121,18 @@ function needsClass(value: unknown): boolean {
   return Object.values(value).some(needsClass);
 }
 
-/** A class with rules may have fields that are all optional, and that the compiler has removed. */
+/** Having no key proves nothing, because the compiler may have removed fields that are all optional. */
 function hasOnlyPrivateState(value: unknown): boolean {
-  if (!isObject(value) || 'toJSON' in value || !hasBehavior(value)) return false;
-  return Object.keys(value).length === 0 && validationRulesOf(value.constructor).length === 0;
+  if (!isObject(value) || 'toJSON' in value || Object.keys(value).length > 0) return false;
+  const members = prototypesOf(value).flatMap((prototype) =>
+    Object.entries(Object.getOwnPropertyDescriptors(prototype)),
+  );
+  return members.some(([key, descriptor]) => {
+    const member: (() => unknown) | undefined = descriptor.get ?? descriptor.value;
+    return (
+      key !== 'constructor' && typeof member === 'function' && member.length === 0 && readsPrivateField(value, member)
+    );
+  });
 }
 
 /** The sent value is read twice, because a result that depends on the time or on chance proves nothing. */
@@ -157,13 +165,13 @@ function privateGettersOf(instance: object): readonly string[] {
   if (known !== undefined) return known;
   const getters = prototypesOf(instance)
     .flatMap((prototype) => Object.entries(Object.getOwnPropertyDescriptors(prototype)))
-    .flatMap(([key, { get }]) => (get !== undefined && readsPrivateField(instance, key) ? key : []));
+    .flatMap(([key, { get }]) => (get !== undefined && readsPrivateField(instance, get) ? key : []));
   PRIVATE_GETTERS.set(Object.getPrototypeOf(instance), getters);
   return getters;
 }
 
-/** A `#private` field throws a TypeError on a proxy. This one stops the getter at anything but a primitive field. */
-function readsPrivateField(instance: object, getter: string): boolean {
+/** A `#private` field throws a TypeError on a proxy. This one stops the getter or method at anything but a primitive field. */
+function readsPrivateField(instance: object, member: () => unknown): boolean {
   const stop = (): never => {
     throw new UnexpectedStateError('the getter may load a relation');
   };
@@ -172,7 +180,7 @@ function readsPrivateField(instance: object, getter: string): boolean {
     return ['string', 'number', 'boolean'].includes(typeof value) ? value : stop();
   };
   try {
-    settled(Reflect.get(instance, getter, new Proxy({}, { get, has: stop, set: stop })));
+    settled(member.call(new Proxy({}, { get, has: stop, set: stop })));
     return false;
   } catch (error) {
     return Object(error).name === 'TypeError';

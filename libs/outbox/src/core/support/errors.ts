@@ -346,8 +346,8 @@ export class NonRetryableError extends InboxRefusedError {
 
 /**
  * Thrown by a handler that cannot process its event yet. The transaction is rolled back, and the event is tried again
- * after `delayMs`. No attempt is spent, unless a listener throws it after its signal has aborted, by default after 10
- * seconds. The event then waits for the longer of `delayMs` and the backoff.
+ * after `delayMs`. No attempt is spent, unless a listener throws it after its signal has aborted, by default after a
+ * minute. The event then waits for the longer of `delayMs` and the backoff.
  *
  * What to do: nothing, unless it persists. After `maxDeferAgeMs` the event is parked or becomes a dead letter.
  */
@@ -375,8 +375,8 @@ export class RetryLaterError extends InboxUnavailableError {
 /**
  * Thrown by a listener when the service that it calls is down for every event. No attempt is spent: the circuit breaker of
  * the listener's destination opens, and closes again when a probe succeeds. An HTTP route asks its sender to pause the
- * whole endpoint. In any other handler it defers the event. After a listener's signal has aborted, by default after 10
- * seconds, it counts as an ordinary error.
+ * whole endpoint. In any other handler it defers the event. After a listener's signal has aborted, by default after a
+ * minute, it counts as an ordinary error.
  *
  * What to do: restore the service. The events spend no attempts for `maxOutageMs`.
  */

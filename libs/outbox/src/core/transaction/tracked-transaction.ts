@@ -183,8 +183,7 @@ export class TrackedTransaction implements Opener {
   async proveCommit<T>(commit: () => Promise<T>, hasEnded = (): boolean => true): Promise<T> {
     this.hasTriedCommit = true;
     this.requireCommittable();
-    // These fail only if the transaction has failed, which the commit then reports.
-    for (const finish of this.beforeCommit) await finish().catch(() => undefined);
+    for (const finish of this.beforeCommit) await finish();
     if (this.dataSource.options.type === 'postgres') this.proof ??= commitProofFor(this.runner, this, this.observed);
     const { proof } = this;
     if (proof?.prepare) await proof.prepare();

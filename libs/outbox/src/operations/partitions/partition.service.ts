@@ -1,4 +1,3 @@
-import { refuseMissingPeriod } from '../../core/config/resolve-retention.js';
 import type { LockAttempt } from '../../core/database/maintenance-lock.js';
 import { isLockTimeout, sqlStateOf } from '../../core/database/sql-state.js';
 import { UpkeepPostponedError } from '../../core/support/errors.js';
@@ -150,7 +149,6 @@ export class PartitionService {
       await this.makeDay(today + day * DAY_MS, layout, timeoutMs, report);
     }
     if (options.deliveredForMs === undefined || options.deliveredForMs === Infinity) return report;
-    refuseMissingPeriod('deliveredForMs', options.deliveredForMs);
     const deliveredForMs = ageMs('deliveredForMs', options.deliveredForMs);
     for (const partition of layout.partitions) {
       if (!report.shouldContinue(signal)) break;

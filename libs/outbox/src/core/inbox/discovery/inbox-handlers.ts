@@ -189,6 +189,6 @@ function chooseInbox(
   const chosen = wantedInbox(named, inboxes);
   if (inboxes.includes(chosen)) return chosen;
   throw new ConfigurationError(
-    `${where} uses the DataSource ${nameOfToken(chosen)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Set one of them as "dataSource" in the options of the handler's decorator.`,
+    `${where} uses the DataSource ${nameOfToken(chosen)}, which has no inbox. There are inboxes for: ${inboxes.map(nameOfToken).join(', ')}. Import InboxModule.forRoot({ dataSource }) for it, or set one of those as "dataSource" in the options of the handler's decorator.`,
   );
 }

@@ -71,6 +71,10 @@ export class SavepointStack {
     return this.stack.length === 1;
   }
 
+  hasUnfinishedAbove(savepoint: Savepoint): boolean {
+    return this.above(savepoint).some(({ isFinished }) => !isFinished);
+  }
+
   has(savepoint: Savepoint): boolean {
     return this.stack.includes(savepoint);
   }

@@ -103,8 +103,8 @@ function separateWrite({ kind, name }: ManagedCall, what: string, { dataSource }
     return refusal("in its caller's transaction", STEP_TO_JOIN[kind]);
   }
   return refusal(
-    'on another query runner',
-    'Write through a repository or the manager of `await dataSource.transaction(async (manager) => { … })`, which both join',
+    'on another query runner, or with a query builder from outside',
+    'Write through a repository or the manager of `await dataSource.transaction(async (manager) => { … })`, which both join. To keep a query runner, remove the managed transaction, and pass its manager to emit()',
   );
 }
 

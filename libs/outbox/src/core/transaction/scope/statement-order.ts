@@ -39,7 +39,7 @@ export class StatementOrder {
   /** Sends a command once the running statements have ended. Call it inside `step()`. */
   sendCommand<T>(send: () => Promise<T>): Promise<T> {
     if (this.running.size + this.beforeNext.size === 0) return this.asCommand(send);
-    return Promise.allSettled([...this.running, ...this.prepareCursors()]).then(() => this.asCommand(send));
+    return Promise.all([Promise.allSettled(this.running), ...this.prepareCursors()]).then(() => this.asCommand(send));
   }
 
   /** Runs the steps that change the transaction or its savepoints one after another, whether or not they succeed. */

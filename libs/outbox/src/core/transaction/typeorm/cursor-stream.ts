@@ -7,6 +7,8 @@ import { rolledBackError } from '../transaction-errors.js';
 import { asSubquery } from './transaction-commands.js';
 
 const BATCH_ROWS = 100;
+/** The commit loads this many batches without waiting for their reader. */
+const BATCHES_AHEAD = 50;
 
 /**
  * Replaces `QueryRunner.stream()` in a managed transaction. TypeORM's stream occupies the connection until its last row,
@@ -14,8 +16,11 @@ const BATCH_ROWS = 100;
  */
 export async function streamInScope(scope: Scope, sql: string, parameters: unknown[] | undefined): Promise<Readable> {
   const query = asSubquery(sql);
-  // PostgreSQL computes the whole result of any other statement before it returns a row.
-  if (query === undefined) return Readable.from((await scope.transaction.runner.query(sql, parameters, true)).records);
+  const { runner, stack } = scope.transaction;
+  // A cursor needs a query, and would end with the rollback of a concurrent nested transaction.
+  if (query === undefined || stack.hasUnfinishedAbove(scope.currentSavepoint)) {
+    return Readable.from((await runner.query(sql, parameters, true)).records);
+  }
   const stream = new CursorStream(scope);
   await stream.open(query, parameters);
   return stream;
@@ -26,6 +31,7 @@ class CursorStream extends Readable {
   private readonly savepoint: Savepoint;
   private readonly batches: object[][] = [];
   private position = 0;
+  private pushed = 0;
   private isOpen = true;
   private onCursorClosed: (() => void) | undefined;
   private computed: Promise<void> | undefined;
@@ -39,18 +45,27 @@ class CursorStream extends Readable {
 
   /** The common table expression keeps the rows that `computeRest` skips. */
   async open(query: string, parameters: unknown[] | undefined): Promise<void> {
-    const { runner, order, beforeCommit } = this.scope.transaction;
+    const { order, beforeCommit } = this.scope.transaction;
     const rows = `with outbox_rows as materialized (${query}) select * from outbox_rows`;
-    await runner.query(`declare ${this.cursor} scroll cursor for ${rows}`, parameters);
     order.beforeNext.add(this.computeRest);
     beforeCommit.add(this.finish);
-    await this.step(() => this.fetch());
+    await this.step(async () => {
+      try {
+        await this.sendNow(`declare ${this.cursor} scroll cursor for ${rows}`, parameters);
+        await this.fetch();
+      } catch (error) {
+        this.isOpen = false;
+        beforeCommit.delete(this.finish);
+        throw error;
+      }
+    });
   }
 
   override _read(): void {
     const fetched = this.batches.length > 0 ? Promise.resolve() : this.step(() => this.fetch());
     fetched.then(
       () => {
+        this.pushed += 1;
         for (const row of this.batches.shift() ?? [null]) this.push(row);
       },
       (error: Error) => this.destroy(error),
@@ -72,6 +87,8 @@ class CursorStream extends Readable {
       try {
         if (!this.isOpen || this.savepoint.undone !== undefined) return;
         await this.sendNow(`move forward all in ${this.cursor}; move absolute ${this.position} in ${this.cursor}`);
+      } catch (error) {
+        this.rethrowIfOwn(error);
       } finally {
         this.scope.transaction.order.beforeNext.delete(this.computeRest);
       }
@@ -84,13 +101,27 @@ class CursorStream extends Readable {
     const closed = new Promise<void>((resolve) => {
       this.onCursorClosed = resolve;
     });
-    for (let seen = -1; this.isOpen && this.readableFlowing !== null && seen !== this.position; ) {
-      seen = this.position;
-      await resolvesWithin(this.scope.transaction.timeoutMs, closed);
+    try {
+      await this.fetchUpTo(BATCHES_AHEAD);
+      for (let seen = -1; this.isOpen && this.readableFlowing !== null && seen !== this.pushed; ) {
+        seen = this.pushed;
+        await resolvesWithin(this.scope.transaction.timeoutMs, closed);
+      }
+      await this.fetchUpTo(Infinity);
+    } catch (error) {
+      this.rethrowIfOwn(error);
     }
-    do await this.step(() => this.fetch());
-    while (this.isOpen);
   };
+
+  /** A rollback must go ahead, and the statement or commit that waits reports an earlier failure itself. */
+  private rethrowIfOwn(error: unknown): void {
+    if (this.savepoint.undone === undefined && !hasState(error, IN_FAILED_TRANSACTION)) throw error;
+  }
+
+  private async fetchUpTo(batches: number): Promise<void> {
+    do await this.step(() => this.fetch());
+    while (this.isOpen && this.batches.length < batches);
+  }
 
   private async fetch(): Promise<void> {
     if (!this.isOpen) return;
@@ -135,9 +166,9 @@ class CursorStream extends Readable {
   }
 
   /** Sent like a command, because it is no write that the rollback of a concurrent nested transaction would lose. */
-  private sendNow(sql: string): Promise<object[]> {
+  private sendNow(sql: string, parameters?: unknown[]): Promise<object[]> {
     const { order, runner } = this.scope.transaction;
     if (this.savepoint.undone !== undefined) return Promise.reject(rolledBackError());
-    return order.track(order.asCommand(() => runner.query(sql)));
+    return order.track(order.asCommand(() => runner.query(sql, parameters)));
   }
 }
