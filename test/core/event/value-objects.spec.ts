@@ -51,6 +51,10 @@ class Changes {
   isEmpty() {
     return this.name === undefined;
   }
+
+  toJSON() {
+    return { ...this };
+  }
 }
 
 class Account {
@@ -253,11 +257,7 @@ it.each<[string, object, unknown]>([
   ['a number that is rounded to two places', eventWith(0.1 + 0.2, [toTwoPlaces]), 0.3],
   ['a blank that a transform removes', eventWith('', [Transform(({ value }) => value || undefined)]), undefined],
   ['an excluded field with a transform', eventWith('u-7', [toNothing, Exclude()]), undefined],
-  [
-    'an object whose optional fields are all missing',
-    eventWith(new Changes(), [Type(() => Changes)]),
-    expect.any(Changes),
-  ],
+  ['an empty object with toJSON()', eventWith(new Changes(), [Type(() => Changes)]), expect.any(Changes)],
   [
     'a Set that toJSON() writes and a transform restores',
     eventWith(new Set([1]), [Transform(({ value }) => new Set(value))], (value) => ({ value: [...value] })),

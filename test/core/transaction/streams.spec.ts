@@ -117,6 +117,30 @@ it.each<[string, (rows: Readable) => Promise<unknown>]>([
   await expect(failing).rejects.toThrow('division by zero');
 });
 
+it('a nested transaction that fails undoes the writes and locks of its stream', async () => {
+  await dataSource.query(`create function claim() returns setof int language sql
+    as 'insert into copies select n from numbers where n <= 3 returning n'`);
+  await outbox.transaction(async () => {
+    for (const sql of ['select * from claim()', 'select n from numbers for update']) {
+      const failing = outbox.transaction(async () => {
+        await (await streamSql(sql)).toArray();
+        throw new Error('failed');
+      });
+      await expect(failing).rejects.toThrow('failed');
+    }
+    expect(await outsideTransaction(() => count('numbers for update skip locked'))).toBe(500);
+  });
+  expect(await count('copies')).toBe(0);
+});
+
+it('a second stream does not overtake a write that waits for the first', async () => {
+  await outbox.transaction(async () => {
+    const first = await numbers().stream();
+    const [, second] = await Promise.all([copy(1), streamSql('select n from copies')]);
+    expect([await second.toArray(), await first.toArray()]).toEqual([upTo(1), upTo(500)]);
+  });
+});
+
 it('a stream sees the writes of its transaction, and frees its table when it is left early', async () => {
   await outbox.transaction(async () => {
     await dataSource.query('insert into copies select n from numbers');

@@ -3,6 +3,7 @@ import { type EventClass, type EventDefinition, fieldSourceOf } from '../event/d
 import { isComposite, isObject, isPlainObject, type JsonObject, jsonOf } from '../event/json.js';
 import { isFieldOf } from '../event/validation/declared-fields.js';
 import { hasTransform, isExcluded, isHiddenByExpose, mayConvert } from '../event/validation/instantiate.js';
+import { validationRulesOf } from '../event/validation-rules.js';
 import { InvalidEventError, UnexpectedStateError } from '../support/errors.js';
 import { changedPaths } from './repeated-transform.js';
 
@@ -56,7 +57,10 @@ class ValueCheck {
       }
       if (isExcluded(type, key)) continue;
       const isEmpty = [member.stored].flat().some((item) => isObject(item) && Object.keys(item).length === 0);
-      if (isEmpty && [member.sent].flat().some(hasOnlyPrivateState)) throw lostPrivateField(`${path}.${key}`);
+      if (isEmpty && [member.sent].flat().some(hasOnlyPrivateState)) {
+        const step = `If it has #private fields, use TypeScript's "private", or add toJSON() and restore it with @Transform(). If it is meant to be empty, add a toJSON() that returns its fields`;
+        throw lost(`${path}.${key}`, 'an empty object', step);
+      }
       const isTransformed = hasTransform(type, key) && (member.received == null || isRestored(member));
       if (isTransformed) this.refuseRepeatedTransform(member, `${path}.${key}`);
       else this.compare(member, `${path}.${key}`);
@@ -121,18 +125,10 @@ function needsClass(value: unknown): boolean {
   return Object.values(value).some(needsClass);
 }
 
-/** Having no key proves nothing, because the compiler may have removed fields that are all optional. */
+/** A class with rules may have fields that are all optional, and that the compiler has removed. */
 function hasOnlyPrivateState(value: unknown): boolean {
-  if (!isObject(value) || 'toJSON' in value || Object.keys(value).length > 0) return false;
-  const members = prototypesOf(value).flatMap((prototype) =>
-    Object.entries(Object.getOwnPropertyDescriptors(prototype)),
-  );
-  return members.some(([key, descriptor]) => {
-    const member: (() => unknown) | undefined = descriptor.get ?? descriptor.value;
-    return (
-      key !== 'constructor' && typeof member === 'function' && member.length === 0 && readsPrivateField(value, member)
-    );
-  });
+  if (!isObject(value) || 'toJSON' in value || !hasBehavior(value)) return false;
+  return Object.keys(value).length === 0 && validationRulesOf(value.constructor).length === 0;
 }
 
 /** The sent value is read twice, because a result that depends on the time or on chance proves nothing. */
@@ -170,8 +166,8 @@ function privateGettersOf(instance: object): readonly string[] {
   return getters;
 }
 
-/** A `#private` field throws a TypeError on a proxy. This one stops the getter or method at anything but a primitive field. */
-function readsPrivateField(instance: object, member: () => unknown): boolean {
+/** A `#private` field throws a TypeError on a proxy. This one stops the getter at anything but a primitive field. */
+function readsPrivateField(instance: object, getter: () => unknown): boolean {
   const stop = (): never => {
     throw new UnexpectedStateError('the getter may load a relation');
   };
@@ -180,7 +176,7 @@ function readsPrivateField(instance: object, member: () => unknown): boolean {
     return ['string', 'number', 'boolean'].includes(typeof value) ? value : stop();
   };
   try {
-    settled(member.call(new Proxy({}, { get, has: stop, set: stop })));
+    settled(getter.call(new Proxy({}, { get, has: stop, set: stop })));
     return false;
   } catch (error) {
     return Object(error).name === 'TypeError';

@@ -6,6 +6,10 @@ import { currentScopes, type Scope } from '../scope/scope.js';
 import { rolledBackError } from '../transaction-errors.js';
 import { asSubquery } from './transaction-commands.js';
 
+type Statement = readonly [sql: string, parameters: unknown[] | undefined];
+/** Sends a statement in its turn, and records its writes and locks for a rollback. */
+type Recorder = (statement: Statement, send: () => Promise<unknown>) => Promise<unknown>;
+
 const BATCH_ROWS = 100;
 /** The commit loads this many batches without waiting for their reader. */
 const BATCHES_AHEAD = 50;
@@ -14,7 +18,7 @@ const BATCHES_AHEAD = 50;
  * Replaces `QueryRunner.stream()` in a managed transaction. TypeORM's stream occupies the connection until its last row,
  * so code that writes for each row would wait forever. A cursor frees the connection between batches.
  */
-export async function streamInScope(scope: Scope, sql: string, parameters: unknown[] | undefined): Promise<Readable> {
+export async function streamInScope(scope: Scope, [sql, parameters]: Statement, record: Recorder): Promise<Readable> {
   const query = asSubquery(sql);
   const { runner, stack } = scope.transaction;
   // A cursor needs a query, and would end with the rollback of a concurrent nested transaction.
@@ -22,7 +26,7 @@ export async function streamInScope(scope: Scope, sql: string, parameters: unkno
     return Readable.from((await runner.query(sql, parameters, true)).records);
   }
   const stream = new CursorStream(scope);
-  await stream.open(query, parameters);
+  await stream.open([query, parameters], record);
   return stream;
 }
 
@@ -44,14 +48,17 @@ class CursorStream extends Readable {
   }
 
   /** The common table expression keeps the rows that `computeRest` skips. */
-  async open(query: string, parameters: unknown[] | undefined): Promise<void> {
+  async open([query, parameters]: Statement, record: Recorder): Promise<void> {
     const { order, beforeCommit } = this.scope.transaction;
     const rows = `with outbox_rows as materialized (${query}) select * from outbox_rows`;
+    const sql = `declare ${this.cursor} scroll cursor for ${rows}`;
+    // First, or the declaration would wait for `computeRest`, which waits for it.
+    const declared = record([sql, parameters], () => this.sendNow(sql, parameters));
     order.beforeNext.add(this.computeRest);
     beforeCommit.add(this.finish);
     await this.step(async () => {
       try {
-        await this.sendNow(`declare ${this.cursor} scroll cursor for ${rows}`, parameters);
+        await declared;
         await this.fetch();
       } catch (error) {
         this.isOpen = false;

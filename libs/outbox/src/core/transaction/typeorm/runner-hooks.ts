@@ -129,7 +129,14 @@ async function stream(runner: QueryRunner, openStream: Send, args: unknown[]): P
   if (!isInCall || hasSingleConnection(scope.dataSource)) return openStream();
   const [sql, parameters, onEnd, onError] = args as [string, unknown[]?, (() => void)?, (() => void)?]; // as in TypeORM
   const rows = await scope.admit('operation', {
-    open: (open) => open.runOperation(() => streamInScope(scope, sql, parameters), scope.currentSavepoint),
+    open: (open) =>
+      open.runOperation(
+        () =>
+          streamInScope(scope, [sql, parameters], (statement, send) =>
+            sendStatement(open, scope.currentSavepoint, statement, send),
+          ),
+        scope.currentSavepoint,
+      ),
     committed: () => readOnlyRunner(scope.dataSource, endedError).stream(sql, parameters),
     rolledBack: () => readOnlyRunner(scope.dataSource, rolledBackError).stream(sql, parameters),
   });
