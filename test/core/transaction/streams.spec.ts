@@ -96,6 +96,7 @@ it('a stream outlives the rollback of a nested transaction that was open when it
   await outbox.transaction(async () => {
     const [started, opened] = [gate(), gate()];
     const nested = dataSource.transaction(async () => {
+      await copy(1);
       started.open();
       await opened.opened;
       throw new Error('failed');
