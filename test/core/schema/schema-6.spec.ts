@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { outboxMigrations } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { DONE } from '../../../libs/outbox/src/core/database/fragments.sql.js';
 import { createTestDatabase, type TestDatabase } from '../../support/database.js';
 import { startOutboxApp } from '../../support/outbox-app.js';
 
@@ -55,6 +56,8 @@ describe('outbox migration 6', () => {
   });
 
   it('reverts to the tables, the rows and the version of schema 5', async () => {
+    // A revert is refused while events wait.
+    await database.query(`update outbox_delivery set status = ${DONE}`);
     const [objects, rows] = [await database.query(OBJECTS), await database.query(ROWS)];
     await migrate();
     await database.query(`update outbox_delivery set endpoint = 'acme', receiver = 'acme', is_postponed = true`);
