@@ -4,7 +4,7 @@ import { PostgresScheduledStore } from '../../../../libs/outbox/src/core/schedul
 import { eventually } from '../../../support/eventually.js';
 import { step } from '../../../support/outbox-app.js';
 import { tableNames } from '../../../support/outbox-queue.js';
-import { changed, type OrderApp, startOrderApp } from './order-app.js';
+import { changed, type OpenTransaction, type OrderApp, startOrderApp } from './order-app.js';
 
 const steps = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
 const LOCK_FIRST = 'select from outbox_event_scheduled order by place limit 1 for update';
@@ -22,6 +22,16 @@ async function startWithDue(events: readonly object[], lock: string) {
 async function isWaitingForLock(app: OrderApp): Promise<void> {
   const waiting = "select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
   await expect.poll(() => app.database.query(waiting)).toHaveLength(1);
+}
+
+/** Runs one pass, ends the lock, and moves what the pass has skipped. A drain's next pass would compete for those rows. */
+async function promoteSkipped(app: OrderApp, open: OpenTransaction) {
+  const pool = new DispatcherPool(app.dataSource, { size: 1, preparesStatements: true, onIdleError: () => undefined });
+  const store = new PostgresScheduledStore(pool, tableNames, { destinations: [], lastsMs: 0 });
+  onTestFinished(() => store.close().then(() => pool.close()));
+  const { skipped } = await store.promote();
+  await open.commit();
+  return Promise.all(skipped.map((busy) => store.promoteAggregate(busy, 1000, new AbortController().signal)));
 }
 
 const batchesOf = async (app: OrderApp) =>
@@ -62,28 +72,15 @@ describe('scheduled events without the option "ordered"', () => {
   it('are moved together with the numbered ones when the wait for their counter ends', async () => {
     const events = steps(1, 9).map((number) => (number % 2 ? step : changed)('a', number));
     const { app, open } = await startWithDue(events, LOCK_COUNTERS);
-    const draining = app.delivered();
-    await isWaitingForLock(app);
-    await open.commit();
-    await draining;
-    await eventually(async () => expect(await app.delivered()).toEqual(steps(1, 9)));
+    expect(await promoteSkipped(app, open)).toMatchObject([{ promoted: 9 }]);
+    expect(await app.delivered()).toEqual(steps(1, 9));
     expect(await batchesOf(app)).toBe(1);
   });
 
   it("are not searched beyond the last batch while their aggregate's counter is locked for them", async () => {
     const others = steps(1, 200).map((number) => changed('b', number));
     const { app, open } = await startWithDue([step('a', 1), ...others, changed('a', 2)], LOCK_COUNTERS);
-    const pool = new DispatcherPool(app.dataSource, {
-      size: 1,
-      preparesStatements: true,
-      onIdleError: () => undefined,
-    });
-    const store = new PostgresScheduledStore(pool, tableNames, { destinations: [], lastsMs: 0 });
-    onTestFinished(() => store.close().then(() => pool.close()));
-    const { skipped } = await store.promote();
-    await open.commit();
-    const waits = skipped.map((busy) => store.promoteAggregate(busy, 1000, new AbortController().signal));
-    expect(await Promise.all(waits)).toMatchObject([{ promoted: 1 }]);
+    expect(await promoteSkipped(app, open)).toMatchObject([{ promoted: 1 }]);
   });
 
   it('end their batch instead of looking past every held aggregate', async () => {
