@@ -75,8 +75,8 @@ describe.each(['enableInboxRoutes', 'rawBody'])('behind a route with @Next(), wi
     expect([(await app.deliver(event)).status, (await app.deliver(event)).status]).toEqual([201, 200]);
   });
 
-  it('a filter on the method can acknowledge a failed event', async () => {
-    expect((await app.deliver(orderPlaced(), { path: '/filtered' })).status).toBe(200);
+  it('a filter on the method cannot acknowledge a failed event', async () => {
+    expect((await app.deliver(orderPlaced(), { path: '/filtered' })).status).toBe(500);
   });
 
   it('the earlier route keeps its status if it responds itself', async () => {

@@ -124,7 +124,7 @@ describe.each(PLATFORMS)('inbox routes on %s', (platform) => {
     expect((await app.deliver(orderPlaced(13))).status).toBe(500);
     expect((await app.deliver(orderPlaced(0))).status).toBe(422);
     expect((await app.deliver(orderPlaced(), { path: '/private' })).status).toBe(500);
-    expect((await app.deliver(orderPlaced(), { path: '/lenient' })).status).toBe(200);
+    expect((await app.deliver(orderPlaced(), { path: '/lenient' })).status).toBe(500);
     expect((await app.post('/other', '{}', JSON_TYPE)).status).toBe(200);
     expect((await app.deliver(orderPlaced())).status).toBe(201);
   });

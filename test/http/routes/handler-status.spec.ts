@@ -1,9 +1,14 @@
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import {
+  type ArgumentsHost,
+  Catch,
   HttpCode,
   type INestApplication,
   InternalServerErrorException,
+  type MiddlewareConsumer,
+  Module,
+  NotFoundException,
   UseFilters,
   UseInterceptors,
 } from '@nestjs/common';
@@ -23,10 +28,29 @@ const sending = (status: number) => (reply: Reply) => void reply.status(status).
 const failing = () => Promise.reject(new Error('the carrier is down'));
 const linesAbout = (lines: string[]) => lines.filter((line) => line.includes('Shipping.take'));
 
+const rawOf = (host: ArgumentsHost): ServerResponse => {
+  const response = host.switchToHttp().getResponse();
+  return response.raw ?? response;
+};
+
+@Catch(NotFoundException)
+class OnlyNotFound {
+  catch(error: unknown): never {
+    throw error;
+  }
+}
+
+@Module({})
+class FailingMiddleware {
+  configure(consumer: MiddlewareConsumer): void {
+    consumer.apply(() => failing()).forRoutes('events');
+  }
+}
+
 describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
   const start = (program: Program) => startProgram({ platform, ...program });
 
-  it.each([500, 503, 429])('rolls back if it sets the status %i, and processes the retry', async (status) => {
+  it.each([400, 404, 429, 500, 503])('rolls back if it sets the status %i, and processes the retry', async (status) => {
     const onError = vi.fn();
     const app = await start({
       controllers: route(vi.fn().mockImplementationOnce(setting(status))),
@@ -38,7 +62,7 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
     expect(await app.counts()).toEqual(NOTHING);
     expect(await app.deliver(event)).toMatchObject({ status: 201 });
     expect(await app.counts()).toEqual(ONCE);
-    expect(linesAbout(app.warnings)).toEqual([expect.stringContaining('its status asks for a retry')]);
+    expect(linesAbout(app.warnings)).toEqual([expect.stringContaining('it set an error status')]);
     expect(onError).not.toHaveBeenCalled();
   });
 
@@ -81,14 +105,57 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
     expect(await app.counts()).toEqual(NOTHING);
   });
 
-  it.each<[string, Program['controllers'], number, string]>([
-    ['sets the status 422', route(setting(422)), 422, 'throw an HttpException'],
-    ['always has the status 503', route(undefined, HttpCode(503)), 503, 'may come from other code'],
-  ])('commits with one warning if it %s', async (_, controllers, status, warning) => {
-    const app = await start({ controllers });
-    expect([await app.send(), await app.send()]).toMatchObject([{ status }, { status }]);
-    expect(await app.counts()).toEqual({ shipments: 2, records: 2 });
-    expect(linesAbout(app.warnings)).toEqual([expect.stringContaining(warning)]);
+  it.each<[string, Program]>([
+    ['in a transaction that it has joined', { controllers: route(setting(503)), prepare: inTransaction }],
+    [
+      'beside an interceptor',
+      { controllers: route(sending(503), UseInterceptors(interceptor((next) => next.handle()))) },
+    ],
+    ['with @HttpCode', { controllers: route(undefined, HttpCode(503)) }],
+  ])('rolls back if it sets the status 503 %s', async (_, program) => {
+    const app = await start(program);
+    const event = orderPlaced();
+    expect([await app.deliver(event), await app.deliver(event)]).toMatchObject([{ status: 503 }, { status: 503 }]);
+    expect(await app.counts()).toEqual(NOTHING);
+  });
+
+  it('stores a refusal that it returns with a 2xx status', async () => {
+    const app = await start({ controllers: route(setting(202)) });
+    expect(await app.send()).toMatchObject({ status: 202, json: BODY });
+    expect(await app.counts()).toEqual(ONCE);
+  });
+
+  it.each<[string, Program]>([
+    ['a filter on its method', { controllers: route(failing, UseFilters(filter(sending(200)))) }],
+    [
+      'a global filter, beside a filter on its method for another error',
+      {
+        controllers: route(failing, UseFilters(OnlyNotFound)),
+        prepare: (nest) => nest.useGlobalFilters(filter(sending(200))),
+      },
+    ],
+    [
+      'a global filter, after an error of middleware',
+      {
+        controllers: route(),
+        imports: [FailingMiddleware],
+        prepare: (nest) => nest.useGlobalFilters({ catch: (_, host) => rawOf(host).writeHead(200).end() }),
+      },
+    ],
+    [
+      'an interceptor that hides the rollback of its transaction',
+      {
+        controllers: route(),
+        prepare(nest) {
+          nest.useGlobalInterceptors(interceptor((next) => next.handle().pipe(catchError(() => of({})))));
+          inTransaction(nest, failing);
+        },
+      },
+    ],
+  ])('is not acknowledged by %s', async (_, program) => {
+    const app = await start(program);
+    expect(await app.send()).toMatchObject({ status: 500 });
+    expect(await app.counts()).toEqual(NOTHING);
   });
 
   it('is rolled back if it returns an exception', async () => {
@@ -172,7 +239,7 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       await expect.poll(app.counts).toEqual(ONCE);
     });
 
-    it('is not advised to throw after a timeout has responded 408', async () => {
+    it('commits silently after a timeout has responded 408', async () => {
       const { controllers, expired, end } = slowRoute();
       const app = await start({
         controllers,
@@ -182,32 +249,6 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       end();
       await expect.poll(app.counts).toEqual(ONCE);
       expect(linesAbout(app.warnings)).toEqual([]);
-    });
-
-    it('commits after the timer of an interceptor on its method has responded', async () => {
-      const mayEnd = gate();
-      const app = await start({
-        controllers: route(() => mayEnd.opened, UseInterceptors(respondLate(Promise.resolve()))),
-      });
-      expect(await app.send()).toMatchObject({ status: 504 });
-      mayEnd.open();
-      await expect.poll(app.counts).toEqual(ONCE);
-    });
-
-    it('commits while an outer transaction holds back the response of the timeout', async () => {
-      const { controllers, expired, end } = slowRoute();
-      const race = interceptor((next, reply) =>
-        from(Promise.race([lastValueFrom(next.handle()), expired.then(() => setting(504)(reply))])),
-      );
-      const app = await start({
-        controllers,
-        prepare(nest) {
-          inTransaction(nest, end);
-          nest.useGlobalInterceptors(race);
-        },
-      });
-      expect(await app.send()).toMatchObject({ status: 504 });
-      expect(await app.counts()).toEqual(ONCE);
     });
 
     it('commits while a filter has set its status, but has not responded yet', async () => {

@@ -3,11 +3,10 @@ import type { ServerResponse } from 'node:http';
 import { All, type INestApplication, Post, UseFilters } from '@nestjs/common';
 import { Inbox, OutboxService } from 'nestjs-transactional-outbox';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
-import { catchError, of } from 'rxjs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { handler, type Program, source, usePrograms } from '../../core/inbox/discovery/handler-app.js';
 import { orderPlaced, PLATFORMS, SECRET } from '../../core/inbox/inbox-app.js';
-import { filter, inTransaction, interceptor, NOTHING, ONCE, route } from './scripted-route.js';
+import { filter, inTransaction, NOTHING, ONCE, route } from './scripted-route.js';
 
 const start = usePrograms();
 const always200 = filter((reply) => void reply.status(200).send({ ok: false }));
@@ -59,17 +58,6 @@ describe.each(PLATFORMS)('requireInbox with a receiver on %s', (platform) => {
       'a filter that hides a large body',
       { controllers: route(), bodyParser: true, prepare: (nest) => nest.useGlobalFilters(always200) },
       { text: 'x'.repeat(2_100_000) },
-    ],
-    ['a filter on the method', { controllers: route(failing, UseFilters(always200)) }],
-    [
-      'an interceptor that hides its rollback',
-      {
-        controllers: route(),
-        prepare(nest) {
-          nest.useGlobalInterceptors(interceptor((next) => next.handle().pipe(catchError(() => of({})))));
-          inTransaction(nest, failing);
-        },
-      },
     ],
   ])('retries the 2xx response of %s, which otherwise counts as delivered', async (...[, program, payload = {}]) => {
     const app = await start({ platform, ...program });

@@ -58,16 +58,6 @@ export function logFailure({ error, handler, event }: HandlerFailure, { events =
   }
 }
 
-const WARNINGS = new WeakMap<object, Set<string>>();
-
-/** Logs one warning of each kind for a handler. @param text continues the handler's name. */
-export function warnOnce(handler: { readonly where: string }, kind: string, text: string): void {
-  const kinds = WARNINGS.get(handler) ?? new Set();
-  if (kinds.has(kind)) return;
-  WARNINGS.set(handler, kinds.add(kind));
-  new Logger('Inbox').warn(`${handler.where} ${text}`);
-}
-
 /** The part of a handler that masking needs. */
 interface WithClasses {
   readonly knownClasses?: readonly EventDefinition[];

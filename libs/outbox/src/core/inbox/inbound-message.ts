@@ -26,7 +26,7 @@ export type Outcome = 'processed' | 'duplicate' | 'ignored';
 export interface ResponseWatch {
   handlerBegins(message: InboundMessage, manager: EntityManager): void;
   /** Called when the handler has returned. True rolls its transaction back. */
-  asksForRetry(message: InboundMessage): boolean;
+  reportsFailure(message: InboundMessage): boolean;
 }
 
 /** What a message needs from the protocol that brought it. Each adapter provides one. */
@@ -80,7 +80,7 @@ type MessageState =
  * rejected:   it cannot be read or is not authentic.
  * processing: `process()` has been called in one of the four previous states. An admitted event runs in its transaction.
  * waiting:    it failed, and a broker's RetryLoop has it. `arriveAgain()` starts the next attempt.
- * declined:   its handler has asked for a retry through the response, and was rolled back. The sender keeps the event.
+ * declined:   its handler has set an error status, and was rolled back.
  * settled:    it was processed, recognized as a duplicate, ignored or parked.
  *
  * A failure that is thrown to a waiting caller leads back to the state before `processing`, so an interceptor can retry.
@@ -278,9 +278,9 @@ export class InboundMessage {
         if (input.manager) this.sender.watch?.handlerBegins(this, input.manager);
         try {
           const result = await callHandler();
-          if (this.sender.watch?.asksForRetry(this)) {
+          if (this.sender.watch?.reportsFailure(this)) {
             declined = { result };
-            throw new DeliveryError(`${where} set a status that asks for a retry.`);
+            throw new DeliveryError(`${where} set an error status.`);
           }
           this.handler.checkResult?.(result);
           if (result instanceof Error || isNativeError(result)) throw result;

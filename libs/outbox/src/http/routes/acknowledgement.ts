@@ -56,7 +56,7 @@ export function noteFailureStatus(response: PlatformResponse, status: number): v
   if (status >= 400 && REPLACEMENT_STATUS.get(response) !== 'allowed') REPLACEMENT_STATUS.set(response, status);
 }
 
-/** The handler has asked for a retry and was rolled back, so no later code may turn its status into a success. */
+/** The handler was rolled back, so no later code may respond with a success. */
 export function insistOnStatus(response: PlatformResponse, status: number): void {
   REPLACEMENT_STATUS.set(response, status);
 }

@@ -11,40 +11,51 @@ import { parseOnFirstRead, UNPARSED } from './lazy-body.js';
 type Parser = (request: InboundRequest, bytes: Buffer) => Promise<unknown>;
 type JsonParser = (request: InboundRequest, text: string, done: (error: Error | null, body?: unknown) => void) => void;
 
+interface Request {
+  readonly raw: IncomingMessage;
+  readonly routeOptions?: { readonly config?: object };
+}
+
 interface Fastify {
   register(plugin: (scope: Fastify) => Promise<void>): unknown;
   removeAllContentTypeParsers(): void;
   addContentTypeParser(type: string, options: object, parser: Parser): void;
   getDefaultJsonParser(onProto: 'remove', onConstructor: 'remove'): JsonParser;
-  addHook(name: 'onRequest', hook: (request: { readonly raw: IncomingMessage }) => Promise<void>): void;
+  addHook(name: 'onRoute', hook: (route: { config?: object }) => void): void;
+  addHook(name: 'onRequest', hook: (request: Request, reply: PlatformResponse) => Promise<void>): void;
   addHook(
     name: 'onError',
     hook: (request: { readonly url: string }, reply: PlatformResponse, error: unknown) => Promise<void>,
   ): void;
 }
 
+/** Marks the configuration of an inbox route. */
+const INBOX_ROUTE = Symbol('inbox route');
 const MEDIA_TYPE = /^[\w!#$%&'*+.^`|~-]+\/[\w!#$%&'*+.^`|~-]+\s*(;|$)/;
 
 /** Returns a function that registers an inbox route in a plugin, because Fastify scopes parsers to plugins. */
 export function fastifyRoutes(adapter: AbstractHttpAdapter): AddRoute {
   const root = adapter.getInstance<Fastify>();
   const parseJson = root.getDefaultJsonParser('remove', 'remove');
+  // Errors of middleware, the parser and request-scoped providers reach the global filters before any guard runs.
+  root.addHook('onRequest', async ({ raw, routeOptions }, reply) => {
+    if (INBOX_ROUTE in (routeOptions?.config ?? {}) && raw.method !== 'OPTIONS') withholdAcknowledgement(reply);
+  });
 
   return (register, { limit: bodyLimit }) => {
     if (bodyLimit === undefined) return register();
     const parser = bodyParser(parseJson, bodyLimit);
     root.register(async (scope) => {
+      scope.addHook('onRoute', (route) => {
+        route.config = { ...route.config, [INBOX_ROUTE]: true };
+      });
       scope.removeAllContentTypeParsers();
       scope.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit }, parser);
       // Fastify responds 415 to a malformed content type before it looks for a parser.
       scope.addHook('onRequest', async ({ raw: { headers } }) => {
         if (!MEDIA_TYPE.test(headers['content-type'] ?? '')) delete headers['content-type'];
       });
-      // Errors of the parser reach the global filters before any guard runs.
-      scope.addHook('onError', async ({ url }, reply, error) => {
-        reportLargeBody(error, url, bodyLimit);
-        withholdAcknowledgement(reply);
-      });
+      scope.addHook('onError', async ({ url }, _reply, error) => reportLargeBody(error, url, bodyLimit));
       adapter.setInstance(scope);
       try {
         register();

@@ -1,6 +1,5 @@
 import type { Writable } from 'node:stream';
 import { type CanActivate, type ExecutionContext, HttpException, Logger } from '@nestjs/common';
-import { EXCEPTION_FILTERS_METADATA } from '@nestjs/common/constants.js';
 import type { AbstractHttpAdapter, ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
@@ -77,9 +76,6 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     if (context.getType() !== 'http' || typeof response !== 'object' || response === null) return true;
     if (!hasInboxInterceptor(method)) {
       noteOrdinaryRoute(response);
-    } else if (Reflect.hasMetadata(EXCEPTION_FILTERS_METADATA, method)) {
-      // A filter on the method itself was written for these events and may acknowledge them deliberately.
-      allowAcknowledgement(response);
     } else if (this.handlers.find(context.getClass(), method) !== undefined) {
       withholdAcknowledgement(response);
     }
