@@ -2,10 +2,8 @@ import { Controller, type INestApplication, Injectable, Module, type ModuleMetad
 import { NestFactory } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import { TypeOrmModule } from '@nestjs/typeorm';
-import express from 'express';
 import {
   EmitsEvent,
-  enableInboxRoutes,
   Inbox,
   InboxModule,
   OutboxModule,
@@ -53,10 +51,10 @@ const inbox = () => InboxModule.forRoot({ migrate: 'auto', allowUnsigned: true }
 const outbox = (options: OutboxRootOptions = {}) =>
   OutboxModule.forRoot({ destinations: {}, routes: [], dispatcher: { schedule: false }, ...options });
 
-async function create({ imports = [], ...metadata }: ModuleMetadata, rawBody = false): Promise<NestExpressApplication> {
+async function create({ imports = [], ...metadata }: ModuleMetadata): Promise<NestExpressApplication> {
   @Module({ ...metadata, imports: [TypeOrmModule.forRoot({ type: 'postgres', url: database.url }), ...imports] })
   class AppModule {}
-  const app = await NestFactory.create<NestExpressApplication>(AppModule, { rawBody, abortOnError: false });
+  const app = await NestFactory.create<NestExpressApplication>(AppModule, { abortOnError: false });
   // close() repeats the error of a failed startup.
   onTestFinished(() => app.close().catch(ignore));
   return app;
@@ -111,32 +109,15 @@ it('the error of emit() outside a transaction mentions currentManager', async ()
   await expect(app.get(OutboxService).emit(sold())).rejects.toThrow('set "currentManager" in OutboxModule');
 });
 
-describe('an inbox route on Express', () => {
-  const metadata = (): ModuleMetadata => ({ imports: [inbox()], controllers: [Webhooks] });
-
-  it('is reported at startup if it will respond 503 for lack of the raw body', async () => {
-    const app = await start(metadata());
-    expect(warnings.join()).toContain('Webhooks.receive will respond 503. Call enableInboxRoutes(app)');
-    await app.listen(0, '127.0.0.1');
-    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' };
-    expect((await fetch(`${await app.getUrl()}/events`, request)).status).toBe(503);
-  });
-
-  it.each<[string, boolean, (app: NestExpressApplication) => unknown]>([
-    ['enableInboxRoutes', false, enableInboxRoutes],
-    ['the rawBody option', true, ignore],
-    ['its own parser', false, (app) => app.useBodyParser('json')],
-    [
-      'its own parser, which a bundler has renamed',
-      false,
-      (app) => app.use(Object.defineProperty(express.json(), 'name', { value: 'jsonParser2' })),
-    ],
-  ])('is not reported in an application with %s', async (_, rawBody, prepare) => {
-    const app = await create(metadata(), rawBody);
-    prepare(app);
-    await app.init();
-    expect(warnings.join()).not.toContain('enableInboxRoutes');
-  });
+it('an inbox route on Express responds 503 with the missing step if the raw body is not kept', async () => {
+  const app = await start({ imports: [inbox()], controllers: [Webhooks] });
+  await app.listen(0, '127.0.0.1');
+  const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' };
+  const response = await fetch(`${await app.getUrl()}/events`, request);
+  expect([response.status, await response.text()]).toEqual([
+    503,
+    expect.stringContaining('Call enableInboxRoutes(app)'),
+  ]);
 });
 
 describe('missing shutdown hooks', () => {

@@ -55,10 +55,9 @@ import { InboxTelemetry } from './core/telemetry/inbox-telemetry.js';
 import { connectNestjsCls } from './core/transaction/libraries/nestjs-cls.js';
 import { TransactionContext } from './core/transaction/transaction-context.js';
 import { MAX_BODY_BYTES } from './http/routes/enable-inbox-routes.js';
-import { reportHiddenRoutes } from './http/routes/hidden-routes.js';
 import { HttpAdapter } from './http/routes/http-adapter.js';
 import { InboxRouteCheckModule } from './http/routes/route-check.module.js';
-import { RawBodyWatch, refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
+import { refuseUnverifiableRoutes, warnAboutBodyParser } from './http/routes/startup-checks.js';
 import { type InboxDatabase, inboxDatabaseOf } from './operations/choose-inbox-database.js';
 import { checkInboxAtStart } from './operations/doctor/examine.js';
 import { examinedAt, examinedInbox } from './operations/doctor/examined.js';
@@ -190,7 +189,7 @@ function providersFor(dataSource: InjectionToken): Provider[] {
         new InboxHandlers(discovery, { ...services, service }, dataSource, database.table),
       [DiscoveryService, service],
     ),
-    provide(InboxStarter, createStarter, [InboxHandlers, SchemaStartup, ApplicationConfig]),
+    provide(InboxStarter, createStarter, [InboxHandlers, SchemaStartup]),
     provide(MAX_BODY_BYTES, ({ options }) => options.maxBodyBytes),
     provide(
       RequestReceiver,
@@ -291,11 +290,10 @@ async function createStarter(
   internals: Internals,
   handlers: InboxHandlers,
   startup: SchemaStartup,
-  config: ApplicationConfig,
 ): Promise<InboxStarter> {
   attachToGolevelup(internals.creator, handlers, internals.modules);
   await superviseServers(internals.modules, handlers, ADAPTERS);
-  return new InboxStarter(internals, handlers, startup, config);
+  return new InboxStarter(internals, handlers, startup);
 }
 
 function queuesOf(modules: ModulesContainer): EventQueue[] {
@@ -305,15 +303,11 @@ function queuesOf(modules: ModulesContainer): EventQueue[] {
 
 /** Checks the handlers, the servers and the schema at startup. */
 class InboxStarter implements OnModuleInit {
-  private readonly rawBodies: RawBodyWatch;
-
   constructor(
     private readonly internals: Internals,
     private readonly handlers: InboxHandlers,
     private readonly startup: SchemaStartup,
-    private readonly config: ApplicationConfig,
   ) {
-    this.rawBodies = new RawBodyWatch(internals.host);
     startup.expect(tablesOf(internals, 'InboxModule'));
   }
 
@@ -333,9 +327,7 @@ class InboxStarter implements OnModuleInit {
     const routes = all.filter(({ method }) => method.isRoute).map(({ handler }) => handler);
     const routesWithoutVerifier = routes.filter(({ source }) => !source?.().verify).map(({ where }) => where);
     refuseUnverifiableRoutes(routesWithoutVerifier, options);
-    reportHiddenRoutes(all, { modules, host, config: this.config });
-    if (routes.length > 0) warnAboutBodyParser(host);
-    this.rawBodies.warnAbout(routes.map(({ where }) => where));
+    if (routes.some(({ source }) => source === undefined)) warnAboutBodyParser(host);
 
     const listeners = all.filter(({ method }) => method.isInProcess && !method.isRoute && !method.subscription);
     checkIdleListeners(

@@ -15,9 +15,10 @@ import {
   VersioningType,
 } from '@nestjs/common';
 import { RouterModule } from '@nestjs/core';
-import { Inbox } from 'nestjs-transactional-outbox';
+import { Inbox, InboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { calls, handler, type Program, source, usePrograms } from '../../core/inbox/discovery/handler-app.js';
+import { OrderPaid, OrderPlaced, PLATFORMS } from '../../core/inbox/inbox-app.js';
 
 const start = usePrograms();
 const paid = (decorators = [Post('stripe')], controller = Controller()) =>
@@ -57,15 +58,10 @@ describe('an inbox route behind another route on Express', () => {
     ['the path that RouterModule gives it', { controllers: [paid()], imports: moduleAt('stripe', refunded([Post()])) }],
     ['a route with a parameter', { controllers: [paid([Post(':provider')]), refunded()] }],
     ['an ordinary wildcard route', { controllers: [handler('Fallback', [All('*path')]), refunded()] }],
-  ])('is reported: %s', async (_, program) => {
-    const app = await start(program);
-    expect(app.errors).toEqual([
-      expect.stringMatching(
-        /\.take will not get "charge.refunded", because Express gives its requests to (Both.onPaid|Paid.take|Fallback.take)/,
-      ),
-    ]);
-    await app.send('/stripe', 'charge.refunded');
-    expect(calls).not.toContain('Refunded');
+  ])('is refused: %s', async (_, program) => {
+    await expect(start(program)).rejects.toThrow(
+      /\.take will not get "charge.refunded", because its requests go to (Both.onPaid|Paid.take|Fallback.take)/,
+    );
   });
 
   it.each<[string, Program, string?, object?]>([
@@ -103,8 +99,14 @@ describe('an inbox route behind another route on Express', () => {
   });
 
   it('is not advised to precede another inbox route, which would then miss its events', async () => {
-    const { errors } = await start({ controllers: [paid([All('stripe')]), refunded()] });
-    expect(errors).toEqual([expect.stringContaining('Handle the events of both in one method')]);
+    await expect(start({ controllers: [paid([All('stripe')]), refunded()] })).rejects.toThrow('in one method');
+  });
+
+  it('is not acknowledged by a route that could have passed the request on', async () => {
+    const proxy = handler('Proxy', [All('*path')], { parameters: [Req()] });
+    const app = await start({ controllers: [proxy, refunded()] });
+    expect(await app.send('/stripe', 'charge.refunded')).toMatchObject({ status: 500 });
+    expect(await app.send('/other', 'charge.refunded')).toMatchObject({ status: 200 });
   });
 
   @Controller()
@@ -135,5 +137,18 @@ describe('an inbox route behind another route on Express', () => {
     const app = await start({ controllers: [passing, refunded()] });
     await app.send('/stripe', 'charge.refunded');
     expect({ errors: app.errors, calls }).toEqual({ errors: [], calls: ['Refunded'] });
+  });
+});
+
+describe.each(PLATFORMS)('one method for each event type on %s', (platform) => {
+  const taking = (name: string, ...classes: Parameters<typeof InboxEvent>) =>
+    handler(name, [Post('events'), Inbox('shipping')], { parameters: [InboxEvent(...classes)] });
+
+  it.each([false, true])('is refused with the form that works (own parser: %s)', async (bodyParser) => {
+    const controllers = [taking('Placed', OrderPlaced), taking('Paid', OrderPaid)];
+    await expect(start({ platform, bodyParser, controllers })).rejects.toThrow('@InboxEvent(A, B) event: A | B');
+    const app = await start({ platform, bodyParser, controllers: [taking('Both', OrderPlaced, OrderPaid)] });
+    for (const type of ['order.placed', 'order.paid']) await app.send('/events', type);
+    expect(calls).toEqual(['Both', 'Both']);
   });
 });

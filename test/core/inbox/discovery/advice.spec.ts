@@ -88,7 +88,7 @@ const stacked = (isFixed: boolean) => (isFixed ? [OnOutboxEvent('mail', OrderPla
 const open = (isFixed: boolean) => (isFixed ? [post, inbox, Timed()] : [post, Timed(), inbox]);
 const transient = (isFixed: boolean) => ({ scope: isFixed ? Scope.DEFAULT : Scope.TRANSIENT });
 
-const REPORTED: Mistake[] = [
+const REFUSED: Mistake[] = [
   [
     'a wrapper between @Inbox and @Post',
     /Put @Post\(\) or @EventPattern\(\) above/,
@@ -114,9 +114,6 @@ const REPORTED: Mistake[] = [
     },
     ['Billing'],
   ],
-];
-
-const REFUSED: Mistake[] = [
   ['a wrapped listener', WRAPPED, (isFixed) => mail(wrapped(isFixed)), ['Mail']],
   [
     'a wrapped listener in a base class',
@@ -408,7 +405,7 @@ const REFUSED: Mistake[] = [
     (isFixed) => ({
       controllers: [
         handler('Billing', [post, inbox]),
-        handler('Audit', isFixed ? [Post('other'), Inbox('audit')] : [post, Inbox('billing')]),
+        handler('Audit', [Post('other'), Inbox(isFixed ? 'audit' : 'billing')]),
       ],
     }),
     ['Audit', 'Audit', 'Billing'],
@@ -420,7 +417,7 @@ const REFUSED: Mistake[] = [
       controllers: [
         handler('Billing', [post, background]),
         handler('Audit', [
-          isFixed ? Post('other') : post,
+          Post('other'),
           Inbox(isFixed ? 'audit' : 'billing', { events: [OrderPaid], background: { transaction: false } }),
         ]),
       ],
@@ -533,12 +530,6 @@ async function expectCalls(program: Program, expected: readonly string[]): Promi
 }
 
 describe('a handler that cannot get its events', () => {
-  it.each(REPORTED)('is reported, and runs after the advised fix: %s', async (_, message, program, expected) => {
-    const { errors } = await start(program(false));
-    expect(errors).toEqual([expect.stringMatching(message)]);
-    await expectCalls(program(true), expected);
-  });
-
   it.each(REFUSED)('is refused, and runs after the advised fix: %s', async (_, message, program, expected) => {
     await expect(start(program(false))).rejects.toThrow(message);
     await expectCalls(program(true), expected);
@@ -556,16 +547,16 @@ describe('a handler that cannot get its events', () => {
     );
   });
 
-  it('is reported if it is a broker handler that its constructor binds', async () => {
+  it('is refused if it is a broker handler that its constructor binds', async () => {
     class Binding extends handler('Base', [EventPattern('order.placed') as MethodDecorator, inbox]) {
       take = Object(this).take.bind(this);
     }
-    expect((await start({ controllers: [Binding], prepare: (app) => app.connectMicroservice({}) })).errors).toEqual([
-      expect.stringContaining('Do not bind the method'),
-    ]);
+    await expect(start({ controllers: [Binding], prepare: (app) => app.connectMicroservice({}) })).rejects.toThrow(
+      'Do not bind the method',
+    );
   });
 
-  it('is reported if its constructor has a helper bind it', async () => {
+  it('is refused if its constructor has a helper bind it', async () => {
     const bindAll = (target: { take(): void }) => {
       const { take } = target;
       target.take = () => take.call(target);
@@ -576,12 +567,10 @@ describe('a handler that cannot get its events', () => {
         bindAll(this as never);
       }
     }
-    expect((await start({ controllers: [Binding] })).errors).toEqual([
-      expect.stringContaining('Do not bind the method'),
-    ]);
+    await expect(start({ controllers: [Binding] })).rejects.toThrow('Do not bind the method');
   });
 
-  it('is reported if its constructor wraps it under a computed name', async () => {
+  it('is refused if its constructor wraps it under a computed name', async () => {
     const names = ['take'] as const;
     const timed = (method: () => void) => () => method();
     class Wrapping extends handler('Base', [post, inbox]) {
@@ -592,12 +581,10 @@ describe('a handler that cannot get its events', () => {
         this[names[0]] = wrapped;
       }
     }
-    expect((await start({ controllers: [Wrapping] })).errors).toEqual([
-      expect.stringContaining('Do not bind the method'),
-    ]);
+    await expect(start({ controllers: [Wrapping] })).rejects.toThrow('Do not bind the method');
   });
 
-  it('is reported if its constructor wraps it without binding it', async () => {
+  it('is refused if its constructor wraps it without binding it', async () => {
     const timed = (method: () => void) => () => method();
     class Wrapping extends handler('Base', [post, inbox]) {
       constructor() {
@@ -605,9 +592,7 @@ describe('a handler that cannot get its events', () => {
         for (const name of ['take'] as const) this[name] = timed(this[name]);
       }
     }
-    expect((await start({ controllers: [Wrapping] })).errors).toEqual([
-      expect.stringContaining('Do not bind the method'),
-    ]);
+    await expect(start({ controllers: [Wrapping] })).rejects.toThrow('Do not bind the method');
   });
 
   it('is refused if it is an override that only the listener of another type calls', async () => {

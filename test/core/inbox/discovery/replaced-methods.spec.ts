@@ -1,4 +1,5 @@
-import { Post, type Type } from '@nestjs/common';
+import { setImmediate } from 'node:timers/promises';
+import { Controller, Post, Scope, type Type } from '@nestjs/common';
 import { ModuleRef, NestFactory } from '@nestjs/core';
 import { EventPattern } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
@@ -7,10 +8,10 @@ import { OutboxTestingModule } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { captureLog } from '../../../support/capture-log.js';
 import { orderPlaced, PLATFORMS } from '../inbox-app.js';
-import { handler, type Program, usePrograms } from './handler-app.js';
+import { calls, handler, type Program, usePrograms } from './handler-app.js';
 
 const start = usePrograms();
-const REPORT = expect.stringMatching(/^Billing\.take would get .* without verification/);
+const REFUSAL = /^Billing\.take would get .* without verification/;
 const UNSIGNED = { secret: null, headers: { 'content-type': 'application/json' } };
 const route = () => handler('Billing', [Post('events'), Inbox('billing')]);
 
@@ -51,11 +52,51 @@ const EARLY: Record<string, () => Program> = {
   "in a module's configure()": () => replacedIn('configure', wrap),
 };
 
+/** The startup cannot see these. */
+const LATE: Record<string, () => Program> = {
+  'by a request-scoped controller': () => {
+    @Controller({ scope: Scope.REQUEST })
+    class Billing extends route() {
+      constructor() {
+        super();
+        bind(this as never);
+      }
+    }
+    return { controllers: [Billing] };
+  },
+  "after an await in a module's configure()": () =>
+    replacedIn('configure', async (target) => {
+      await setImmediate();
+      wrap(target);
+    }),
+};
+
 describe.each(PLATFORMS)('on %s, a route whose method is replaced on the instance', (platform) => {
-  it.each(Object.entries(EARLY))('%s is open, and is reported', async (_, program) => {
+  it.each(Object.entries(EARLY))('%s is refused', async (_, program) => {
+    await expect(start({ platform, ...program() })).rejects.toThrow(REFUSAL);
+  });
+
+  it.each(Object.entries(LATE))('%s runs for no request', async (_, program) => {
     const { errors, deliver } = await start({ platform, ...program() });
-    expect(await deliver(orderPlaced(), UNSIGNED)).toMatchObject({ status: 201 });
-    expect(errors).toEqual([REPORT]);
+    expect(await deliver(orderPlaced(), UNSIGNED)).toMatchObject({ status: 500 });
+    expect(calls).toEqual([]);
+    expect(errors.join()).toContain('Do not bind the method');
+  });
+
+  it('leaves a bound ordinary route of the same controller alone', async () => {
+    class Billing extends route() {
+      constructor() {
+        super();
+        this.pay = this.pay.bind(this);
+      }
+
+      @Post('pay')
+      pay() {
+        return 'paid';
+      }
+    }
+    const { post } = await start({ platform, controllers: [Billing] });
+    expect(await post('/pay', '{}', UNSIGNED.headers)).toMatchObject({ status: 201, text: 'paid' });
   });
 
   it('in onModuleInit() keeps its guard, and is not reported', async () => {
@@ -67,7 +108,7 @@ describe.each(PLATFORMS)('on %s, a route whose method is replaced on the instanc
   });
 });
 
-it('an open route is reported with OutboxTestingModule too', async () => {
+it('an open route is refused with OutboxTestingModule too', async () => {
   const controller = route();
   const module = await Test.createTestingModule({
     imports: [OutboxTestingModule],
@@ -75,10 +116,8 @@ it('an open route is reported with OutboxTestingModule too', async () => {
   }).compile();
   const app = module.createNestApplication();
   onTestFinished(() => app.close());
-  const errors = captureLog('error');
   wrap(app.get(controller));
-  await app.init();
-  expect(errors).toEqual([REPORT]);
+  await expect(app.init()).rejects.toThrow(REFUSAL);
 });
 
 it("the check adds no warning to Nest's preview mode", async () => {
@@ -98,9 +137,8 @@ describe('a broker handler whose method is replaced in onModuleInit()', () => {
     expect(errors).toEqual([]);
   });
 
-  it('is reported once if its server is connected later', async () => {
-    const { app, errors } = await start(program());
-    app.connectMicroservice({});
-    expect(errors).toEqual([REPORT]);
+  it('is refused if its server is connected later', async () => {
+    const { app } = await start(program());
+    expect(() => app.connectMicroservice({})).toThrow(REFUSAL);
   });
 });

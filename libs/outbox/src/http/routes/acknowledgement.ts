@@ -37,15 +37,18 @@ function interceptStatus(response: PlatformResponse): void {
     const replacement = REPLACEMENT_STATUS.get(response);
     if (status >= 300 || typeof replacement !== 'number' || IS_EVENT.get(response)?.() === false) return status;
     new Logger('Inbox').error(
-      `An exception filter, interceptor or middleware responded ${status} to an event that was not processed. The status was changed to ${replacement} so that the sender keeps the event.`,
+      `An exception filter, interceptor, middleware or earlier route responded ${status} to an event that was not processed. The status was changed to ${replacement} so that the sender keeps the event.`,
     );
     return replacement;
   });
 }
 
-/** An ordinary route may respond with any status. If it calls `next()` instead, the request can still reach an inbox route. */
-export function noteOrdinaryRoute(response: PlatformResponse): void {
-  IS_EVENT.set(response, () => false);
+/**
+ * An ordinary route may respond with any status, unless it hides the inbox route whose path the request has. If it calls
+ * `next()` instead, the request can still reach an inbox route.
+ */
+export function noteOrdinaryRoute(response: PlatformResponse, { hidesInboxRoute }: { hidesInboxRoute: boolean }): void {
+  IS_EVENT.set(response, () => hidesInboxRoute);
 }
 
 export function allowAcknowledgement(response: PlatformResponse): void {

@@ -38,13 +38,6 @@ interface Express extends Record<Method, (path: unknown, middleware: RouteMiddle
 
 const PARSER_NAME = /^(json|raw|text|urlencoded)Parser$/;
 
-export function hasBodyParser(adapter: AbstractHttpAdapter): boolean {
-  const express = adapter.getInstance<Express>();
-  // Express 4 has no router until something is registered.
-  const router = 'lazyrouter' in express ? express._router : express.router;
-  return router?.stack.some(({ name }) => PARSER_NAME.test(declaredName(name))) ?? false;
-}
-
 /** Returns a function that registers a route. The parser of inbox routes is put ahead of the application's parsers. */
 export function expressRoutes(adapter: AbstractHttpAdapter, app: INestApplication): AddRoute {
   const express = adapter.getInstance<Express>();

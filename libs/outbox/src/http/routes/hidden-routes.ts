@@ -1,4 +1,4 @@
-import { Logger, RequestMethod, VERSION_NEUTRAL, VersioningType } from '@nestjs/common';
+import { RequestMethod, VERSION_NEUTRAL, VersioningType } from '@nestjs/common';
 import {
   EXCEPTION_FILTERS_METADATA,
   HOST_METADATA,
@@ -7,11 +7,14 @@ import {
   PATH_METADATA,
   VERSION_METADATA,
 } from '@nestjs/common/constants.js';
+import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
 import { type ApplicationConfig, type HttpAdapterHost, MetadataScanner, type ModulesContainer } from '@nestjs/core';
 import { RoutePathFactory } from '@nestjs/core/router/route-path-factory.js';
+import { handledTypesOf } from '../../core/inbox/discovery/handler-check.js';
 import { type HandlerMethod, methodsOf } from '../../core/inbox/discovery/handler-method.js';
-import type { RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
 import { quoteTypes } from '../../core/inbox/discovery/lost-declarations.js';
+import { parameterEntriesOf } from '../../core/inbox/nest/parameter.decorators.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { takesNext } from './route-filters.js';
 
 /** One path, host and version under which Nest registers a method. Without a host or a version, it accepts any. */
@@ -29,53 +32,65 @@ interface Application {
   readonly host: HttpAdapterHost;
 }
 
+const ONE_METHOD =
+  "Handle the events of both in one method: give it the parameter @InboxEvent(A, B) event: A | B, and branch with instanceof. With a source, write @Inbox('name', { source, events: ['a', 'b'] }), and branch on the type of @InboxEnvelope().";
 const PARAMETER = /^:\w+$/;
 const WILDCARD = /^(\*\w*|\{\*\w+\}|\(\.\*\))$/;
 
 /**
- * Logs an error for each inbox route whose requests all go to other controller methods. Express takes the first route that
- * matches. Fastify takes the most specific one, and itself refuses two that are the same.
+ * Finds the inbox routes whose requests all go to other controller methods. Express takes the first route that matches, and
+ * Fastify the most specific one.
+ *
+ * @returns the methods that hide an inbox route, but have the means to pass its requests on.
+ * @throws ConfigurationError if such a method has no such means.
  */
-export function reportHiddenRoutes(handlers: readonly RegisteredHandler[], application: Application): void {
+export function refuseHiddenRoutes(routes: readonly HandlerMethod[], application: Application): Set<object> {
   const { httpAdapter } = application.host;
-  const routes = handlers.filter(({ method }) => method.isRoute);
-  if (routes.length === 0 || httpAdapter?.getType() !== 'express') return;
-  const isCaseSensitive: boolean = httpAdapter.getInstance().enabled?.('case sensitive routing');
+  const isExpress = httpAdapter.getType() === 'express';
+  const isCaseSensitive: boolean = !isExpress || httpAdapter.getInstance().enabled?.('case sensitive routing');
   const addresses = addressesOf(application).map((one) =>
     isCaseSensitive ? one : { ...one, path: one.path.toLowerCase() },
   );
   // Nest 12 can register specific routes first. Then only an equal route is certain to hide another.
-  const isSorted = application.config.getRouteResolutionStrategy?.() === 'specificity';
+  const isSorted = !isExpress || application.config.getRouteResolutionStrategy?.() === 'specificity';
   const rivalOf = (address: Address): Address | undefined =>
     addresses
       .slice(0, addresses.indexOf(address))
       .find((earlier) => covers(earlier, address) && (!isSorted || covers(address, earlier)));
 
-  for (const { method, handler } of routes) {
+  const doubtful = new Set<object>();
+  for (const method of routes) {
     const own = addresses.filter(
       (one) => one.method.controller === method.controller && one.method.name === method.name,
     );
     const rivals = own.map(rivalOf);
     const [rival] = rivals;
     if (rival === undefined || rivals.includes(undefined)) continue;
-    const advice =
-      rival.method.isGuarded || own.some((address) => covers(address, rival))
-        ? 'Handle the events of both in one method with @Inbox, or give them paths that do not overlap and have the sender use both.'
-        : `Declare ${method.where} first. If they are in different controllers, register ${method.controller.name} first.`;
-    new Logger('Inbox').error(
-      `${method.where} will not get ${quoteTypes(handler.types)}, because Express gives its requests to ${rival.method.where} (${RequestMethod[rival.verb]} ${rival.path}). ${advice}`,
-    );
+    if (!rivals.some((one) => one && mayPassOn(one.method))) {
+      const isSameUrl = rival.method.isGuarded || own.some((address) => covers(address, rival));
+      throw new ConfigurationError(
+        `${method.where} will not get ${quoteTypes(handledTypesOf(method))}, because its requests go to ${rival.method.where} (${RequestMethod[rival.verb]} ${rival.path}). ${isSameUrl ? ONE_METHOD : adviseOrder(method)}`,
+      );
+    }
+    for (const one of rivals) if (one !== undefined) doubtful.add(one.method.method);
   }
+  return doubtful;
 }
 
-/** In the order of their registration. A method that may pass its requests on is left out. */
+function adviseOrder({ where, controller }: HandlerMethod): string {
+  return `Declare ${where} first. If they are in different controllers, register ${controller.name} first.`;
+}
+
+/** In the order of their registration. A method with `@Next()` counts as middleware, and is left out. */
 function addressesOf({ modules, config }: Application): Address[] {
   const scanner = new MetadataScanner();
   return [...modules.values()].flatMap(({ controllers, metatype }) => {
     const modulePath: string | undefined =
       Reflect.getMetadata(MODULE_PATH + modules.applicationId, metatype) ?? Reflect.getMetadata(MODULE_PATH, metatype);
     return [...controllers.values()].flatMap(({ metatype: controller }) => {
-      const routes = methodsOf(controller, scanner).filter((method) => method.isRoute && !mayPassOn(method));
+      const routes = methodsOf(controller, scanner).filter(
+        (method) => method.isRoute && !takesNext(method.controller, method.name),
+      );
       return listed<string>(PATH_METADATA, Object(controller)).flatMap((ctrlPath) =>
         routes.flatMap((method) => addressesOfMethod(method, { modulePath, ctrlPath }, config)),
       );
@@ -83,13 +98,14 @@ function addressesOf({ modules, config }: Application): Address[] {
   });
 }
 
-/** Besides `@Next()`, there are `request.next()` and a filter's `getNext()`, which only the source reveals. */
+/** Express's `next` is also within reach of a method that has the request or the response, and of a filter. */
 function mayPassOn({ controller, name, method, isGuarded }: HandlerMethod): boolean {
-  if (takesNext(controller, name)) return true;
   if (isGuarded) return false;
-  const filters = [controller, method].flatMap((target) => listed<object>(EXCEPTION_FILTERS_METADATA, target));
-  const functions = [method, ...filters.map((filter) => (Object(filter).prototype ?? filter)?.catch)];
-  return functions.some((one) => /\.(next|getNext)\b/.test(String(one)));
+  const kinds = Object.keys(parameterEntriesOf(controller, name)).map((key) => Number(key.split(':')[0]));
+  return (
+    kinds.some((kind) => kind === RouteParamtypes.REQUEST || kind === RouteParamtypes.RESPONSE) ||
+    [controller, method].some((target) => Reflect.hasMetadata(EXCEPTION_FILTERS_METADATA, target))
+  );
 }
 
 function addressesOfMethod(

@@ -1,10 +1,13 @@
 import type { Writable } from 'node:stream';
-import { type CanActivate, type ExecutionContext, HttpException, Logger } from '@nestjs/common';
+import { type CanActivate, type ExecutionContext, HttpException, Logger, RequestMethod } from '@nestjs/common';
+import { METHOD_METADATA } from '@nestjs/common/constants.js';
 import type { AbstractHttpAdapter, ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
 import type { ApplyEvent } from '../../core/inbox/apply-event.js';
+import { replacedMethodError } from '../../core/inbox/discovery/handler-check.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
+import { isMock } from '../../core/inbox/discovery/lost-declarations.js';
 import { concernsEveryEvent, DatabaseOutageError, type HandlerFailure } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../core/inbox/inbound-message.js';
@@ -35,6 +38,8 @@ import { headerOf, type InboundRequest, type ReadSettings, readRequest } from '.
 import { RouteResponse } from './route-response.js';
 
 export class HttpAdapter extends RequestReceiver implements CanActivate {
+  /** Ordinary routes that get all requests of an inbox route. They may pass them on, but not acknowledge them. */
+  rivals: ReadonlySet<object> = new Set();
   private readonly verifier: WebhookVerifier;
   /** For each consumer with a background route, the function that stores its events in the outbox. */
   private readonly stores = new Map<string, ApplyEvent>();
@@ -68,14 +73,19 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     }
   }
 
-  /** Keeps a request that the application's guards or interceptors stop from being acknowledged. It rejects nothing. */
+  /**
+   * Keeps a request that the application's guards or interceptors stop from being acknowledged.
+   *
+   * @throws ConfigurationError if an inbox route has lost its guard.
+   */
   canActivate(context: ExecutionContext): boolean {
     const method = context.getHandler();
     const response = context.switchToHttp().getResponse();
     // Nest also reports "http" when another library calls a method without naming a context type.
     if (context.getType() !== 'http' || typeof response !== 'object' || response === null) return true;
     if (!hasInboxInterceptor(method)) {
-      noteOrdinaryRoute(response);
+      this.refuseReplacedRoute(context);
+      noteOrdinaryRoute(response, { hidesInboxRoute: this.rivals.has(method) });
     } else if (this.handlers.find(context.getClass(), method) !== undefined) {
       withholdAcknowledgement(response);
     }
@@ -97,6 +107,25 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
     const message = new InboundMessage(handler, sender);
     attachMessages(http.getRequest(), [message]);
     return message;
+  }
+
+  /** The startup cannot see a method that a request-scoped controller binds, or that is replaced after its check. */
+  private refuseReplacedRoute(context: ExecutionContext): void {
+    const called = context.getHandler();
+    if (Reflect.hasMetadata(METHOD_METADATA, called) || isMock(called)) return;
+    const controller = context.getClass();
+    const http = context.switchToHttp();
+    const verbs = [RequestMethod.ALL, Reflect.get(RequestMethod, String(http.getRequest()?.method))];
+    const route = this.handlers.guardedMethods.find((one) => {
+      if (one.controller !== controller || !one.isRoute) return false;
+      const instance = this.handlers.instanceOf(controller);
+      return instance
+        ? Reflect.get(instance, one.name) === called
+        : verbs.includes(Reflect.getMetadata(METHOD_METADATA, one.method));
+    });
+    if (route === undefined) return;
+    withholdAcknowledgement(http.getResponse());
+    throw replacedMethodError(route);
   }
 
   /** Warns if the application's parser may reject a body below `maxBodyBytes`, because some senders never retry. */

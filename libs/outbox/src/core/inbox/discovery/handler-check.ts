@@ -1,5 +1,4 @@
 import { isGeneratorFunction } from 'node:util/types';
-import { Logger } from '@nestjs/common';
 import { type DiscoveryService, HttpAdapterHost } from '@nestjs/core';
 import { ConfigurationError } from '../../support/errors.js';
 import { memberDeclarationsOf } from '../nest/inbox.decorator.js';
@@ -11,11 +10,10 @@ import { findLostDeclarations, isMock, type LostDeclaration, quoteTypes, typeNam
 import type { ProviderWrapper } from './overridden-class.js';
 import { classesBehind } from './replaced-listeners.js';
 
-/** Ensures that each method that is declared as a handler can get its events, or that the startup says why it cannot. */
+/** Ensures that each method that is declared as a handler can get its events, or that the startup fails. */
 export class HandlerCheck {
   private readonly wrappers: readonly ProviderWrapper[];
   private readonly lost: readonly LostDeclaration[];
-  private readonly reportedAsReplaced = new Set<HandlerMethod>();
 
   /** Create it when `methods` are discovered. A spy or an instrumentation that replaces a method later does no harm. */
   constructor(
@@ -27,39 +25,40 @@ export class HandlerCheck {
   }
 
   /**
-   * Call it when the providers exist. It logs only what is uncertain: an application can still add a route or a pattern,
-   * or register a controller elsewhere.
+   * Call it when the providers exist.
    *
-   * @param options.isUnitTest an overriding subclass under another token is then taken for a fake.
+   * @param options.isUnitTest an overriding subclass under another token is then taken for a fake, and a method may
+   *   still get its route or pattern.
    * @throws ConfigurationError naming each handler that would miss events.
    */
   verify({ isUnitTest }: { readonly isUnitTest: boolean }): void {
     const isFake = ({ cause, controller }: LostDeclaration): boolean =>
-      isUnitTest && cause === 'overridden' && !this.wrappers.some(({ token }) => token === controller);
+      isUnitTest &&
+      (cause === 'never called' ||
+        (cause === 'overridden' && !this.wrappers.some(({ token }) => token === controller)));
     const lost = [...this.lost, ...this.lostByCustomProviders()].filter((one) => !this.isHarmless(one) && !isFake(one));
     const called = this.methods.filter((method) => method.isGuarded && isCalled(method));
     const problems = [
-      ...lost.filter(isCertain).map(({ message }) => message),
-      ...called.flatMap((method) => problemOfGenerator(method) ?? this.problemOfScope(method) ?? []),
+      ...lost.map(({ message }) => message),
+      ...called.flatMap(
+        (method) => problemOfGenerator(method) ?? this.problemOfScope(method) ?? this.problemOfRoute(method) ?? [],
+      ),
     ];
     if (problems.length > 0) throw new ConfigurationError(problems.join('\n'));
-    const doubts = [...lost.map(({ message }) => message), ...called.flatMap((one) => this.problemOfRoute(one) ?? [])];
-    for (const doubt of doubts) new Logger('Inbox').error(doubt);
   }
 
   /**
    * Call it when Nest registers the handler. Nest takes a path or a pattern from the prototype, but its guards from the
    * function that the instance has at that moment.
+   *
+   * @throws ConfigurationError if that function has lost the inbox.
    */
   reportIfReplaced(method: HandlerMethod): void {
-    const { controller, name, where } = method;
+    const { controller, name } = method;
     const own: unknown = this.wrappers.find(({ metatype }) => metatype === controller)?.instance?.[name];
     if (typeof own !== 'function' || own === Reflect.get(controller.prototype, name)) return;
-    if (isMock(own) || hasInboxInterceptor(own) || this.reportedAsReplaced.has(method)) return;
-    this.reportedAsReplaced.add(method);
-    new Logger('Inbox').error(
-      `${where} would get ${quoteTypes(handledTypesOf(method))} without verification or deduplication, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`,
-    );
+    if (isMock(own) || hasInboxInterceptor(own)) return;
+    throw replacedMethodError(method);
   }
 
   /** The classes behind `useFactory` and `useValue` are known only from their instances. */
@@ -146,9 +145,10 @@ export class HandlerCheck {
   }
 }
 
-/** A method with only `@Inbox` may get its route or pattern later, unless it has taken the place of a listener. */
-function isCertain({ cause, controller, name }: LostDeclaration): boolean {
-  return cause !== 'never called' || hasListener(Object.getPrototypeOf(controller), name);
+export function replacedMethodError(method: HandlerMethod): ConfigurationError {
+  return new ConfigurationError(
+    `${method.where} would get ${quoteTypes(handledTypesOf(method))} without verification or deduplication, because the instance has another function in its place. Do not bind the method, or replace it with a property or a proxy.`,
+  );
 }
 
 function hasListener(type: unknown, name: string): boolean {
