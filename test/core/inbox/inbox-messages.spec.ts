@@ -233,10 +233,10 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
     );
   });
 
-  it('responds with 422 to a type that the handler does not subscribe to', async () => {
+  it('responds with 503 to a type that the handler does not subscribe to', async () => {
     const paid = { ...orderPlaced(), type: 'order.paid' };
-    await expectNothing(await app.deliver(paid), 422, 'does not accept events of type "order.paid"');
-    await expectNothing(await app.deliver(orderPlaced(), { path: '/named' }), 422, '"order.placed"');
+    await expectNothing(await app.deliver(paid), 503, 'does not accept events of type "order.paid"');
+    await expectNothing(await app.deliver(orderPlaced(), { path: '/named' }), 503, '"order.placed"');
     expect((await app.deliver(paid, { path: '/named' })).status).toBe(201);
     expect((await app.deliver({ ...orderPlaced(), type: 'legacy.order' }, { path: '/named' })).status).toBe(201);
   });

@@ -72,7 +72,7 @@ describe.each(PLATFORMS)('an unreadable request on %s', (platform) => {
 
   it('is still rejected by a route without a source', async () => {
     const structured = { 'content-type': 'application/cloudevents+json' };
-    expect(await send('/events', cloudEvent('ping', '"data":1'), SECRET, structured)).toBe(422);
+    expect(await send('/events', cloudEvent('ping', '"data":1'), SECRET, structured)).toBe(503);
     expect(await send('/events', cloudEvent('ping', '"data_base64":"AA=="'), SECRET, structured)).toBe(422);
   });
 });

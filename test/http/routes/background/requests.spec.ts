@@ -134,9 +134,9 @@ describe.each(PLATFORMS)('a request to a background route on %s', (platform) => 
     expect([late.status, outcomeOf(late), await app.stored(), calls]).toEqual([200, 'duplicate', 1, [id]]);
   });
 
-  it("stores nothing for an unsubscribed type: a provider's webhook gets 200, and a CloudEvent gets 422", async () => {
+  it("stores nothing for an unsubscribed type: a provider's webhook gets 200, and a CloudEvent gets 503", async () => {
     const responses = [await app.github({ type: 'ping' }), await app.deliver({ ...orderPlaced(), type: 'order.paid' })];
-    expect([...responses.map(outcomeOf), await app.stored()]).toEqual(['ignored', 422, 0]);
+    expect([...responses.map(outcomeOf), await app.stored()]).toEqual(['ignored', 503, 0]);
   });
 
   it('gets 400 for an id that could never be recorded', async () => {

@@ -64,6 +64,11 @@ export function describeNewerVersion({ type, version }: Pick<ReceivedEvent, 'typ
   return `version ${version} of "${type}" is newer than the handler's classes. Deploy a handler for it.`;
 }
 
+/** Why an event waits for a route that accepts its type. An HTTP sender recognizes this text. */
+export function describeUnknownType({ type }: Pick<ReceivedEvent, 'type'>): string {
+  return `the route does not accept events of type ${JSON.stringify(type)}. Deploy a handler for it.`;
+}
+
 /** A new event id: UUID version 7 (RFC 9562), so that ids of one process sort by the time they were made. */
 export function newEventId(): string {
   return v7();

@@ -58,7 +58,8 @@ export function failUnlessDuplicate(error: Error): ApplyEvent {
     inbox.service.process({ consumer, event, onStale }, () => Promise.reject(error));
 }
 
-const UNKNOWN_VERSION_RETRY_MS = 5000;
+/** The delay of an event that waits for a deployment of its handler. */
+export const DEPLOYMENT_RETRY_MS = 5000;
 
 /**
  * Builds and validates an instance of the class for the event's version. Undefined if the handler has no class for it.
@@ -82,7 +83,7 @@ function chooseClass(classes: readonly EventDefinition[], { type, version }: Rec
       422,
     );
   }
-  throw new RetryLaterError(describeNewerVersion({ type, version }), UNKNOWN_VERSION_RETRY_MS);
+  throw new RetryLaterError(describeNewerVersion({ type, version }), DEPLOYMENT_RETRY_MS);
 }
 
 async function validInstance(classes: readonly EventDefinition[], event: ReceivedEvent): Promise<object> {

@@ -1,17 +1,24 @@
 import { isNativeError } from 'node:util/types';
 import type { EntityManager } from 'typeorm';
-import type { ReceivedEvent } from '../event/envelope.js';
+import { describeUnknownType, type ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt } from '../event/handlers.js';
 import { isObject } from '../event/json.js';
 import {
   ConfigurationError,
   DeliveryError,
   InboxRefusedError,
+  RetryLaterError,
   TransactionNotCommittedError,
 } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import { rollbackCheckOf, rollbackOf } from '../transaction/outer-transaction.js';
-import { type ApplyEvent, applyInTransaction, failUnlessDuplicate, type HandlerInput } from './apply-event.js';
+import {
+  type ApplyEvent,
+  applyInTransaction,
+  DEPLOYMENT_RETRY_MS,
+  failUnlessDuplicate,
+  type HandlerInput,
+} from './apply-event.js';
 import { DatabaseOutageError, type HandlerFailure, logFailure, type Retry } from './failure.js';
 import type { GuardedHandler, InboxServices } from './guarded-handler.js';
 import type { InboxResult } from './inbox-message.js';
@@ -220,9 +227,11 @@ export class InboundMessage {
     if (types === undefined || types.has(event.type)) {
       this.state = 'admitted';
       this.event = event;
+    } else if (this.sender.rejectsOtherTypes && this.sender.isHttp) {
+      this.reject(new RetryLaterError(describeUnknownType(event), DEPLOYMENT_RETRY_MS), event);
     } else if (this.sender.rejectsOtherTypes) {
       // A broker's message is parked without this type, for which a redrive would find no handler.
-      this.reject(otherTypeError(consumer, event.type), this.sender.isHttp ? event : undefined);
+      this.reject(otherTypeError(consumer, event.type));
     } else if (isRealType(event.type)) {
       this.ignore(event.type);
     } else {

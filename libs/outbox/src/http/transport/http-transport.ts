@@ -16,7 +16,7 @@ import { type Credentials, loadCredentials } from './credentials.js';
 import { type Ending, type ExchangeResult, exchange, isTimeout } from './exchange.js';
 import { classifyFailure } from './http-attempt.js';
 import { type HttpTransportOptions, type ResolvedHttpOptions, resolveHttpOptions } from './http-transport-options.js';
-import { inboxReasonOf, newerVersionOf } from './inbox-reason.js';
+import { awaitedDeploymentOf, inboxReasonOf } from './inbox-reason.js';
 import { classifyResponse, retryWithoutReceipt } from './response-outcome.js';
 import { createAgent } from './undici.js';
 
@@ -283,8 +283,8 @@ function classify(
   const outcome = custom ?? classifyResponse(head, origin, options.maxRetryAfterMs);
   const reason = options.requireInbox && !custom ? inboxReasonOf(result, event) : undefined;
   if (reason !== undefined && 'error' in outcome) return { ...outcome, error: `${outcome.error} ${reason}` };
-  const newer = outcome.kind === 'defer' && newerVersionOf(result, event);
-  if (newer) return { ...outcome, reason: `${origin} responded ${head.status}: ${newer}` };
+  const awaited = outcome.kind === 'defer' && awaitedDeploymentOf(result, event);
+  if (awaited) return { ...outcome, reason: `${origin} responded ${head.status}: ${awaited}` };
   // A response that breaks off may mean that the receiver crashed, unless `maxResponseBytes` cut it short.
   if (outcome.kind === 'delivered' && ending.kind !== 'complete' && ending.kind !== 'too-long') {
     return {

@@ -1,4 +1,4 @@
-import { describeNewerVersion } from '../../core/event/envelope.js';
+import { describeNewerVersion, describeUnknownType } from '../../core/event/envelope.js';
 import { isObject, memberAt, peekJson } from '../../core/event/json.js';
 import { UNMARKED_PAYLOADS } from '../../core/event/values-to-mask.js';
 import { storableText } from '../../core/support/log-text.js';
@@ -23,9 +23,9 @@ export function inboxReasonOf({ head, bodyStart }: ExchangeResult, { envelope }:
 }
 
 /** The message of an inbox route that waits for a newer handler. No other text of the body is returned. */
-export function newerVersionOf({ bodyStart }: ExchangeResult, { envelope }: OutgoingEvent): string | undefined {
-  const expected = describeNewerVersion(envelope);
-  return memberAt(peekJson(bodyStart.toString()), 'message') === expected ? expected : undefined;
+export function awaitedDeploymentOf({ bodyStart }: ExchangeResult, { envelope }: OutgoingEvent): string | undefined {
+  const message = memberAt(peekJson(bodyStart.toString()), 'message');
+  return [describeNewerVersion(envelope), describeUnknownType(envelope)].find((expected) => expected === message);
 }
 
 function shorten(problems: unknown): string {

@@ -1,0 +1,35 @@
+import { Post } from '@nestjs/common';
+import { Inbox } from 'nestjs-transactional-outbox';
+import { HttpTransport } from 'nestjs-transactional-outbox/http';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { calls, handler, source, usePrograms } from '../../core/inbox/discovery/handler-app.js';
+import { PLATFORMS, SECRET } from '../../core/inbox/inbox-app.js';
+import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+
+const start = usePrograms();
+const taking = (...events: string[]) => [handler('Shipping', [Post('events'), Inbox('shipping', { events })])];
+
+describe.each(PLATFORMS)('an event of a type that a route on %s does not know yet', (platform) => {
+  it('waits with a reason that names the type, and is applied after the deployment', async () => {
+    const event = outgoingEvent({ type: 'order.refunded' });
+    async function publishTo(...events: string[]) {
+      const { url } = await start({ platform, controllers: taking(...events) });
+      const transport = new HttpTransport({ url: `${url}/events`, secret: SECRET, requireInbox: true });
+      onTestFinished(() => transport.close());
+      return publishOne(transport, event);
+    }
+    expect(await publishTo('order.placed')).toEqual({
+      kind: 'defer',
+      delayMs: 5000,
+      reason: expect.stringContaining('responded 503: the route does not accept events of type "order.refunded"'),
+    });
+    expect(await publishTo('order.placed', 'order.refunded')).toEqual({ kind: 'delivered' });
+    expect(calls).toEqual(['Shipping']);
+  });
+
+  it('is skipped if the route has a source', async () => {
+    const controllers = [handler('Billing', [Post('events'), Inbox('billing', { source, events: ['invoice.paid'] })])];
+    const { status, headers } = await (await start({ platform, controllers })).send('/events', 'order.refunded');
+    expect([status, headers.get('inbox-outcome')]).toEqual([200, 'ignored']);
+  });
+});
