@@ -137,7 +137,8 @@ function unwrapParkedPacket(text: string, origin: string): string {
 
 /** Checks and completes what a source has read. @throws InboxRefusedError (400) for an invalid id or version. */
 function toReceivedEvent(event: SourceEvent, message: SourceMessage): ReceivedEvent {
-  const { id, type, payload, stableContent, aggregateType, aggregateId, sequence, createdAt } = event;
+  const { id, type, payload, stableContent, formerStableContent, aggregateType, aggregateId, sequence, createdAt } =
+    event;
   const eventId = idText(id, message);
   const version = Number(event.version ?? 1);
   if (!Number.isSafeInteger(version) || version < 1) {
@@ -156,6 +157,7 @@ function toReceivedEvent(event: SourceEvent, message: SourceMessage): ReceivedEv
     ...(typeof event.isOrdered === 'boolean' && { isOrdered: event.isOrdered }),
     createdAt: createdAt == null ? undefined : new Date(createdAt),
     ...(stableContent === undefined ? {} : { stableContent }),
+    ...(formerStableContent === undefined ? {} : { formerStableContent }),
   };
 }
 

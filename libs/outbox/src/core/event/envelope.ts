@@ -41,6 +41,8 @@ export interface ReceivedEvent {
   readonly payload: unknown;
   /** Set by a source whose payload differs between deliveries. A duplicate must match this instead of the payload. */
   readonly stableContent?: unknown;
+  /** @internal What a stored record of this event may have been made from, instead of `stableContent`. */
+  readonly formerStableContent?: unknown;
   readonly headers: EventHeaders;
   readonly version: number;
   readonly aggregateType: string | undefined;

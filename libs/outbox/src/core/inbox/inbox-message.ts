@@ -48,7 +48,10 @@ export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEn
     );
   }
   requireText('event type', event.type, MAX_TYPE_CHARACTERS);
-  return { consumer, eventId: event.id, eventType: event.type, contentDigest: contentDigest(event) };
+  const { id: eventId, type } = event;
+  const former = 'formerStableContent' in event ? event.formerStableContent : undefined;
+  const formerDigest = former === undefined ? undefined : contentDigest({ type, payload: former });
+  return { consumer, eventId, eventType: type, contentDigest: contentDigest(event), formerDigest };
 }
 
 /** Stands in a stored event for a `stableContent` that is part of its payload. */
@@ -57,8 +60,10 @@ export function placeholderOf(digest: Buffer): object {
 }
 
 /** A stored record can have the digest of the placeholder instead of the content that it stands for. */
-export function isSameContent(recorded: Buffer, { eventType: type, contentDigest: digest }: ProcessedEntry): boolean {
-  return recorded.equals(digest) || recorded.equals(contentDigest({ type, payload: placeholderOf(digest) }));
+export function isSameContent(recorded: Buffer, entry: ProcessedEntry): boolean {
+  const { eventType: type, contentDigest: digest, formerDigest = digest } = entry;
+  if (recorded.equals(digest) || recorded.equals(formerDigest)) return true;
+  return recorded.equals(contentDigest({ type, payload: placeholderOf(digest) }));
 }
 
 /**

@@ -23,11 +23,14 @@ function readDelivery(message: SourceMessage): SourceEvent {
   const payload = parseSourceBody(
     body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body,
   );
+  const subject = [memberAt(payload, 'action'), memberAt(payload, 'repository', 'id')];
   return {
     id: headers['x-github-delivery'],
     type: typeOf(message),
     payload,
-    stableContent: [memberAt(payload, 'action'), memberAt(payload, 'repository', 'id')],
+    // Each GitHub App gets its own body under the same delivery id.
+    stableContent: [...subject, memberAt(payload, 'installation', 'id')],
+    formerStableContent: subject,
     source: 'github',
   };
 }

@@ -13,6 +13,8 @@ export interface ProcessedEntry {
   readonly eventType: string;
   /** SHA-256 of the event's content. */
   readonly contentDigest: Buffer;
+  /** Another digest that a stored record of this event can have. It is never written. */
+  readonly formerDigest?: Buffer | undefined;
 }
 
 /** The limits that go with the statement of a record. */
