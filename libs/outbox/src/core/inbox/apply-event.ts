@@ -2,9 +2,10 @@ import type { EntityManager } from 'typeorm';
 import { type EventDefinition, type Upcast, upcastPayload } from '../event/definition.js';
 import { describeNewerVersion, type ReceivedEvent } from '../event/envelope.js';
 import { isObject, type JsonObject } from '../event/json.js';
-import { applySchema } from '../event/validation/apply-schema.js';
+import { applySchema, describeIssues } from '../event/validation/apply-schema.js';
 import { receivesField } from '../event/validation/declared-fields.js';
 import { instantiate } from '../event/validation/instantiate.js';
+import { countValues, findManyIssues } from '../event/validation/large-payloads.js';
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
 import { instanceFromOutput } from '../event/validation/schema-instance.js';
 import { findViolations } from '../event/validation/violations.js';
@@ -61,15 +62,33 @@ export function failUnlessDuplicate(error: Error): ApplyEvent {
 /** The delay of an event that waits for a deployment of its handler. */
 export const DEPLOYMENT_RETRY_MS = 5000;
 
+/** No JSON of 1 MiB, a sender's default limit, has more values. */
+const MOST_VALUES = 524_288;
+const MAX_PROBLEM_CHARACTERS = 500;
+
 /**
  * Builds and validates an instance of the class for the event's version. Undefined if the handler has no class for it.
  *
- * @throws InboxRefusedError (422) with one line for each field that is wrong; it never contains a value.
+ * @throws InboxRefusedError (422) with a line for each of up to 100 wrong fields, which never contains a value; (413) if the
+ *   payload has too many values.
  * @throws RetryLaterError if the event is newer than every class, so that it waits for a deployment.
  */
 export function instanceFor(handler: GuardedHandler, event: ReceivedEvent): Promise<object> | undefined {
   const classes = handler.classesOf(event.type);
-  return classes && validInstance(classes, event);
+  if (classes === undefined) return undefined;
+  // A listener's event was measured and validated by its emit.
+  if (handler.form === undefined || handler.isBackground) refuseTooManyValues(handler, event);
+  return validInstance(classes, event);
+}
+
+function refuseTooManyValues({ maxBodyBytes, inbox }: GuardedHandler, { type, payload }: ReceivedEvent): void {
+  const limit = Math.max(MOST_VALUES, Math.floor((maxBodyBytes ?? inbox.options.maxBodyBytes) / 4));
+  const count = countValues(payload);
+  if (count <= limit) return;
+  throw new InboxRefusedError(
+    `the payload of "${type}" has ${count} values, but at most ${limit} are validated. To accept it, set "maxBodyBytes" to ${count * 4} or more.`,
+    413,
+  );
 }
 
 /** The class of the event's version, or one that converts it. Fields can change their meaning, so no other class may read it. */
@@ -91,11 +110,13 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   const definition = chooseClass(classes, event);
   const { eventClass, schema, parsed, upcast } = definition;
   const invalid = (problems: readonly string[]): Error =>
-    new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, { problems });
+    new InboxRefusedError(`the payload of "${type}" is not valid.`, 422, { problems: problems.map(shorten) });
   if (!isObject(event.payload)) throw new InboxRefusedError(`the payload of "${type}" is not a JSON object.`, 422);
 
   const payload = upcast === undefined ? event.payload : await currentPayload(definition, upcast, event);
   if (schema !== undefined && !parsed) {
+    const issues = await findManyIssues(schema, payload);
+    if (issues !== undefined) throw invalid(describeIssues(issues, payload, eventClass));
     const applied = await applySchema(schema, payload, eventClass, { isField: receivesField });
     if (applied.problems !== undefined) throw invalid(applied.problems);
     return converting(definition, () => trackInstance(event.payload, instanceFromOutput(definition, payload, applied)));
@@ -105,6 +126,13 @@ async function validInstance(classes: readonly EventDefinition[], event: Receive
   const violations = await findViolations(instance);
   if (violations.length > 0) throw invalid(violations.map(({ message }) => message));
   return trackInstance(event.payload, complete());
+}
+
+/** A problem can list every unknown key, or quote a long text. */
+function shorten(problem: string): string {
+  return problem.length > MAX_PROBLEM_CHARACTERS
+    ? `${problem.slice(0, MAX_PROBLEM_CHARACTERS).toWellFormed()}…`
+    : problem;
 }
 
 async function currentPayload(definition: EventDefinition, steps: Upcast, event: ReceivedEvent): Promise<JsonObject> {

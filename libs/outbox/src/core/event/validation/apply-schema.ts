@@ -5,6 +5,8 @@ import { marksOf, maskText, sensitiveValues } from '../sensitive.js';
 import { storesPlainFields } from './declared-fields.js';
 import { type SchemaRun, validateWithDates, withDeclaredDates } from './schema-dates.js';
 
+const MOST_PROBLEMS = 100;
+
 /** The copy of a payload that a schema was given. */
 interface TrackedInput {
   readonly input: JsonObject;
@@ -14,7 +16,7 @@ interface TrackedInput {
 
 export interface AppliedSchema extends TrackedInput {
   readonly output: object;
-  /** A line for each issue, without sensitive values. Undefined if the payload is valid. */
+  /** A line for each of the first 100 issues, without sensitive values. Undefined if the payload is valid. */
   readonly problems: readonly string[] | undefined;
   /** The keys of the payload that belong to the class and not to the schema. */
   readonly added: readonly string[];
@@ -66,7 +68,7 @@ export async function applySchema(
     added,
     input,
     unread,
-    problems: issues ? describe(issues, payload, eventClass) : undefined,
+    problems: issues ? describeIssues(issues, payload, eventClass) : undefined,
   };
 }
 
@@ -99,10 +101,10 @@ function trackReads(value: unknown, path: string, unread: Set<string>, depth: nu
   return value;
 }
 
-function describe(issues: readonly SchemaIssue[], payload: unknown, eventClass: EventClass): string[] {
+export function describeIssues(issues: readonly SchemaIssue[], payload: unknown, eventClass: EventClass): string[] {
   const sensitive = marksOf(eventClass.prototype);
   const values = sensitiveValues(payload, sensitive);
-  return issues.map((issue) => {
+  return issues.slice(0, MOST_PROBLEMS).map((issue) => {
     const keys = pathOf(issue);
     const names = keys.filter((key) => typeof key !== 'number');
     // A message can quote a transformed value, which masking would not recognize.
