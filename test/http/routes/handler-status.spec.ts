@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import {
   type ArgumentsHost,
+  type CallHandler,
   Catch,
   HttpCode,
   type INestApplication,
@@ -310,6 +311,21 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       ],
     ])('fails and records nothing with %s', async (_, transaction) => {
       expect((await startWith(transaction)).counts).toEqual(NOTHING);
+    });
+
+    it('is applied if it only reads there', async () => {
+      let outer: EntityManager;
+      const work = (nest: INestApplication, next: CallHandler) =>
+        nest.get(DataSource).transaction((manager) => {
+          outer = manager;
+          return lastValueFrom(next.handle());
+        });
+      const app = await start({
+        controllers: route(() => outer.query('select 1')),
+        prepare: (nest) => nest.useGlobalInterceptors(interceptor((next) => defer(() => work(nest, next)))),
+      });
+      expect(await app.send()).toMatchObject({ status: 201 });
+      expect(await app.counts()).toEqual(ONCE);
     });
 
     it('records nothing with outbox.transaction(), which it joins', async () => {

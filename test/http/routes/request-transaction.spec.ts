@@ -154,6 +154,8 @@ describe('an inbox route behind middleware that commits after the response', () 
 describe('an event that was acknowledged before a commit that is lost', () => {
   const PATIENT = { timeout: 20_000 };
 
+  const isLost = ({ error }: { error: string }) => !error.includes('before the commit of middleware');
+
   async function startEarly(options: Parameters<typeof start>[1] = {}, statement = TENANT) {
     const { app, deliver, afterResponse } = await start(statement, { rollsBackOn5xx: true, ...options });
     for (let count = 0; count < 3; count += 1) await deliver(orderPlaced());
@@ -161,9 +163,30 @@ describe('an event that was acknowledged before a commit that is lost', () => {
       manager.query('select pg_terminate_backend(pg_backend_pid())').catch(String),
     );
     const parked = app.app.get(ParkedMessageService);
-    const untilParked = () => vi.waitUntil(async () => (await parked.list())[0], PATIENT);
+    const untilParked = () => vi.waitUntil(async () => (await parked.list()).find(isLost), PATIENT);
     return { app, deliver, parked, untilParked, health: () => app.app.get(InboxHealthService).check() };
   }
+
+  it.each([10, 1])(
+    'is parked before the response, and removed after the commit, with a pool of %i',
+    async (poolSize) => {
+      const { app, deliver, afterResponse } = await start(TENANT, { rollsBackOn5xx: true, poolSize });
+      const event = orderPlaced();
+      const parkedIds = () =>
+        app.database.query('select message_id from processed_events_failed where parked_at is not null');
+      expect((await deliver(event)).status).toBe(503);
+      // A crash at this point would leave only what another session sees.
+      let beforeCommit: unknown;
+      afterResponse.mockImplementationOnce(async () => {
+        beforeCommit = await parkedIds();
+      });
+      expect((await deliver(event)).status).toBe(201);
+      expect(beforeCommit).toEqual([{ message_id: event.id }]);
+      await expect.poll(parkedIds, PATIENT).toEqual([]);
+      expect(await app.counts()).toEqual({ shipments: 1, records: 1 });
+      expect(app.app.get(InboxHealthService).check().status).toBe('up');
+    },
+  );
 
   it("is parked, degrades health, and is redriven with the middleware's settings", async () => {
     const { app, deliver, parked, untilParked, health } = await startEarly();
@@ -175,6 +198,7 @@ describe('an event that was acknowledged before a commit that is lost', () => {
     expect((await deliver()).status).toBe(201);
     expect(health()).toMatchObject({ status: 'degraded', reasons: [expect.stringContaining(lost.id)] });
 
+    await expect.poll(() => parked.list(), PATIENT).toHaveLength(1);
     expect(await parked.redrive()).toEqual({ processed: [message.id], failed: [] });
     expect((await deliver(lost)).status).toBe(200);
     expect(await app.database.query('select consumer from shipments')).toEqual(Array(2).fill({ consumer: 'north' }));
@@ -193,7 +217,7 @@ describe('an event that was acknowledged before a commit that is lost', () => {
   it('is kept until the database can store it', async () => {
     const { app, deliver, untilParked, health } = await startEarly();
     await app.database.query(`create sequence tries;
-      alter table processed_events_failed add check (nextval('tries') > 1)`);
+      alter table processed_events_failed add check (nextval('tries') > 2)`);
     await deliver();
     await untilParked();
     expect(health().status).toBe('degraded');
@@ -242,7 +266,7 @@ describe('an event that was acknowledged before a commit that is lost', () => {
     expect((await parked.redrive()).failed).toEqual([id]);
     expect((await untilParked()).error).toContain(reason);
     await deliver();
-    expect((await parked.redrive()).processed).toEqual([id]);
+    await expect.poll(() => parked.list(), PATIENT).toEqual([]);
   });
 });
 

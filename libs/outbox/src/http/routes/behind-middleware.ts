@@ -1,10 +1,14 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { toUncommittedMessage, type UncommittedMessage } from '../../core/inbox/routes/uncommitted-event.js';
+import { runDetached } from '../../core/support/background.js';
 import { InboxUnavailableError, TransactionNotCommittedError } from '../../core/support/errors.js';
+import { describeError, logLine } from '../../core/support/log-text.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
+import { clientOf } from '../../core/transaction/connection/pg-client.js';
 import {
   checkDeferredConstraints,
   isReplaceable,
@@ -30,14 +34,14 @@ const CONCLUSIVE_ROLLBACKS = 3;
  *
  * After a rollback, that event's retry gets 2xx before the commit, and after `CONCLUSIVE_ROLLBACKS` every event of the route
  * does. Neither happens once this process has seen the middleware commit after a 503 on the route. The deferred constraints
- * are checked before any response. An acknowledged event that does not commit is parked as soon as the database is available.
+ * are checked before any response. An event that is acknowledged early is parked until its commit, so that it survives a crash.
  */
 export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
   return async (handler, event, call) => {
     const apply = () => applyInTransaction(handler, event, call);
     if (!outer.queryRunner?.isTransactionActive || isTestTransaction(outer)) return apply();
     if (isReplaceable(outer)) return outsideTransaction(apply);
-    let copy: UncommittedMessage;
+    let copy: UncommittedMessage | undefined;
     const applied = await applyInTransaction(handler, event, async (input) => {
       // Copy the event first, because the handler may change it.
       copy = toUncommittedMessage(handler.where, { event, settings: await localSettingsOf(outer) });
@@ -45,14 +49,18 @@ export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
       await checkDeferredConstraints(outer);
       return result;
     });
-    if (applied.outcome === 'duplicate') return applied;
+    if (applied.outcome === 'duplicate' || copy === undefined) return applied;
+    const message = copy;
     const seen = after503.get(handler) ?? [];
     if (seen !== 'commits' && (seen.includes(event.id) || seen.length >= CONCLUSIVE_ROLLBACKS)) {
-      new Logger('Inbox').warn(
-        `${handler.where} acknowledges event ${event.id} before the commit, because middleware rolls its transaction back after any other response. The event is lost if the process ends before that commit. ${ADVICE}`,
-      );
-      void rollbackOf(outer).then((rollback) => {
-        if (rollback === undefined) return;
+      const ended = rollbackOf(outer);
+      const unpark = await parkUntilCommit(outer, handler, event, message);
+      void ended.then((rollback) => {
+        if (rollback === undefined) {
+          // A row that stays is harmless: its redrive is a duplicate.
+          if (unpark) handler.inbox.shutdown.unfinished.add(runDetached(unpark).catch(() => undefined));
+          return;
+        }
         // The status did not cause the earlier rollbacks either.
         if (!rollback.hasTriedCommit && after503.get(handler) !== 'commits') after503.delete(handler);
         const error = new TransactionNotCommittedError(
@@ -60,7 +68,7 @@ export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
           rollback.cause,
         );
         new Logger('Inbox').error(error.message);
-        handler.inbox.failures?.parkAcknowledged({ error, handler, event }, copy);
+        handler.inbox.failures?.parkAcknowledged({ error, handler, event }, message);
       });
       return applied;
     }
@@ -74,4 +82,27 @@ export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
       handler.inbox.options.retryAfterSeconds,
     );
   };
+}
+
+/** @returns a function that removes the parked event. Undefined if it is not parked, which must not cause endless retries. */
+async function parkUntilCommit(
+  { queryRunner }: EntityManager,
+  handler: GuardedHandler,
+  event: ReceivedEvent,
+  copy: UncommittedMessage,
+): Promise<(() => Promise<void>) | undefined> {
+  const error = new TransactionNotCommittedError(
+    `event ${event.id} was acknowledged before the commit of middleware. If it stays parked, redrive it. ${ADVICE}`,
+  );
+  let reason = 'SQLite has only one connection';
+  try {
+    if (queryRunner && clientOf(queryRunner)) {
+      return await handler.inbox.failures?.parkUntilCommit({ error, handler, event }, copy);
+    }
+  } catch (cause) {
+    reason = describeError(cause);
+  }
+  const fields = { handler: handler.where, id: event.id, reason };
+  new Logger('Inbox').warn(`${logLine('event acknowledged before its commit, and not parked', fields)} ${ADVICE}`);
+  return undefined;
 }

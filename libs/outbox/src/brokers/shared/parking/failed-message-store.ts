@@ -139,6 +139,11 @@ export class FailedMessageStore {
     return (await this.query(this.dialect.park(this.names), values)).length > 0;
   }
 
+  /** Only for PostgreSQL. */
+  async unpark({ consumer, messageId }: FailedMessageKey): Promise<void> {
+    await this.query(queries.removeMessageSql(this.names), [consumer, messageId]);
+  }
+
   async list(filter: ParkedMessageFilter, limit: number): Promise<readonly ParkedMessage[]> {
     const rows = await this.query(this.dialect.list(this.names), [...(await this.filterValues(filter)), limit]);
     return rows.map(toParkedMessage);

@@ -43,6 +43,12 @@ export function forgetFailureOnSqliteSql({ failed }: InboxNames): string {
   return `delete from ${failed} where consumer_name = ? and message_id = ? and parked_at is null returning 1 as removed`;
 }
 
+/** Locks and deletes the row of a message, parked or not: $1 consumer, $2 message id. Uses the unique index. */
+export function removeMessageSql({ failed }: InboxNames): string {
+  return `with removed as (delete from ${failed} where consumer_name = $1 and message_id = $2 returning 1 as removed)
+select removed from removed`;
+}
+
 const PARKED_COLUMNS =
   'id, consumer_name, message_id, event_type, attempts, last_error, parked_at, source, content_type, headers, body';
 const PARKED = `parked_at is not null and ($1::text is null or consumer_name = $1) and ($2::bigint[] is null or id = any ($2::bigint[]))`;
