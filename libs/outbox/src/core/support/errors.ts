@@ -269,12 +269,10 @@ export class RelayNotChangedError extends OutboxError {
 export type RefusalStatus = 400 | 401 | 413 | 415 | 422;
 
 /**
- * The message is malformed, unsigned or of a type that this handler does not accept. A retry succeeds only after a
- * change of configuration.
+ * The message is malformed, unsigned, too large or invalid. A retry succeeds only after a change of configuration.
  *
  * What to do: read `problems` and the status. 401: compare the secrets of both sides, and their clocks. 413: raise
- * `maxBodyBytes`. 422: give the type a handler, or route it elsewhere. Otherwise fix the sender. Then redrive the
- * sender's dead letter or the parked message.
+ * `maxBodyBytes`. Otherwise fix the sender or the event class. Then redrive the sender's dead letter or the parked message.
  */
 export class InboxRefusedError extends OutboxError {
   /** One line for each invalid field. It may be empty. */
