@@ -23,7 +23,7 @@ function readDelivery(message: SourceMessage): SourceEvent {
   const payload = parseSourceBody(
     body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body,
   );
-  const subject = [memberAt(payload, 'action'), memberAt(payload, 'repository', 'id')];
+  const subject = [memberAt(payload, 'action') ?? null, memberAt(payload, 'repository', 'id') ?? null];
   return {
     id: headers['x-github-delivery'],
     type: typeOf(message),
