@@ -86,6 +86,6 @@ it('the error of a background route does not show a transformed sensitive value'
 });
 
 it('a refused request is logged with its HTTP status', async () => {
-  await errorOf('failing', 'user.left');
-  expect(logs).toContainEqual(expect.stringMatching(/^message refused .*status=422/));
+  await errorOf('failing', '');
+  expect(logs).toContainEqual(expect.stringMatching(/^message refused .*status=400/));
 });
