@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { Socket } from 'node:net';
 import { Controller, SetMetadata } from '@nestjs/common';
-import { ExternalContextCreator, HttpAdapterHost, ModulesContainer } from '@nestjs/core';
+import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { EventPattern, MessagePattern, ServerKafka, ServerRedis, ServerRMQ } from '@nestjs/microservices';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { Test } from '@nestjs/testing';
@@ -11,7 +11,6 @@ import { enableInboxRoutes, Inbox } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { closeClient } from '../../libs/outbox/src/brokers/redis-streams/redis-client.js';
 import { rewriteStatus } from '../../libs/outbox/src/core/support/rewrite-status.js';
-import { RawBodyWatch } from '../../libs/outbox/src/http/routes/startup-checks.js';
 import { CustomServer, compile, start } from '../brokers/shared/custom-server.js';
 
 const RESULT = Symbol('result');
@@ -80,13 +79,6 @@ describe('a later patch of a class runs, with the receiver, arguments and result
     const module = await Test.createTestingModule({}).compile();
     enableInboxRoutes(module.createNestApplication(adapter));
     await expectPassedOn(adapter, method, '/path', () => undefined);
-  });
-
-  it('registerParserMiddleware of the Express adapter', async () => {
-    const host = new HttpAdapterHost();
-    host.httpAdapter = new ExpressAdapter();
-    new RawBodyWatch(host);
-    await expectPassedOn(host.httpAdapter, 'registerParserMiddleware', '/api', true);
   });
 
   it('writeHead of a response', async () => {

@@ -18,12 +18,22 @@ export interface InboxServices {
   readonly failures?: Parking;
 }
 
+interface RouteFailure {
+  readonly error: unknown;
+  readonly handler: GuardedHandler;
+  readonly event: ReceivedEvent;
+}
+
 interface Parking {
+  /** Parks an event without reporting it, in a transaction of its own. Returns a function that removes it again. */
+  parkUntilCommit(failure: RouteFailure, message: UncommittedMessage): Promise<() => Promise<void>>;
   /** Parks an event that its sender will not deliver again, as soon as the database is available. */
-  parkAcknowledged(
-    failure: { readonly error: unknown; readonly handler: GuardedHandler; readonly event: ReceivedEvent },
-    message: { readonly source: string; readonly body: Buffer },
-  ): void;
+  parkAcknowledged(failure: RouteFailure, message: UncommittedMessage): void;
+}
+
+interface UncommittedMessage {
+  readonly source: string;
+  readonly body: Buffer;
 }
 
 /** A method that InboxGuard guards, as its decorators describe it. It is built once, at startup. */

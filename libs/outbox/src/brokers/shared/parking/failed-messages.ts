@@ -85,6 +85,13 @@ export class FailedMessages {
     }
   }
 
+  async parkUntilCommit(failure: HandlerFailure, uncommitted: UncommittedMessage): Promise<() => Promise<void>> {
+    const message = { ...uncommitted, contentType: 'application/json', headers: {} };
+    const row = toRow(failure, message);
+    if (await this.store.park(row, storableMessage(message))) return () => this.store.unpark(row);
+    throw new InboxConflictError(row.consumer, row.messageId);
+  }
+
   parkAcknowledged(
     failure: HandlerFailure & { readonly handler: GuardedHandler },
     uncommitted: UncommittedMessage,
