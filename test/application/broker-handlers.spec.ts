@@ -1,4 +1,3 @@
-import { setTimeout } from 'node:timers/promises';
 import { type CallHandler, type INestMicroservice, type Provider, ValidationPipe } from '@nestjs/common';
 import { APP_GUARD, APP_INTERCEPTOR, ModulesContainer } from '@nestjs/core';
 import { Transport } from '@nestjs/microservices';
@@ -7,8 +6,7 @@ import { ThrottlerGuard, ThrottlerModule } from '@nestjs/throttler';
 import { CloudEventDeserializer, ParkedMessageService } from 'nestjs-transactional-outbox';
 import { defer, lastValueFrom } from 'rxjs';
 import { DataSource } from 'typeorm';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { RabbitmqMessage } from '../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-message.js';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { TransactionContext } from '../../libs/outbox/src/core/transaction/transaction-context.js';
 import { Faults, InventoryHandlers, ShippingHandlers } from '../brokers/shared/inbox-service.js';
 import { inboxImports, orderPlaced, structured } from '../core/inbox/inbox-app.js';
@@ -82,30 +80,6 @@ describe.skipIf(rabbitmq.mayLack)('RabbitMQ handlers under a filter that discard
     onTestFinished(() => void Object.assign(ModulesContainer.prototype, { getRpcTargetRegistry }));
     const { parked } = await consume([], (service) => service.useGlobalInterceptors(skipHandlers));
     await expect.poll(parked, PATIENCE).toHaveLength(4);
-  });
-
-  it('a message that a guard has settled itself is not settled again, which would close the channel', async () => {
-    const requeue = vi.spyOn(RabbitmqMessage.prototype, 'deliverAgain');
-    onTestFinished(() => requeue.mockRestore());
-    const channels = new Set();
-    let first: object | undefined;
-    const { effects } = await consume([], (service) =>
-      service.useGlobalGuards({
-        async canActivate(context) {
-          const rmq = context.switchToRpc().getContext();
-          channels.add(rmq.getChannelRef());
-          if (first === undefined) rmq.getChannelRef().nack(rmq.getMessage(), false, false);
-          first ??= rmq;
-          if (rmq === first) return false;
-          await vi.waitUntil(() => requeue.mock.calls.length > 0, PATIENCE);
-          await setTimeout(requeue.mock.calls[0]?.[0]); // fires after the inbox's timer of the same length
-          await rmq.getChannelRef().checkExchange('amq.topic');
-          return true;
-        },
-      }),
-    );
-    await expect.poll(effects, PATIENCE).toHaveLength(2);
-    expect(channels.size).toBe(1);
   });
 
   it('a message that a guard rejects once is processed later, through strict pipes and interceptors', async () => {

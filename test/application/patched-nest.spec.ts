@@ -125,7 +125,7 @@ describe('a later patch of a class runs, with the receiver, arguments and result
     }
     const channel = new Channel();
     await expectPassedOn(server, 'setupChannel', channel, () => undefined);
-    for (const method of ['ack', 'nack', 'reject']) await expectPassedOn(channel, method, {});
+    for (const method of ['ack', 'nack', 'reject']) await expectPassedOn(channel, method, { fields: {} }, false);
   });
 
   it('the methods of the Kafka server and its parser', async () => {
@@ -183,7 +183,7 @@ describe('beside an inbox handler', () => {
   it("no offset is committed for an ordinary handler's Kafka topic", async () => {
     const server = await kafka({ subscribe: { fromBeginning: false } });
     const commitOffsets = vi.fn();
-    Object.assign(server, { consumer: { commitOffsets } });
+    Object.assign(server, { consumer: { commitOffsets, seek: vi.fn() } });
     patchClassOf(server, 'handleMessage');
     for (const topic of ['metrics', 'sum', 'orders']) await call(server, 'handleMessage', delivery(topic));
     expect(commitOffsets.mock.calls).toEqual([[[{ topic: 'orders', partition: 0, offset: '7' }]]]);

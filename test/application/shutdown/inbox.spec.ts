@@ -87,7 +87,7 @@ describe.each([
   });
 
   it.skipIf(mayLack)('records no failure for a handler that was interrupted by its abort signal', async () => {
-    const { app, failures } = await start(new MailClient(), interrupted, { parkAfter: 1 });
+    const { app, failures } = await start(new MailClient(), interrupted, { parkAfter: 1, shutdownGraceMs: 10 });
     await app.close();
     expect(await failures()).toEqual([]);
   });
@@ -160,7 +160,7 @@ it.skipIf(redis.mayLack)(
     const hooks = { onParked: (report: unknown) => parked.push(report) };
     const { transport, server } = await openRedisStream();
     onTestFinished(() => transport.close?.());
-    const consumer = await startInboxMicroservice(server, { parkAfter: 1, hooks }, [Consumer]);
+    const consumer = await startInboxMicroservice(server, { parkAfter: 1, shutdownGraceMs: 10, hooks }, [Consumer]);
     await Promise.all([publishOne(transport), started.opened]);
     await consumer.close();
     expect(parked).toEqual([]);

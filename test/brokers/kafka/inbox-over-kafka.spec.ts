@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import {
   ClientKafka,
+  type KafkaContext,
   MessagePattern,
   type MicroserviceOptions,
   type ServerKafka,
@@ -14,6 +15,7 @@ import { publishOne } from '../../core/transport/transport-events.js';
 import { loadExample } from '../../docs/load-example.js';
 import { type KafkaCluster, mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
 import { expectAdoption } from '../settlement/adoption.js';
+import { describeApplicationCode } from '../settlement/application-code.js';
 import { inboxController, on, publish, type Queue, startConsumer } from '../settlement/consumer.js';
 import { describeSettlementRule } from '../settlement/rule.js';
 import { describeInboxOver } from '../shared/inbox-over-brokers.js';
@@ -104,6 +106,20 @@ describeSettlementRule({
   mayLack: mayLackKafka,
   open: openTopic,
   sizeLimit: { parser: { maxMessageSize: 2000 } },
+});
+
+const positionOf = (context: KafkaContext, step: number) => ({
+  topic: context.getTopic(),
+  partition: context.getPartition(),
+  offset: String(Number(context.getMessage().offset) + step),
+});
+
+describeApplicationCode<KafkaContext>({
+  name: 'Kafka',
+  mayLack: mayLackKafka,
+  open: openTopic,
+  acknowledge: (context) => context.getConsumer().commitOffsets([positionOf(context, 1)]),
+  rejections: { 'a seek to its record': (context) => context.getConsumer().seek(positionOf(context, 0)) },
 });
 
 describe.skipIf(mayLackKafka)('on Kafka', () => {

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { type CallHandler, type ExecutionContext, UseGuards, UseInterceptors } from '@nestjs/common';
 import { APP_INTERCEPTOR } from '@nestjs/core';
 import { MessagePattern, RmqContext } from '@nestjs/microservices';
@@ -9,10 +8,7 @@ import {
   defer,
   EMPTY,
   finalize,
-  ignoreElements,
   lastValueFrom,
-  merge,
-  NEVER,
   type Observable,
   takeUntil,
   tap,
@@ -70,21 +66,6 @@ for (const { name, mayLack, open } of BROKERS) {
       await close();
       await letInAgain(database);
       await expect.poll(queue.remaining).toBe(1);
-    });
-
-    it('lets the handler return the message to the broker in a later attempt', async () => {
-      const queue = await open();
-      const { ack, options } = acknowledging();
-      const shipping = inboxController('shipping', on('order.placed'));
-      shipping.work
-        .mockRejectedValueOnce(new RetryLaterError('not paid yet', 10))
-        .mockImplementationOnce((context) =>
-          'accept' in context ? context.deliverAgain(0) : context.getChannelRef().nack(context.getMessage()),
-        );
-      await startConsumer(queue.consumer(), [shipping], options);
-      await publish(queue);
-      // Each delivery has its own context.
-      await expect.poll(() => new Set(ack.mock.calls.flat()).size).toBe(2);
     });
   });
 }
@@ -163,51 +144,6 @@ describe.skipIf(rabbitmq.mayLack)('an interceptor around the inbox', () => {
     await publish(queue, UNORDERED);
     await expect.poll(committed).toEqual(['shipping']);
   });
-
-  it('can acknowledge a committed event before its own work has ended', async () => {
-    const queue = await openRabbitmq();
-    const end = gate();
-    const { options } = acknowledging((call, ack) => merge(call.pipe(tap(ack)), NEVER).pipe(takeUntil(end.opened)));
-    const shipping = inboxController('shipping', on('order.placed'));
-    const { committed } = await startConsumer(queue.consumer({ prefetchCount: 1 }), [shipping], options);
-    await Promise.all([publish(queue, UNORDERED), publish(queue, UNORDERED)]);
-    await expect.poll(committed).toHaveLength(2);
-    end.open();
-  });
-});
-
-it.skipIf(rabbitmq.mayLack).each([
-  ['discards a message that a guard has denied', 'guard', ['shipping'], 0],
-  ['keeps a message that another inbox handler may need', 'guard', ['shipping', 'billing'], 1],
-  ['keeps a message for which an interceptor has failed', 'interceptor', ['shipping'], 1],
-])('a later acknowledgement %s', async (_, kind, consumers, remaining) => {
-  const queue = await openRabbitmq();
-  const confirmed = gate();
-  const acknowledgeLater = vi.fn((host: ExecutionContext) =>
-    confirmed.opened.then(() => acknowledge(host.switchToRpc().getContext())),
-  );
-  const canActivate = (host: ExecutionContext) => {
-    void acknowledgeLater(host);
-    return false;
-  };
-  const intercept = (host: ExecutionContext) => {
-    void acknowledgeLater(host);
-    return throwError(() => new Error('no tenant'));
-  };
-  const stop = kind === 'guard' ? UseGuards({ canActivate }) : UseInterceptors({ intercept });
-  const controllers = consumers.map((consumer) => inboxController(consumer, on('order.placed')));
-  for (const controller of controllers) stop(controller);
-  const { logged, close } = await startConsumer(queue.consumer(), controllers, {
-    redeliveryBaseMs: 3_600_000,
-    redeliveryCapMs: 3_600_000,
-    parkAfter: 100,
-  });
-  await publish(queue, UNORDERED);
-  await expect.poll(() => logged(/handler failed/)).not.toEqual([]);
-  confirmed.open();
-  await Promise.all(acknowledgeLater.mock.results.map(({ value }) => value));
-  await close();
-  await expect.poll(queue.remaining).toBe(remaining);
 });
 
 describe('a parked message is redriven through an interceptor', () => {
@@ -250,27 +186,6 @@ describe('a parked message is redriven through an interceptor', () => {
     });
     expect(context.getArgByIndex(0)).toBe(context.getMessage());
     for (const name of Object.getOwnPropertyNames(RmqContext.prototype)) expect(context[name]).toBeTypeOf('function');
-  });
-
-  it.skipIf(rabbitmq.mayLack).each<[string, (context: RmqContext) => unknown]>([
-    ['its channel', (context) => context.getChannelRef().publish('', randomUUID(), Buffer.from('audit'))],
-    ['a property', (context) => context.getMessage().properties.timestamp.toFixed()],
-  ])('that uses more of %s than was parked, if the context has those methods', async (_, use) => {
-    const around: Around = (call, _ack, context) => call.pipe(tap(() => 'getMessage' in context && use(context)));
-    await redrive(await openRabbitmq(), around);
-  });
-
-  it.skipIf(rabbitmq.mayLack)('on the method, which publishes if the context has a channel', async () => {
-    const queue = await openRabbitmq();
-    const audit = (context: RmqContext) => context.getChannelRef?.().publish('', randomUUID(), Buffer.from('audit'));
-    const { interceptor } = acknowledging((call, _, context) => call.pipe(tap(() => audit(context))));
-    const shipping = inboxController('shipping', on('order.placed'), PLACED, UseInterceptors(interceptor));
-    shipping.work.mockRejectedValue(new Error('out of stock'));
-    const { parked } = await startConsumer(queue.consumer(), [shipping]);
-    await publish(queue, UNORDERED);
-    await expect.poll(() => parked.list()).toHaveLength(1);
-    shipping.work.mockReset();
-    expect((await parked.redrive()).processed).toHaveLength(1);
   });
 
   it.skipIf(rabbitmq.mayLack)('that acknowledges and then fails, without a second call of the handler', async () => {
@@ -352,14 +267,6 @@ describe('a parked message is redriven through an interceptor', () => {
     fakeImmediates();
     expect((await parked.redrive()).processed).toHaveLength(1);
   });
-
-  it.for(BROKERS)('that looks for the methods of RmqContext on $name', async ({ mayLack, open }, { skip }) => {
-    skip(mayLack);
-    const { context } = await redrive(await open(), (call, ack, context) =>
-      'getChannelRef' in context ? call.pipe(tap(ack)) : call,
-    );
-    expect('getChannelRef' in context).toBe(false);
-  });
 });
 
 describe.skipIf(rabbitmq.mayLack)('a parked message is redriven to a handler', () => {
@@ -382,11 +289,6 @@ describe.skipIf(rabbitmq.mayLack)('a parked message is redriven to a handler', (
     expect(sendMail).toHaveBeenCalledOnce();
   });
 
-  it('that replies, if the context has a channel', async () => {
-    const { processed } = await redrive((context) => context.getChannelRef?.().sendToQueue('replies', Buffer.from('')));
-    expect(processed).toHaveLength(1);
-  });
-
   it('that returns it to the queue, and stays parked', async () => {
     const { failed } = await redrive((context) => context.getChannelRef().nack(context.getMessage(), false, true));
     expect(failed).toHaveLength(1);
@@ -394,24 +296,3 @@ describe.skipIf(rabbitmq.mayLack)('a parked message is redriven to a handler', (
 });
 
 const reject = (context: RmqContext) => context.getChannelRef().nack(context.getMessage(), false, false);
-
-it.skipIf(rabbitmq.mayLack).each<[string, 'class' | 'method', Around]>([
-  ['rejects it', 'class', (call, _, context) => call.pipe(tap(() => reject(context)))],
-  [
-    'acknowledges it before the attempt',
-    'class',
-    (call, ack) => merge(defer(async () => ack()).pipe(ignoreElements()), call),
-  ],
-  ['acknowledges it as part of the handler', 'method', (call, ack) => call.pipe(finalize(ack))],
-])('a failed event is not retried if an interceptor %s', async (_, target, around) => {
-  const queue = await openRabbitmq();
-  const decorate = UseInterceptors(acknowledging(around).interceptor);
-  const shipping = inboxController('shipping', on('order.placed'), PLACED, ...(target === 'method' ? [decorate] : []));
-  if (target === 'class') decorate(shipping);
-  shipping.work.mockRejectedValue(new Error('not wanted'));
-  const controllers = [shipping, inboxController('billing', on('order.paid'), {})];
-  const { committed } = await startConsumer(queue.consumer({ prefetchCount: 1 }), controllers);
-  for (const type of ['order.placed', 'order.paid']) await publish(queue, { type, ...UNORDERED });
-  await expect.poll(committed).toEqual(['billing']);
-  await expect.poll(() => shipping.work).toHaveBeenCalledOnce();
-});

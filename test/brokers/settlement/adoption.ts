@@ -14,7 +14,7 @@ import { createMigratedDatabase } from '../../support/database.js';
 import { letInAgain, shutOut } from '../../support/database-access.js';
 import { publish, type Queue, startConsumer, UNORDERED } from './consumer.js';
 
-/** More than the `prefetchCount` of the RabbitMQ page. */
+/** More than the `prefetchCount` of the RabbitMQ test. */
 const BURST = 25;
 
 interface Adoption {

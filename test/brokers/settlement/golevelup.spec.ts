@@ -1,4 +1,4 @@
-import { AmqpConnection, Nack } from '@golevelup/nestjs-rabbitmq';
+import { AmqpConnection } from '@golevelup/nestjs-rabbitmq';
 import { describe, expect, it } from 'vitest';
 import { rabbitmq } from '../../support/brokers.js';
 import { controller, inboxController, PLACED, publish, startConsumer } from './consumer.js';
@@ -87,13 +87,5 @@ describe.skipIf(rabbitmq.mayLack)('a golevelup consumer', () => {
     const { connection, health } = await start();
     await connection.cancelConsumer(connection.consumerTags[0] ?? '');
     expect(health().status).toBe('up');
-  });
-
-  it('logs a message that its handler rejects, and neither commits nor parks it', async () => {
-    const { queue, shipping, logged, committed, parked } = await start();
-    shipping.work.mockReturnValue(new Nack());
-    await publish(queue);
-    await expect.poll(() => logged(/rejected by its handler/)).toHaveLength(1);
-    expect([await committed(), await parked.list()]).toEqual([[], []]);
   });
 });

@@ -8,6 +8,7 @@ import type { ConsumedMessage } from '../../../libs/outbox/src/brokers/shared/me
 import { MessageServer, readParts } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
 import { resolveLimits } from '../../../libs/outbox/src/brokers/shared/message-server/message-server-options.js';
 import { InProcessHandlers } from '../../../libs/outbox/src/core/listeners/in-process-handlers.js';
+import { ListenerSlots } from '../../../libs/outbox/src/core/listeners/listener-slots.js';
 import { orderPlaced } from '../../core/inbox/inbox-app.js';
 import { Arrivals } from '../../core/transport/held-events.js';
 import { rabbitmq } from '../../support/brokers.js';
@@ -80,10 +81,11 @@ it('an in-process delivery rejects if the handler ran without the inbox guard', 
     wrapperOf: () => undefined,
   };
   const caller = { prepare: () => async () => undefined, watch: { explain: () => undefined } };
-  const inProcess = new InProcessHandlers(handlers as never, caller as never, {
-    limit: 1,
-    ceiling: 1,
-  });
+  const inProcess = new InProcessHandlers(
+    handlers as never,
+    caller as never,
+    new ListenerSlots({ limit: 1, ceiling: 1 }),
+  );
   await expect(inProcess.handle('shipping', { type: 'order.placed', payload: {} } as never)).rejects.toThrow(
     /did not call the listener/,
   );

@@ -70,7 +70,8 @@ describe('ListenerSlots', () => {
 
   /** Requests one slot for each letter, which is the name of its consumer. */
   function request(limit: number, ceiling: number, consumers: string) {
-    const slots = new ListenerSlots({ limit, ceiling }, new Set(consumers).size);
+    const slots = new ListenerSlots({ limit, ceiling });
+    slots.shareAmong(new Set(consumers).size);
     let started = '';
     const requests = [...consumers].map((consumer) => {
       const abort = new AbortController();

@@ -5,11 +5,7 @@ import { kafkaAdapter } from '../../../libs/outbox/src/brokers/kafka/consumer/ka
 import { rabbitmqAdapter } from '../../../libs/outbox/src/brokers/rabbitmq/consumer/rabbitmq-adapter.js';
 import { refuseUnsafeSubscribers } from '../../../libs/outbox/src/brokers/rabbitmq/golevelup/subscriber-settings.js';
 import type { GuardedServer } from '../../../libs/outbox/src/brokers/shared/broker-message.js';
-import {
-  type HandlerMethod,
-  NackError,
-  throwIfNack,
-} from '../../../libs/outbox/src/core/inbox/discovery/handler-method.js';
+import { type HandlerMethod, throwIfNack } from '../../../libs/outbox/src/core/inbox/discovery/handler-method.js';
 import { connectNestjsCls } from '../../../libs/outbox/src/core/transaction/libraries/nestjs-cls.js';
 import { captureLog } from '../../support/capture-log.js';
 
@@ -40,7 +36,7 @@ it("a handler that returns golevelup's renamed Nack fails", () => {
   class Nack2 {
     readonly requeue = true;
   }
-  expect(() => throwIfNack(new Nack2())).toThrow(NackError);
+  expect(() => throwIfNack(new Nack2())).toThrow('returned a Nack');
 });
 
 it("a large number keeps its digits if Nest's deserializer was renamed", () => {

@@ -17,7 +17,6 @@ const SOON = { parkAfter: 3, redeliveryBaseMs: 20, redeliveryCapMs: 50, retryAft
 
 describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of golevelup', () => {
   let database: TestDatabase;
-  let deadLetters: RabbitmqQueue;
   let queue: RabbitmqQueue;
   let transport: RabbitmqTransport;
   let consumer: ChildProgram;
@@ -25,15 +24,14 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
   beforeAll(async () => {
     await installNest11();
     database = await createTestDatabase();
-    deadLetters = await openRabbitmqQueue();
-    queue = await openRabbitmqQueue({ deadLetterExchange: deadLetters.name });
+    queue = await openRabbitmqQueue();
     transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name });
     consumer = await consume();
   }, 900_000);
 
   afterAll(async () => {
     await transport.close();
-    for (const own of [queue, deadLetters]) await own.close();
+    await queue.close();
     await database.drop();
   });
 
@@ -145,20 +143,15 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     await expect.poll(() => queue.waiting(), PATIENT).toBe(0);
   });
 
-  it('an event that its handler rejects with a Nack is dead-lettered, and nothing of it is recorded', async () => {
-    const event = order({ nack: 'reject' });
-    await publish(event);
-    await expect.poll(() => deadLetters.waiting(), PATIENT).toBe(1);
-    expect([await effects(event), callsFor(event), await failureOf(event)]).toEqual([0, 1, undefined]);
-    expect(await database.query('select 1 from processed_events where event_id = $1', [event.envelope.id])).toEqual([]);
-  });
-
-  it('a Nack that requeues an event counts as a failure, rolls back the handler, and eventually parks the event', async () => {
-    const event = order({ nack: 'requeue' });
-    await publish(event);
-    await expect.poll(() => failureOf(event), PATIENT).toMatchObject({ attempts: 3, is_parked: true });
-    expect([await effects(event), callsFor(event)]).toEqual([0, 3]);
-  });
+  it.each(['reject', 'requeue'] as const)(
+    'a Nack (%s) counts as a failure, rolls back the handler, and eventually parks the event',
+    async (nack) => {
+      const event = order({ nack });
+      await publish(event);
+      await expect.poll(() => failureOf(event), PATIENT).toMatchObject({ attempts: 3, is_parked: true });
+      expect([await effects(event), callsFor(event)]).toEqual([0, 3]);
+    },
+  );
 
   it('an event of a type that the handler does not subscribe to is ignored', async () => {
     const other = outgoingEvent({ type: 'order.paid', payload: { orderId: randomUUID() } });

@@ -1,7 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
-import type { ServerState } from '../../core/inbox/consumer-health.js';
-import type { HandlerFailure } from '../../core/inbox/failure.js';
+import type { ConsumerHealth, ServerState } from '../../core/inbox/consumer-health.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
@@ -12,6 +11,17 @@ import type { Routing } from './routing/routing.js';
 
 /** The longest redelivery delay of a message that a closing process leaves to another one. */
 export const HANDOVER_MS = 5000;
+
+/** What application code has asked of the broker for a reserved message. */
+export type SettlementRequest = 'accept' | 'deliver-again' | 'discard';
+
+/** Receives the calls with which application code tries to settle a message. None of them reaches the broker. */
+export interface Reservation {
+  readonly health: ConsumerHealth;
+  noteRequest(request: SettlementRequest): void;
+  /** Replaces the `signal` of the message's context. */
+  takeSignal(): AbortSignal;
+}
 
 /**
  * One message as its broker sees it, for all of its handlers. Each broker's adapter implements it. Exactly one of `accept`,
@@ -41,17 +51,10 @@ export interface BrokerMessage {
   raw(): RawMessage;
   /** Lets other messages run during `wait`, if the server limits how many run at once. */
   idle?(wait: Promise<unknown>): Promise<void> | undefined;
-  /** Runs `round` when there is a free slot. Undefined if the broker's own limit is enough. `stopping` aborts when no more rounds begin. */
-  runInSlot?<T>(round: () => Promise<T>, stopping: AbortSignal): Promise<T> | undefined;
-  /** Says after each round whether the message waits here only because of a RetryLaterError, and may be overtaken. */
-  setDeferred?(isDeferred: boolean): void;
-  /** Returns true if the failure is a rejection that the broker deals with, so that it is neither retried nor parked. */
-  takesRejection?(failure: HandlerFailure): boolean;
-  /**
-   * Makes an acknowledgement by the application's code have no effect, unless `isAllowed` returns true for that call. Until
-   * the next reservation, a rejection that follows such an acknowledgement has no effect either.
-   */
-  reserveAcknowledgement?(isAllowed: () => boolean): void;
+  /** Says whether the message waits for a retry or for an earlier event. Settling the message ends the wait. */
+  setWaiting?(isWaiting: boolean): void;
+  /** From now on, only the methods below settle the message. Called on arrival, and again before each attempt. */
+  reserve?(reservation: Reservation): void;
 
   accept?(): void | Promise<void>;
   deliverAgain?(delayMs: number): void | Promise<void>;
@@ -138,33 +141,57 @@ interface SettlingContext {
   /** Lets another message use this one's concurrency slot until `wait` resolves. */
   idle?(wait: Promise<unknown>): Promise<void>;
   /** Only in the library's servers. */
-  reserveAcknowledgement?(isAllowed: () => boolean): Settler;
+  setSeemsAccepted?(seemsAccepted: boolean): void;
   getMessage(): RawMessage;
   accept(): Promise<void>;
   deliverAgain(delayMs: number): Promise<void>;
 }
 
-type Settler = Pick<SettlingContext, 'accept' | 'deliverAgain'>;
-
-/** Servers whose context can settle a message: Redis Streams, JetStream, SQS and custom ones. Nothing is wrapped. */
+/** Servers whose context can settle a message: Redis Streams, JetStream, SQS and custom ones. */
 export const settlingAdapter: BrokerAdapter = {
   messageOf(context) {
     if (!isSettlingContext(context)) return undefined;
-    let settler: Settler = context;
+    const { signal } = context;
+    const [accept, deliverAgain] = [context.accept.bind(context), context.deliverAgain.bind(context)];
+    // While the inbox settles the message, one method of a custom context may call the other.
+    let isSettling = false;
+    const settle = async (send: () => Promise<void>): Promise<void> => {
+      isSettling = true;
+      try {
+        await send();
+      } finally {
+        isSettling = false;
+      }
+    };
     return {
       broker: 'a server whose context has accept() and deliverAgain()',
       redelivers: true,
-      canWait: context.signal !== undefined,
+      canWait: signal !== undefined,
       mayHaveRunBefore: context.isRedelivered,
       isNearDeliveryLimit: context.isNearDeliveryLimit,
-      closing: context.signal,
+      closing: signal,
       raw: () => context.getMessage(),
       idle: (wait) => context.idle?.(wait),
-      reserveAcknowledgement(isAllowed) {
-        settler = context.reserveAcknowledgement?.(isAllowed) ?? context;
+      reserve(reservation) {
+        context.setSeemsAccepted?.(false);
+        const reserved = {
+          async accept(): Promise<void> {
+            if (isSettling) return accept();
+            context.setSeemsAccepted?.(true);
+            reservation.noteRequest('accept');
+          },
+          deliverAgain: async (delayMs: number) =>
+            isSettling ? deliverAgain(delayMs) : reservation.noteRequest('deliver-again'),
+          get signal(): AbortSignal | undefined {
+            return isSettling ? signal : signal && reservation.takeSignal();
+          },
+        };
+        // A frozen context stays as it is.
+        for (const [name, member] of Object.entries(Object.getOwnPropertyDescriptors(reserved)))
+          Reflect.defineProperty(context, name, member);
       },
-      accept: () => settler.accept(),
-      deliverAgain: (delayMs) => settler.deliverAgain(delayMs),
+      accept: () => settle(accept),
+      deliverAgain: (delayMs) => settle(() => deliverAgain(delayMs)),
     };
   },
 

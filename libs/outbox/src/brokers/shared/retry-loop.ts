@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
-import { isInHandlerOf, type ReceivedEvent } from '../../core/event/envelope.js';
+import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../core/event/handlers.js';
+import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import type { HandlerFailure, Retry } from '../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js';
@@ -12,7 +13,15 @@ import { describeError } from '../../core/support/log-text.js';
 import { monotonicMs, waitFor } from '../../core/support/timing.js';
 import { type RawMessage, withExactNumbers } from '../../formats/message.js';
 import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
-import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, trySettle } from './broker-message.js';
+import { AttemptWatch } from './attempt-watch.js';
+import {
+  type BrokerMessage,
+  HANDOVER_MS,
+  type Reservation,
+  readBrokerMessage,
+  type SettlementRequest,
+  trySettle,
+} from './broker-message.js';
 import { copyInput } from './copy-input.js';
 import { brokerServicesOf } from './parking/failed-messages.js';
 import { PoisonMessageDetector } from './poison-message-detector.js';
@@ -29,8 +38,8 @@ export type NoteSkip = (type: string, source: string) => void;
  * Takes one broker message through all of its handlers, and then settles it with the broker. Each round has three steps:
  *
  * 1. Wait until a retry is due and, for an ordered event, until the earlier events of its aggregate have finished.
- * 2. Call the handlers under a PoisonMessageDetector. A handler that a guard or interceptor kept from running counts as
- *    failed.
+ * 2. Wait for a slot, which limits the connections in use, and call the handlers under a PoisonMessageDetector. A handler
+ *    that a guard or interceptor kept from running counts as failed.
  * 3. Accept the message if every handler has settled it. Otherwise return it to the broker, or go back to step 1.
  *
  * It goes back to step 1 when a redelivery would do harm: it would reorder an aggregate, or count toward the broker's
@@ -40,16 +49,19 @@ export type NoteSkip = (type: string, source: string) => void;
 export class RetryLoop implements Sender {
   /** One for each handler. */
   readonly messages: readonly InboundMessage[];
+  readonly apply: ApplyEvent;
   /** The first handler's inbox. Any inbox would do, because they all shut down together. */
   private readonly inbox: InboxServices;
   /** Aborts when this process should stop working on the message. */
   private readonly stopping: AbortSignal;
   private readonly poisonDetector: PoisonMessageDetector;
+  private readonly attempts: AttemptWatch;
+  private readonly reservation: Reservation;
   private place: Place | undefined;
   private isInOutage = false;
-  private hasBegunAttempt = false;
-  /** Whether a guard has denied the message's only inbox handler in the first round, so that no interceptor has run. */
-  private isDenied = false;
+  private releaseSlots: (() => void)[] = [];
+  /** The first request of a handler without the inbox that shares the message. */
+  private othersRequest: SettlementRequest | undefined;
   /** Set by `park()`. The body is then not parsed. */
   private refusal: Error | undefined;
   /** Resolves with whether the current round may run. */
@@ -57,15 +69,24 @@ export class RetryLoop implements Sender {
 
   constructor(
     private readonly broker: BrokerMessage,
-    handlers: readonly [GuardedHandler, ...GuardedHandler[]],
+    private readonly handlers: readonly [GuardedHandler, ...GuardedHandler[]],
     private readonly queues: AggregateQueues,
     /** Called if every handler ignores the message. */
     private readonly noteSkip?: NoteSkip,
+    /** The inbox handlers to whose guards, interceptors or method the calling code belongs. */
+    private readonly callers: () => readonly GuardedHandler[] = () => handlers,
   ) {
-    this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.inbox = handlers[0].inbox;
     this.stopping = this.inbox.shutdown.signalWith(broker.revoked ?? broker.closing);
+    this.attempts = new AttemptWatch(this.inbox, broker.closing);
+    this.apply = this.attempts.apply;
+    this.messages = handlers.map((handler) => new InboundMessage(handler, this));
     this.poisonDetector = new PoisonMessageDetector(broker, handlers[0]);
+    this.reservation = {
+      health: this.inbox.health,
+      noteRequest: (request) => this.noteRequest(request),
+      takeSignal: () => this.attempts.takeSignal(),
+    };
   }
 
   /**
@@ -79,17 +100,13 @@ export class RetryLoop implements Sender {
     let lastCall: PromiseSettledResult<T> | undefined;
     let decision: 'accept' | 'deliver-again' | 'wait' = 'wait';
     try {
+      broker.reserve?.(this.reservation);
       const exactData = this.refusal ? data : this.arrive(data);
       while (decision === 'wait' && (await this.waitForRound())) {
         const input = broker.canWait && broker.redelivers ? copyInput(exactData) : exactData;
-        const round = async (): Promise<boolean> => {
-          lastCall = await this.runRound(() => callHandlers(input));
-          return true;
-        };
-        const hasRun = await (broker.runInSlot?.(async () => this.mayBeginRound && round(), this.stopping) ?? round());
-        if (!hasRun) break;
+        lastCall = await this.runRound(() => callHandlers(input));
         decision = this.decide();
-        broker.setDeferred?.(decision === 'wait' && this.mayBeOvertaken);
+        broker.setWaiting?.(decision !== 'accept');
       }
       if (decision === 'accept') await this.accept();
     } catch (error) {
@@ -97,6 +114,7 @@ export class RetryLoop implements Sender {
       await trySettle(broker, () => broker.deliverAgain?.(HANDOVER_MS));
       throw error;
     } finally {
+      this.leaveSlots();
       this.place?.leave();
       endWork();
     }
@@ -123,21 +141,6 @@ export class RetryLoop implements Sender {
     return this.messages.some((message) => message.handler === handler && !message.hasReachedInbox);
   }
 
-  /**
-   * Whether an acknowledgement by the calling code may reach the broker. A guard may discard the message before the first
-   * attempt. From then until the commit, only a handler that has the message to itself may do so. The interceptors around
-   * the inbox may not, because a failed attempt looks like a success to them.
-   *
-   * @param callers the inbox handlers to whose guards, interceptors or method the calling code belongs.
-   */
-  mayAcknowledge(callers: readonly GuardedHandler[]): boolean {
-    if (this.messages.every(({ state, isJoined }) => state === 'settled' && !isJoined)) return true;
-    if (this.isDenied) return callers.length > 0;
-    if (!this.hasBegunAttempt) return callers.some((handler) => this.isDue(handler));
-    const event = this.messages.length === 1 ? this.messages[0]?.event : undefined;
-    return event !== undefined && isInHandlerOf(event);
-  }
-
   read(source: InboxSource | undefined): ReceivedEvent | Promise<ReceivedEvent> {
     if (this.refusal) throw this.refusal;
     return readBrokerMessage(this.broker.raw(), source);
@@ -145,9 +148,8 @@ export class RetryLoop implements Sender {
 
   /** An event that an InboxSource reads joins its aggregate's queue here, because its order was unknown before. */
   async waitForTurn(event: ReceivedEvent): Promise<Retry | undefined> {
-    this.hasBegunAttempt = true;
     if (this.broker.canWait && this.place === undefined && this.joinQueue(event)) {
-      this.turn = this.takeTurn((turn) => this.poisonDetector.suspendDuring(() => this.idle(turn)));
+      this.turn = this.takeTurn((turn) => this.poisonDetector.suspendDuring(() => this.withoutSlots(turn)));
     }
     const hasTurn = (await this.turn) ?? true;
     const isClosing = this.broker.redelivers && this.inbox.shutdown.signal.aborted;
@@ -161,15 +163,14 @@ export class RetryLoop implements Sender {
     manager: () => EntityManager,
   ): Promise<HandlerAttempt> {
     const number = await brokerServicesOf(handler.inbox).failures.attemptNumber(manager(), handler.consumer, event.id);
-    return { number, signal: this.stopping };
+    return { number, signal: this.attempts.takeSignal() };
   }
 
   async fail(failure: HandlerFailure, inbox: InboxServices): Promise<Retry | undefined> {
-    this.hasBegunAttempt = true;
     const { failures, shutdown } = brokerServicesOf(inbox);
     const { broker } = this;
-    if (broker.takesRejection?.(failure)) return undefined;
-    if (broker.redelivers) return failures.decide(shutdown.excuse(failure, broker.closing), broker.raw(), true);
+    if (broker.redelivers)
+      return failures.decide(shutdown.excuse(this.attempts.attribute(failure), broker.closing), broker.raw(), true);
     // A message that can be neither parked nor redelivered is lost, which decide() logs.
     return failures.decide(failure, broker.raw(), false).catch(() => undefined);
   }
@@ -178,22 +179,14 @@ export class RetryLoop implements Sender {
     return this.messages.flatMap(({ retry }) => retry ?? []);
   }
 
-  /** After the broker has taken the message back, a round only serves to detect the end of an outage. */
-  private get mayBeginRound(): boolean {
-    if (!this.stopping.aborted) return true;
-    return (
-      this.isInOutage &&
-      !this.inbox.shutdown.signal.aborted &&
-      this.messages.some(({ handler }) => handler.inbox.health.isWaitingForDatabase)
-    );
+  private get hasSource(): boolean {
+    return this.handlers.some(({ source }) => source !== undefined);
   }
 
-  /** Not if the event is ordered, or unread: a quorum queue would return the events of its aggregate in another order. */
-  private get mayBeOvertaken(): boolean {
-    if (this.place !== undefined || this.stopping.aborted) return false;
-    return this.messages.every(
-      ({ retry, event }) => retry === undefined || (retry.reason === 'deferral' && event !== undefined),
-    );
+  private noteRequest(request: SettlementRequest): void {
+    const callers = this.callers();
+    if (callers.length === 0) this.othersRequest ??= request;
+    else if (request !== 'accept') this.attempts.reject(callers);
   }
 
   /** Returns the data for the handlers. */
@@ -201,12 +194,12 @@ export class RetryLoop implements Sender {
     const { broker } = this;
     // Join the aggregate's queue on arrival, because an asynchronous guard could reorder the messages.
     if (broker.canWait) this.joinQueue(peekOrderedEvent(broker.raw()));
-    const hasSource = this.messages.some(({ handler }) => handler.source !== undefined);
-    return hasSource ? withExactNumbers(data, broker.raw().body) : data;
+    return this.hasSource ? withExactNumbers(data, broker.raw().body) : data;
   }
 
   private joinQueue(event: ReceivedEvent | undefined): boolean {
-    const aggregate = orderedAggregateOf(event);
+    const isOrdered = this.handlers.some(({ ordered }) => ordered !== false);
+    const aggregate = isOrdered ? orderedAggregateOf(event) : undefined;
     this.place = aggregate === undefined ? undefined : this.queues.join({ aggregate, sequence: event?.sequence });
     return this.place !== undefined;
   }
@@ -217,6 +210,9 @@ export class RetryLoop implements Sender {
     this.isInOutage = next?.reason === 'outage';
     this.turn = next === undefined ? this.takeTurn() : this.waitForRetry(next);
     if (!(await this.turn)) return false;
+    await this.takeSlots();
+    // After the broker has taken the message back, a round only serves to detect the end of an outage.
+    if (this.isInOutage ? this.inbox.shutdown.signal.aborted : this.mustHandOver) return false;
     const nowMs = Math.max(monotonicMs(), next?.dueAtMs ?? 0);
     for (const message of this.messages) {
       if (message.retry !== undefined && message.retry.dueAtMs <= nowMs) message.arriveAgain();
@@ -241,8 +237,39 @@ export class RetryLoop implements Sender {
   /** Waits for earlier events. Later events also check `stopping`, so they cannot overtake a handed-over event. */
   private async takeTurn(wait = (turn: Promise<void>): Promise<void> => this.idle(turn)): Promise<boolean> {
     const turn = this.place?.takeTurn();
-    if (turn !== undefined) await wait(turn);
-    return !(this.broker.redelivers && this.stopping.aborted);
+    if (turn !== undefined) {
+      this.broker.setWaiting?.(true);
+      await wait(turn);
+      this.broker.setWaiting?.(this.retries.length > 0);
+    }
+    return !this.mustHandOver;
+  }
+
+  private get mustHandOver(): boolean {
+    return this.broker.redelivers && this.stopping.aborted;
+  }
+
+  /**
+   * Waits for one slot, and takes one more for each further handler. Messages with a source share one line, because their
+   * order is known only after they are read. The wait cannot be aborted: at a shutdown, each message passes its slot on.
+   */
+  private async takeSlots(): Promise<void> {
+    const [first, ...others] = this.handlers;
+    const line = this.hasSource ? this.broker.broker : first.consumer;
+    const release = await brokerServicesOf(first.inbox).slots.acquire(line, new AbortController().signal);
+    if (release !== undefined) this.releaseSlots.push(release);
+    this.releaseSlots.push(...others.map(({ inbox }) => brokerServicesOf(inbox).slots.occupy(line)));
+  }
+
+  private leaveSlots(): void {
+    for (const release of this.releaseSlots.splice(0)) release();
+  }
+
+  /** The earlier event needs a slot in order to finish. */
+  private async withoutSlots(turn: Promise<void>): Promise<void> {
+    this.leaveSlots();
+    await this.idle(turn);
+    await this.takeSlots();
   }
 
   private idle(wait: Promise<void>): Promise<void> {
@@ -255,20 +282,21 @@ export class RetryLoop implements Sender {
    */
   private async runRound<T>(callHandlers: () => Promise<T>): Promise<PromiseSettledResult<T> | undefined> {
     const culpritError = await this.poisonDetector.begin(this.isInOutage);
-    this.isDenied = false;
+    this.attempts.begin();
+    this.broker.reserve?.(this.reservation);
     try {
       if (culpritError !== undefined) {
         await Promise.all(this.messages.map((message) => message.abandon(culpritError)));
         return undefined;
       }
       const [call] = await Promise.allSettled([runIsolated(callHandlers)]);
-      this.isDenied = !this.hasBegunAttempt && this.messages.length === 1 && this.messages[0]?.state === 'arrived';
       const cause = call.status === 'rejected' ? call.reason : 'the handler was not called';
       await Promise.all(this.messages.map((message) => message.process(() => throwStopped(message, cause))));
       await Promise.all(this.messages.map((message) => message.confirmCommit()));
       return call;
     } finally {
       await this.poisonDetector.end();
+      this.leaveSlots();
     }
   }
 
@@ -287,7 +315,12 @@ export class RetryLoop implements Sender {
       this.inbox.health.countIgnored();
       this.noteSkip?.(String(this.messages[0]?.ignoredType), this.broker.raw().source);
     }
-    await trySettle(this.broker, () => this.broker.accept?.());
+    const { broker, othersRequest } = this;
+    // A redelivery runs only the handler that has asked for it, because the event is then a duplicate for the others.
+    const delayMs = this.inbox.options.retryAfterSeconds * 1000;
+    await trySettle(broker, () =>
+      othersRequest === 'deliver-again' ? broker.deliverAgain?.(delayMs) : broker.accept?.(),
+    );
   }
 
   private handOver(): void | Promise<void> {
@@ -321,7 +354,7 @@ function peekOrderedEvent(raw: RawMessage): ReceivedEvent | undefined {
 function throwStopped({ handler, stoppedBy }: InboundMessage, otherCause: unknown): never {
   const cause = stoppedBy ?? otherCause;
   throw new DeliveryError(
-    `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'.`,
+    `A guard or interceptor stopped the message before ${handler.where}: ${describeError(cause)}. If it is meant for HTTP, skip it when context.getType() !== 'http'. To discard a message, return early from the handler instead.`,
     cause,
   );
 }

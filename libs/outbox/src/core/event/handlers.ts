@@ -20,7 +20,7 @@ export const INHERITS_AGGREGATE = Symbol('nestjs-transactional-outbox:inherits-a
 export interface HandlerAttempt {
   /** From 1. Deferrals and outages do not count. Undefined if the sender of a request does not report it. */
   readonly number: number | undefined;
-  /** Aborts when the sender stops waiting or the consumer closes. */
+  /** Aborts when the sender stops waiting or the run is given up, as at the end of a shutdown's grace period. */
   readonly signal: AbortSignal;
 }
 

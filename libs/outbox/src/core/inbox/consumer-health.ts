@@ -34,6 +34,7 @@ export class ConsumerHealth {
   private readonly outages = new Map<string, Outage>();
   private readonly refusals = new Map<string, Refusal>();
   private readonly stalls = new Set<{ readonly handler: string }>();
+  private readonly blocks = new Set<{ readonly reason: string; readonly downAt: number }>();
   private readonly lostCommits = new Set<{ readonly consumer: string; readonly eventId: string }>();
   private ignoredByInbox = 0;
 
@@ -54,6 +55,13 @@ export class ConsumerHealth {
       clearTimeout(timer);
       this.stalls.delete(stall);
     };
+  }
+
+  /** Reports a warning, and a problem after `stalledAfterMs`, until the returned function is called. */
+  reportBlocked(reason: string): () => void {
+    const block = { reason, downAt: monotonicMs() + this.stalledAfterMs };
+    this.blocks.add(block);
+    return () => this.blocks.delete(block);
   }
 
   /** A broker message is held in this process until the database is available. */
@@ -110,10 +118,11 @@ export class ConsumerHealth {
     const stalls = [...this.stalls].map(
       ({ handler }) => `${handler} has not finished a message within ${this.stalledAfterMs} ms`,
     );
-    return [...servers, ...outages, ...new Set(stalls)];
+    const blocks = [...this.blocks].filter(({ downAt }) => downAt <= monotonicMs()).map(({ reason }) => reason);
+    return [...servers, ...outages, ...new Set([...stalls, ...blocks])];
   }
 
-  /** Consumers whose last event met a database outage, and lost commits. The process itself keeps receiving. */
+  /** Consumers whose last event met a database outage, lost commits, and blocked consumers. */
   get warnings(): readonly string[] {
     const refusals = [...withoutExpired(this.refusals)].map(([consumer, { reason }]) =>
       describeOutage(consumer, reason),
@@ -124,7 +133,7 @@ export class ConsumerHealth {
         ({ consumer, eventId }) =>
           `consumer "${consumer}" acknowledged event ${eventId}, but its commit failed. Redrive the parked message`,
       );
-    return [...refusals, ...losses];
+    return [...refusals, ...losses, ...new Set([...this.blocks].map(({ reason }) => reason))];
   }
 
   private currentOutages(): ReadonlyMap<string, Outage> {

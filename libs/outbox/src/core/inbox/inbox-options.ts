@@ -57,7 +57,7 @@ export interface InboxModuleOptions {
   readonly redeliveryCapMs?: number;
   /** How long RetryLaterError can defer a broker message until it is parked. Keep it below the broker's retention; default 86,400,000 ms. */
   readonly maxDeferAgeMs?: number;
-  /** Milliseconds after which a running broker handler is logged and reported to health checks; default 300,000. */
+  /** Milliseconds after which a running broker handler, or a prefetch full of waiting events, makes health `down`; default 300,000. */
   readonly stalledAfterMs?: number;
   /** Time that running broker handlers and hooks have to finish at shutdown; default 10,000 ms. */
   readonly shutdownGraceMs?: number;
@@ -84,8 +84,9 @@ export interface InboxModuleOptions {
    */
   readonly globalEnhancers?: boolean;
   /**
-   * Maximum number of listeners with a transaction that run at once, each on one connection; 1 to 10,000. If unset, it is
-   * half of the DataSource's pool, and more for a consumer that would otherwise wait for the slow runs of others.
+   * Maximum number of broker handlers and listeners with a transaction that run at once, each on one connection; 1 to
+   * 10,000. If unset, it is half of the DataSource's pool, and more for a consumer that would otherwise wait for the slow
+   * runs of others.
    */
   readonly listenerConcurrency?: number;
   /** Isolation level of the transactions that the inbox opens. Default: the database's setting. */

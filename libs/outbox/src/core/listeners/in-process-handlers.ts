@@ -23,7 +23,7 @@ import { BatchRun } from './batch-run.js';
 import { explainRequestScope } from './diagnostics/request-scoped.js';
 import { IsolatingBatchRun } from './isolating-batch-run.js';
 import { deferUnknownType, Listener } from './listener.js';
-import { ListenerSlots, type SlotLimits } from './listener-slots.js';
+import type { ListenerSlots } from './listener-slots.js';
 
 /** The methods of one consumer. They all have the same `transaction` and `batch` options. */
 interface Consumer {
@@ -39,12 +39,11 @@ export class InProcessHandlers implements EventHandlers {
   private byName: ReadonlyMap<string, Consumer> | undefined;
   /** By consumer: why one of its methods cannot be called. */
   private readonly problems = new Map<string, string>();
-  private createdSlots: HandlerSlots | undefined;
 
   constructor(
     private readonly handlers: InboxHandlers,
     private readonly caller: HandlerCaller,
-    private readonly limits: SlotLimits,
+    private readonly sharedSlots: ListenerSlots,
   ) {}
 
   get consumers(): readonly string[] {
@@ -57,12 +56,7 @@ export class InProcessHandlers implements EventHandlers {
   }
 
   slots(consumer: string): HandlerSlots | undefined {
-    if (!this.prepare().get(consumer)?.needsSlot) return undefined;
-    this.createdSlots ??= new ListenerSlots(
-      this.limits,
-      [...this.prepare().values()].filter((one) => one.needsSlot).length,
-    );
-    return this.createdSlots;
+    return this.prepare().get(consumer)?.needsSlot ? this.sharedSlots : undefined;
   }
 
   listenersOf(consumer: string): readonly Listener[] {
@@ -133,6 +127,9 @@ export class InProcessHandlers implements EventHandlers {
       );
       byName.set(handler.consumer, consumer);
     }
+    const ofBrokers = this.handlers.all.filter(({ method }) => method.subscription && !method.isInProcess);
+    const ofListeners = [...byName.keys()].filter((name) => byName.get(name)?.needsSlot);
+    this.sharedSlots.shareAmong(new Set([...ofListeners, ...ofBrokers.map(({ handler }) => handler.consumer)]).size);
     this.byName = byName;
     return byName;
   }

@@ -19,7 +19,7 @@ interface ConsumerState {
 }
 
 /**
- * Limits how many listeners run at once, because each holds a connection of the application's pool.
+ * Limits how many listeners and broker handlers run at once, because each holds a connection of the application's pool.
  *
  * - A free slot goes to the consumer that has the fewest, and one of several consumers never takes all of them.
  * - If slow calls fill the slots, there are extra ones up to the ceiling, for consumers that have less than an equal share.
@@ -30,18 +30,16 @@ export class ListenerSlots implements HandlerSlots {
   private readonly consumers = new Map<string, ConsumerState>();
   /** Oldest first. */
   private readonly calls = new Set<{ readonly slowAtMs: number }>();
-  private readonly limitPerConsumer: number;
-  private readonly equalShare: number;
+  private consumerCount = 1;
   private readonly longRunLimiter: LongRunLimiter;
   private recheck: NodeJS.Timeout | undefined;
 
-  constructor(
-    private readonly limits: SlotLimits,
-    consumerCount: number,
-  ) {
-    this.limitPerConsumer = consumerCount > 1 ? Math.max(1, limits.limit - 1) : limits.limit;
-    this.equalShare = Math.max(1, Math.floor(limits.ceiling / consumerCount));
+  constructor(private readonly limits: SlotLimits) {
     this.longRunLimiter = new LongRunLimiter(Math.max(1, limits.ceiling - 1));
+  }
+
+  shareAmong(consumerCount: number): void {
+    this.consumerCount = Math.max(1, consumerCount);
   }
 
   acquire(consumer: string, signal: AbortSignal): Promise<(() => void) | undefined> {
@@ -75,6 +73,10 @@ export class ListenerSlots implements HandlerSlots {
     return release;
   }
 
+  private get limitPerConsumer(): number {
+    return this.consumerCount > 1 ? Math.max(1, this.limits.limit - 1) : this.limits.limit;
+  }
+
   private admit(): void {
     for (let next = this.nextConsumer(); next !== undefined && this.hasSlotFor(next); next = this.nextConsumer()) {
       const [start] = next.waiting;
@@ -93,7 +95,8 @@ export class ListenerSlots implements HandlerSlots {
   private hasSlotFor({ running }: ConsumerState): boolean {
     const { limit, ceiling } = this.limits;
     if (this.calls.size < limit) return true;
-    if (running >= this.equalShare || this.calls.size >= ceiling) return false;
+    const equalShare = Math.max(1, Math.floor(ceiling / this.consumerCount));
+    if (running >= equalShare || this.calls.size >= ceiling) return false;
     // The time until fewer than `limit` of the running calls are younger than SLOW_MS.
     const waitMs = ([...this.calls].at(-limit)?.slowAtMs ?? 0) - monotonicMs();
     if (waitMs > 0) this.recheckIn(waitMs);

@@ -12,7 +12,8 @@ export interface InboxHealth {
   /**
    * `down` when a server is not receiving, a broker consumer's database has failed again on a retry, or a handler has
    * stalled. `degraded` when the last event of any consumer, such as an HTTP route, met a database outage, or while an
-   * event that a route acknowledged before a failed commit waits for a redrive.
+   * event that a route acknowledged before a failed commit waits for a redrive. A RabbitMQ consumer whose prefetch is
+   * full of waiting events is `degraded`, and `down` after `stalledAfterMs`.
    */
   readonly status: 'up' | 'degraded' | 'down';
   /** One line for each problem. */

@@ -35,6 +35,7 @@ import { RequestReceiver } from '../../core/inbox/nest/inbox.guard.js';
 import { aggregateDigest } from '../../core/inbox/store/inbox-store.js';
 import { EventBusBridge } from '../../core/listeners/event-bus/event-bus-bridge.js';
 import { InProcessHandlers } from '../../core/listeners/in-process-handlers.js';
+import { ListenerSlots } from '../../core/listeners/listener-slots.js';
 import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { InboxTelemetry } from '../../core/telemetry/inbox-telemetry.js';
 import { MAX_BODY_BYTES } from '../../http/routes/enable-inbox-routes.js';
@@ -183,7 +184,7 @@ function memoryInboxProviders(
                 isInProcess && takenClassesOf(controller.prototype, name).includes(eventClass),
             );
         return new TestListeners(
-          inboxes.map((inbox) => new InProcessHandlers(inbox, caller, UNLIMITED)),
+          inboxes.map((inbox) => new InProcessHandlers(inbox, caller, new ListenerSlots(UNLIMITED))),
           outbox,
           queue,
           recording.hasListener,

@@ -6,7 +6,7 @@ import { describeError, logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
 import { parkUndecoded } from '../../shared/parking/park-undecoded.js';
-import { failedCommitOf, type KafkaContext, KafkaMessage } from './kafka-message.js';
+import { commitOffset, failedCommitOf, type KafkaContext, KafkaMessage, reserveTopic } from './kafka-message.js';
 import {
   type KafkaConsumer,
   type KafkaCrash,
@@ -36,7 +36,7 @@ export const kafkaAdapter: BrokerAdapter = {
 
   adviseOtherHandlers(server) {
     if (!isKafkaServer(server)) return undefined;
-    return 'With "autoCommit: false", they must commit their own offsets, or a restart repeats or skips their messages. The exception is a topic that also has an inbox handler: never commit there. See "Handlers without the inbox" in docs/transports/kafka.md.';
+    return 'With "autoCommit: false", they must commit their own offsets, or a restart repeats or skips their messages. See "Handlers without the inbox" in docs/transports/kafka.md.';
   },
 };
 
@@ -68,6 +68,9 @@ function wrapServer(server: KafkaServer, guarded: GuardedServer): void {
 
   wrapRequiredMethod(server, 'handleMessage', (handleMessage) => async (...args) => {
     const [delivery] = args;
+    // A subclass may commit before the record reaches a handler.
+    if (server.consumer && guarded.handlersFor(delivery.topic).length > 0)
+      reserveTopic(server.consumer, delivery.topic);
     await confirmMembership(delivery, failedCommitOf(server.consumer));
     // KafkaJS sends heartbeats only between messages, so a slow handler would be expelled from its group. An error, such as
     // a rebalance, recurs at KafkaJS's own heartbeat after this message and is handled there.
@@ -189,7 +192,7 @@ class KafkaSubscription {
     const name = `${topic} ${partition}`;
     const isFromBeginning = this.fromBeginning ?? hasTopic(this.guarded.eventPatterns, topic);
     if (isFromBeginning || this.committedPartitions.has(name) || !hasTopic(this.guarded.patterns, topic)) return;
-    await this.server.consumer?.commitOffsets([{ topic, partition, offset: message.offset }]);
+    if (this.server.consumer) await commitOffset(this.server.consumer, { topic, partition, offset: message.offset });
     this.committedPartitions.add(name);
   }
 }

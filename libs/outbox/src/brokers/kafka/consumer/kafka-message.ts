@@ -1,5 +1,6 @@
+import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import type { RawMessage } from '../../../formats/message.js';
-import type { BrokerMessage } from '../../shared/broker-message.js';
+import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
 import { contentOf, type KafkaConsumer, type KafkaPosition, type KafkaRecord } from './kafka-server.js';
 
 /** The members of Nest's `KafkaContext` that are used here. */
@@ -48,7 +49,13 @@ export class KafkaMessage implements BrokerMessage {
     };
   }
 
+  reserve(reservation: Reservation): void {
+    const { topic, partition, offset } = this.position;
+    reserveTopic(this.context.getConsumer(), topic).set(partition, { offset, reservation });
+  }
+
   accept(): Promise<void> {
+    this.release();
     const next = String(BigInt(this.position.offset) + 1n);
     return commitOffset(this.context.getConsumer(), { ...this.position, offset: next });
   }
@@ -63,6 +70,7 @@ export class KafkaMessage implements BrokerMessage {
   deliverAgain(delayMs: number): void {
     const consumer = this.context.getConsumer();
     const partitions = [{ topic: this.position.topic, partitions: [this.position.partition] }];
+    this.release();
     consumer.seek(this.position);
     consumer.pause(partitions);
     setTimeout(() => {
@@ -73,6 +81,40 @@ export class KafkaMessage implements BrokerMessage {
       }
     }, delayMs).unref();
   }
+
+  private release(): void {
+    const { topic, partition } = this.position;
+    RESERVED_TOPICS.get(this.context.getConsumer())?.get(topic)?.delete(partition);
+  }
+}
+
+/** By partition: the record that the inbox is working on. */
+type RunningRecords = Map<number, { readonly offset: string; readonly reservation: Reservation }>;
+
+const RESERVED_TOPICS = new WeakMap<KafkaConsumer, Map<string, RunningRecords>>();
+const OWN_COMMITS = new WeakSet<KafkaPosition>();
+
+/** From now on, only `commitOffset` commits this topic. A seek to a running record counts as a rejection of that record. */
+export function reserveTopic(consumer: KafkaConsumer, topic: string): RunningRecords {
+  const topics = RESERVED_TOPICS.get(consumer) ?? wrapConsumer(consumer);
+  const running = topics.get(topic) ?? new Map();
+  topics.set(topic, running);
+  return running;
+}
+
+function wrapConsumer(consumer: KafkaConsumer): Map<string, RunningRecords> {
+  const topics = new Map<string, RunningRecords>();
+  RESERVED_TOPICS.set(consumer, topics);
+  wrapRequiredMethod(consumer, 'commitOffsets', (commitOffsets) => async (positions = []) => {
+    const allowed = positions.filter((one) => OWN_COMMITS.has(one) || !topics.has(one.topic));
+    if (allowed.length > 0) await commitOffsets(allowed);
+  });
+  wrapRequiredMethod(consumer, 'seek', (seek) => (position) => {
+    const running = topics.get(position.topic)?.get(position.partition);
+    if (running?.offset === String(position.offset)) running.reservation.noteRequest('deliver-again');
+    else seek(position);
+  });
+  return topics;
 }
 
 function startsPartition(consumer: KafkaConsumer, { topic, partition }: KafkaPosition): boolean {
@@ -92,7 +134,8 @@ function startsPartition(consumer: KafkaConsumer, { topic, partition }: KafkaPos
 /** For each consumer, the error of a commit that ran out of retries since the consumer last joined its group. */
 const FAILED_COMMITS = new WeakMap<KafkaConsumer, Error | undefined>();
 
-async function commitOffset(consumer: KafkaConsumer, position: KafkaPosition): Promise<void> {
+export async function commitOffset(consumer: KafkaConsumer, position: KafkaPosition): Promise<void> {
+  OWN_COMMITS.add(position);
   try {
     await consumer.commitOffsets([position]);
   } catch (error) {

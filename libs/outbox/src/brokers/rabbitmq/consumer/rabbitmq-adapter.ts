@@ -11,8 +11,9 @@ import { withDeserialize } from '../../shared/nest-servers/wrap-deserializer.js'
 import { parkUndecoded } from '../../shared/parking/park-undecoded.js';
 import { AggregateQueues, RetryLoop } from '../../shared/retry-loop.js';
 import { UNREADABLE } from '../../shared/routing/routing.js';
+import type { Channel } from './inbox-channel.js';
 import { handlersOfOversized, type Packet, patternText, type SelectingServer } from './oversized-message.js';
-import { type Channel, MISMATCHED, type RabbitmqContext, RabbitmqMessage } from './rabbitmq-message.js';
+import { MISMATCHED, type RabbitmqContext, RabbitmqMessage } from './rabbitmq-message.js';
 import { keepSubscribed, type SubscribingServer } from './rabbitmq-subscription.js';
 
 const WILDCARD = /[*#]/;

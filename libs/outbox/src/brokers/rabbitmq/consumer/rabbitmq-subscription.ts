@@ -3,7 +3,8 @@ import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-metho
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { waitFor } from '../../../core/support/timing.js';
 import type { GuardedServer } from '../../shared/broker-message.js';
-import { type Channel, prepareChannel } from './rabbitmq-message.js';
+import type { Channel } from './inbox-channel.js';
+import { prepareChannel } from './rabbitmq-message.js';
 
 const OUTAGE_POLL_MS = 250;
 
@@ -31,7 +32,8 @@ export function keepSubscribed(server: SubscribingServer, guarded: GuardedServer
 
   wrapRequiredMethod(server, 'setupChannel', (setUp) => async (...args) => {
     const [channel] = args;
-    const closed = prepareChannel(channel, server, Number(server.options.prefetchCount));
+    const [{ health } = guarded.firstHandler().inbox] = guarded.inboxes;
+    const closed = prepareChannel(channel, health, Number(server.options.prefetchCount));
     const connection = server.server?.connection;
     const reconnect = (reason: string): void => {
       problem = reason;

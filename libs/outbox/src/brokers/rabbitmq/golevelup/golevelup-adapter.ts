@@ -1,18 +1,15 @@
-import { Logger } from '@nestjs/common';
 import type { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
-import { NackError } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
-import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import { attachMessages } from '../../../core/inbox/inbound-message.js';
 import type { InboxShutdown } from '../../../core/inbox/inbox-shutdown.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { DeliveryError } from '../../../core/support/errors.js';
-import { logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
-import type { BrokerMessage } from '../../shared/broker-message.js';
+import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
 import { AggregateQueues, type NoteSkip, RetryLoop } from '../../shared/retry-loop.js';
 import { SkippedTypes } from '../../shared/routing/skipped-types.js';
+import type { InboxChannel } from '../consumer/inbox-channel.js';
 import { connectionsOf } from './subscriber-settings.js';
 import { SubscriptionWatch } from './subscription-watch.js';
 
@@ -34,6 +31,7 @@ export function attachToGolevelup(
   /** By consumer. Each handler has its own subscription, so consumers do not wait for each other. */
   const queuesOf = new Map<string, AggregateQueues>();
   const subscribers = new Set<unknown>();
+  const watches: SubscriptionWatch[] = [];
 
   wrapRequiredMethod(creator, 'create', (create) => (...args) => {
     const callHandler = create(...args);
@@ -47,15 +45,22 @@ export function attachToGolevelup(
     queuesOf.set(handler.consumer, queues);
     const skipped = new SkippedTypes();
     const noteSkip: NoteSkip = (type, source) => skipped.note(type, `${source}, subscription of ${handler.where}`);
-    const subscriber = async (data: unknown, amqpMessage: AmqpMessage, ...others: unknown[]): Promise<unknown> => {
-      const message = new GolevelupMessage(amqpMessage, handler.inbox.shutdown);
+    const subscriber = async (data: unknown, amqpMessage: AmqpMessage, ...others: unknown[]): Promise<void> => {
+      const [channel] = watches.flatMap((watch) => watch.channelOf(amqpMessage, handler.inbox.health) ?? []);
+      const message = new GolevelupMessage(amqpMessage, channel, handler.inbox.shutdown);
       const loop = new RetryLoop(message, [handler], queues, noteSkip);
       attachMessages(amqpMessage, loop.messages);
-      return message.toResult(await loop.run(data, (input) => callHandler(input, amqpMessage, ...others)));
+      // The result is dropped, because golevelup would settle the message according to an interceptor's `Nack`.
+      await loop
+        .run(data, (input) => callHandler(input, amqpMessage, ...others))
+        .finally(() => channel?.release(amqpMessage));
+      if (!message.isAccepted)
+        throw new DeliveryError('The inbox has not processed the message, so it returns to its queue.');
     };
     // The connections exist by the time that golevelup builds its first handler.
     for (const connection of subscribers.size === 0 ? connectionsOf(modules) : []) {
       const watch = new SubscriptionWatch(connection, subscribers);
+      watches.push(watch);
       handlers.inbox.health.watch(`RabbitMQ connection "${connection.configuration.name}"`, () => watch.state);
     }
     subscribers.add(subscriber);
@@ -74,11 +79,11 @@ class GolevelupMessage implements BrokerMessage {
   readonly broker = 'RabbitMQ';
   readonly redelivers = true;
   readonly canWait = true;
-  private isAccepted = false;
-  private nack: object | undefined;
+  isAccepted = false;
 
   constructor(
     private readonly message: AmqpMessage,
+    private readonly channel: InboxChannel | undefined,
     private readonly shutdown: InboxShutdown,
   ) {}
 
@@ -94,13 +99,12 @@ class GolevelupMessage implements BrokerMessage {
     return toRawMessage(this.message);
   }
 
-  /** A handler that returns `new Nack()` sends the message to the queue's dead-letter exchange. */
-  takesRejection({ error, handler, event }: HandlerFailure): boolean {
-    if (!(error instanceof NackError) || error.nack.requeue) return false;
-    const fields = { consumer: handler.consumer, message: event?.id };
-    new Logger('Inbox').warn(logLine('message rejected by its handler', fields));
-    this.nack = error.nack;
-    return true;
+  reserve(reservation: Reservation): void {
+    this.channel?.reserve(this.message, reservation);
+  }
+
+  setWaiting(isWaiting: boolean): void {
+    this.channel?.setWaiting(this.message, isWaiting);
   }
 
   accept(): void {
@@ -116,11 +120,5 @@ class GolevelupMessage implements BrokerMessage {
   async handOver(): Promise<void> {
     await this.shutdown.untilModulesAreDestroyed();
     await pause(HOLD_WHILE_STOPPING_MS);
-  }
-
-  /** What golevelup gets from the handler. @throws DeliveryError to make it requeue the message. */
-  toResult(handlerResult: unknown): unknown {
-    if (this.isAccepted) return this.nack ?? handlerResult;
-    throw new DeliveryError('The inbox has not processed the message, so it returns to its queue.');
   }
 }

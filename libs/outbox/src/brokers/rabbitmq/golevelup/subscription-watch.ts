@@ -1,12 +1,12 @@
 import { type EventEmitter, errorMonitor } from 'node:events';
 import { Logger } from '@nestjs/common';
-import type { ServerState } from '../../../core/inbox/consumer-health.js';
+import type { ConsumerHealth, ServerState } from '../../../core/inbox/consumer-health.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
+import type { AmqpMessage } from '../../../formats/message.js';
+import { InboxChannel, type Channel as SettlingChannel } from '../consumer/inbox-channel.js';
 
 /** An amqplib channel. `consumers` has the tags of its active consumers. */
-interface Channel extends EventEmitter {
-  readonly consumers?: { has?(tag: string): boolean };
-}
+type Channel = EventEmitter & SettlingChannel & { readonly consumers?: { has?(tag: string): boolean } };
 
 /** golevelup's record of a consumer, which remains when RabbitMQ cancels that consumer. */
 interface Consumer {
@@ -18,6 +18,11 @@ interface Consumer {
 
 /** The members of golevelup's `AmqpConnection` that are used here. A test's stand-in may lack them. */
 export interface ConsumingConnection {
+  readonly configuration: {
+    readonly name: string;
+    readonly prefetchCount?: number;
+    readonly channels?: Readonly<Record<string, { readonly prefetchCount?: number }>>;
+  };
   readonly managedChannels?: Readonly<Record<string, { addSetup(setUp: (channel: Channel) => void): Promise<void> }>>;
   readonly consumerTags?: readonly string[];
   getConsumer?(tag: string): Consumer | undefined;
@@ -30,7 +35,8 @@ export interface ConsumingConnection {
  * on the same queue again. One that the application cancels is not lost.
  */
 export class SubscriptionWatch {
-  private readonly openChannels = new WeakSet<Channel>();
+  /** With the `prefetchCount` of each. */
+  private readonly openChannels = new Map<Channel, number | undefined>();
   /** The reason for each lost consumer. */
   private readonly lost = new Map<Consumer, string>();
 
@@ -39,9 +45,12 @@ export class SubscriptionWatch {
     private readonly connection: ConsumingConnection,
     private readonly handlers: ReadonlySet<unknown>,
   ) {
-    for (const managed of Object.values(connection.managedChannels ?? {})) {
+    const { channels, prefetchCount } = connection.configuration;
+    for (const [name, managed] of Object.entries(connection.managedChannels ?? {})) {
       // It fails only together with golevelup's own setup, which is logged.
-      managed.addSetup((channel) => this.watch(channel)).catch(() => undefined);
+      managed
+        .addSetup((channel) => this.watch(channel, channels?.[name]?.prefetchCount || prefetchCount))
+        .catch(() => undefined);
     }
   }
 
@@ -51,8 +60,14 @@ export class SubscriptionWatch {
     return reasons.length === 0 ? { state: 'up' } : { state: 'down', reason: reasons.join('; ') };
   }
 
-  private watch(channel: Channel): void {
-    this.openChannels.add(channel);
+  /** The channel that has just delivered the message, if it belongs to this connection. */
+  channelOf({ fields: { consumerTag = '' } }: AmqpMessage, health: ConsumerHealth): InboxChannel | undefined {
+    const [channel, prefetchCount] = [...this.openChannels].find(([one]) => one.consumers?.has?.(consumerTag)) ?? [];
+    return channel && InboxChannel.of(channel, health, prefetchCount);
+  }
+
+  private watch(channel: Channel, prefetchCount: number | undefined): void {
+    this.openChannels.set(channel, prefetchCount);
     channel.once('close', () => this.openChannels.delete(channel));
     // Runs before amqplib's listener, which forgets the tag.
     channel.prependListener('cancel', ({ consumerTag }: Pick<Consumer, 'consumerTag'>) =>

@@ -20,7 +20,8 @@ export interface Settlement {
 
 /**
  * The `@Ctx()` value in the library's servers. A message is settled once: by the inbox after the commit, or otherwise
- * by the server when the handler ends.
+ * by the server when the handler ends. For the message of an inbox handler, `accept()` does nothing, `deliverAgain()`
+ * fails the running attempt, and `signal` is that of `@InboxAttempt()`.
  *
  * The context of a custom server needs `getMessage()`, `accept()` and `deliverAgain()`. These members are optional:
  *
@@ -33,7 +34,6 @@ export interface Settlement {
  */
 export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
   #isSettled = false;
-  #mayAccept: (() => boolean) | undefined;
   /** A handler has called `accept()` on a reserved message, which is then settled as far as handlers can tell. */
   #seemsAccepted = false;
   #acknowledgement: Promise<void> | undefined;
@@ -69,20 +69,13 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
     return this.#isSettled || this.#seemsAccepted;
   }
 
-  /** Acknowledges the message, unless it is already settled, or the inbox withholds the acknowledgement until its commit. */
+  /** @internal The inbox has intercepted a call of `accept()`, or begins a new attempt. */
+  setSeemsAccepted(seemsAccepted: boolean): void {
+    this.#seemsAccepted = seemsAccepted;
+  }
+
+  /** Acknowledges the message, unless it is already settled. */
   async accept(): Promise<void> {
-    if (this.#mayAccept?.() === false) this.#seemsAccepted = true;
-    else await this.#accept();
-  }
-
-  /** @internal Lets `accept()` reach the broker only if `isAllowed`, and returns the methods that always do. */
-  reserveAcknowledgement(isAllowed: () => boolean): Settlement {
-    this.#mayAccept = isAllowed;
-    this.#seemsAccepted = false;
-    return { accept: () => this.#accept(), deliverAgain: (delayMs) => this.#deliverAgain(delayMs) };
-  }
-
-  async #accept(): Promise<void> {
     if (this.#isSettled) return;
     this.#isSettled = true;
     this.#acknowledgement = this.settlement.accept();
@@ -103,10 +96,6 @@ export class MessageContext extends BaseRpcContext<[ConsumedMessage]> {
 
   /** Requests a redelivery after `delayMs`, unless the message is already settled. */
   async deliverAgain(delayMs: number): Promise<void> {
-    if (!this.#seemsAccepted) await this.#deliverAgain(delayMs);
-  }
-
-  async #deliverAgain(delayMs: number): Promise<void> {
     if (this.#isSettled) return;
     this.#isSettled = true;
     await this.settlement.deliverAgain(delayMs);

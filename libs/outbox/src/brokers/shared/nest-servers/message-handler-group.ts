@@ -14,6 +14,7 @@ import {
 } from 'rxjs';
 import type { ReceivedEvent } from '../../../core/event/envelope.js';
 import type { HandlerAttempt } from '../../../core/event/handlers.js';
+import type { ApplyEvent } from '../../../core/inbox/apply-event.js';
 import type { HandlerFailure } from '../../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../../core/inbox/inbound-message.js';
@@ -23,6 +24,7 @@ import { runIsolated } from '../../../core/support/background.js';
 import { NonRetryableError, RetryLaterError } from '../../../core/support/errors.js';
 import { describeError } from '../../../core/support/log-text.js';
 import { withExactNumbers } from '../../../formats/message.js';
+import { AttemptWatch } from '../attempt-watch.js';
 import { type BrokerMessage, HANDOVER_MS, readBrokerMessage, trySettle } from '../broker-message.js';
 import { type AggregateQueues, type NoteSkip, RetryLoop } from '../retry-loop.js';
 
@@ -71,11 +73,12 @@ export class MessageHandlerGroup {
   /** Emits the results of the handlers after the message is settled. */
   receiveEvent(broker: BrokerMessage, [data, context, ...others]: Values): Observable<unknown> {
     const unguarded = broker.isOnlyForInbox ? [] : this.members.filter(({ guarded }) => guarded.length === 0);
-    const loop = new RetryLoop(broker, this.handlers, this.queues, unguarded.length > 0 ? undefined : this.noteSkip);
-    attachMessages(Object(context), loop.messages);
     const isShared = this.members.length > 1;
-    const callers = (): readonly GuardedHandler[] =>
-      isShared ? (CALLED_MEMBER.getStore()?.guarded ?? []) : this.handlers;
+    // A call from an unknown async context may belong to any handler.
+    const callers = (): readonly GuardedHandler[] => (isShared && CALLED_MEMBER.getStore()?.guarded) || this.handlers;
+    const noteSkip = unguarded.length > 0 ? undefined : this.noteSkip;
+    const loop = new RetryLoop(broker, this.handlers, this.queues, noteSkip, callers);
+    attachMessages(Object(context), loop.messages);
     const call = (member: GroupMember, args: Values): Promise<Values> =>
       isShared ? CALLED_MEMBER.run(member, callWithEvent, member, loop, args) : callWithEvent(member, loop, args);
     const callAll = (members: readonly GroupMember[], input: unknown): Promise<Values> =>
@@ -83,10 +86,6 @@ export class MessageHandlerGroup {
 
     let unguardedValues: Promise<Values> | undefined;
     const guardedValues = loop.run(data, (input) => {
-      // Each round may reject the message anew, unless a handler without the inbox may still run since the first one.
-      if (unguardedValues === undefined || unguarded.length === 0) {
-        broker.reserveAcknowledgement?.(() => loop.mayAcknowledge(callers()));
-      }
       unguardedValues ??= handledLater(callAll(unguarded, input));
       const due = this.members.filter(({ guarded }) => guarded.some((handler) => loop.isDue(handler)));
       return callAll(due, input);
@@ -131,6 +130,8 @@ const NOT_PROCESSED = {
  */
 class BrokerRequest implements Sender {
   readonly message: InboundMessage;
+  readonly apply: ApplyEvent;
+  private readonly attempts: AttemptWatch;
   private acknowledgement: Promise<void> | undefined;
   /** The reply for a NonRetryableError or RetryLaterError, which Nest would report as "Internal server error". */
   private errorReply: object | undefined;
@@ -140,7 +141,15 @@ class BrokerRequest implements Sender {
     private readonly handler: GuardedHandler,
     private readonly noteSkip: NoteSkip,
   ) {
+    const attempts = new AttemptWatch(handler.inbox, broker.closing);
+    this.attempts = attempts;
+    this.apply = attempts.apply;
     this.message = new InboundMessage(handler, this);
+    broker.reserve?.({
+      health: handler.inbox.health,
+      noteRequest: (request) => attempts.reject(request === 'accept' ? [] : [handler]),
+      takeSignal: () => attempts.takeSignal(),
+    });
   }
 
   /** @param callHandler calls the handler with its guards, interceptors, pipes and filters. */
@@ -165,8 +174,7 @@ class BrokerRequest implements Sender {
   }
 
   async attemptOf(): Promise<HandlerAttempt> {
-    const signal = this.handler.inbox.shutdown.signalWith(this.broker.revoked ?? this.broker.closing);
-    return { number: undefined, signal };
+    return { number: undefined, signal: this.attempts.takeSignal() };
   }
 
   succeed(outcome: Outcome): Promise<void> {
@@ -178,7 +186,7 @@ class BrokerRequest implements Sender {
   }
 
   async fail(failure: HandlerFailure): Promise<never> {
-    const excused = this.handler.inbox.shutdown.excuse(failure).error;
+    const excused = this.handler.inbox.shutdown.excuse(this.attempts.attribute(failure)).error;
     // The caller is asked to retry a failure that the shutdown caused.
     const error = excused === failure.error ? excused : new RetryLaterError(describeError(excused), HANDOVER_MS);
     if (error instanceof NonRetryableError || error instanceof RetryLaterError) {

@@ -170,12 +170,6 @@ function findGolevelupHandler(method: object): GolevelupHandler | undefined {
 }
 
 /** Rolls back the transaction of a handler that returned golevelup's `Nack`. */
-export class NackError extends DeliveryError {
-  constructor(readonly nack: { readonly requeue: unknown }) {
-    super('the handler returned a Nack');
-  }
-}
-
 export function throwIfNack(result: unknown): void {
   if (
     typeof result === 'object' &&
@@ -183,6 +177,8 @@ export function throwIfNack(result: unknown): void {
     isClassNamed(result.constructor, 'Nack') &&
     'requeue' in result
   ) {
-    throw new NackError(result);
+    throw new DeliveryError(
+      'The handler returned a Nack. Throw the cause instead, or NonRetryableError to park the message at once.',
+    );
   }
 }

@@ -1,0 +1,77 @@
+import { setMaxListeners } from 'node:events';
+import { type ApplyEvent, applyInTransaction } from '../../core/inbox/apply-event.js';
+import type { HandlerFailure } from '../../core/inbox/failure.js';
+import type { GuardedHandler, InboxServices } from '../../core/inbox/guarded-handler.js';
+import { DeliveryError } from '../../core/support/errors.js';
+
+/** A handler has given up without throwing. */
+class GaveUpError extends DeliveryError {}
+
+/** For each signal that aborts when a shutdown begins, one that aborts `shutdownGraceMs` later. */
+const AFTER_GRACE = new WeakMap<AbortSignal, AbortSignal>();
+
+/**
+ * Rolls back a broker handler that has given up without throwing: application code has rejected its message, or it has
+ * returned after its signal aborted. That signal aborts only when the grace period of a shutdown is over, because a
+ * handler that has finished its work would otherwise repeat it.
+ */
+export class AttemptWatch {
+  private readonly rejected = new Set<GuardedHandler>();
+  private givenSignal: AbortSignal | undefined;
+
+  /** @param closing of the message's server, which a standalone microservice closes before its modules. */
+  constructor(
+    private readonly inbox: InboxServices,
+    private readonly closing?: AbortSignal,
+  ) {}
+
+  /** Forgets the rejections of earlier attempts. */
+  begin(): void {
+    this.rejected.clear();
+  }
+
+  /** Has no effect on a handler that has already returned. */
+  reject(handlers: readonly GuardedHandler[]): void {
+    for (const handler of handlers) this.rejected.add(handler);
+  }
+
+  /** A handler that never asks for the signal may finish at any time. */
+  takeSignal(): AbortSignal {
+    const { shutdown, options } = this.inbox;
+    this.givenSignal ??= afterGrace(shutdown.signalWith(this.closing), options.shutdownGraceMs);
+    return this.givenSignal;
+  }
+
+  readonly apply: ApplyEvent = (handler, event, call) =>
+    applyInTransaction(handler, event, async (input) => {
+      this.throwIfRejected(handler);
+      const result = await call(input);
+      this.throwIfRejected(handler);
+      if (!this.givenSignal?.aborted) return result;
+      throw new GaveUpError(`${handler.where} returned after its signal had aborted.`);
+    });
+
+  /** Makes these errors count as the handler's, so that they cost no attempt during a shutdown. */
+  attribute(failure: HandlerFailure): HandlerFailure {
+    return failure.error instanceof GaveUpError ? { ...failure, isFromHandler: true } : failure;
+  }
+
+  private throwIfRejected(handler: GuardedHandler): void {
+    if (!this.rejected.has(handler)) return;
+    throw new GaveUpError(
+      `Application code rejected the message of ${handler.where}, so the attempt was rolled back. Throw the cause instead, or NonRetryableError to park the message at once.`,
+    );
+  }
+}
+
+function afterGrace(stopping: AbortSignal, graceMs: number): AbortSignal {
+  const known = AFTER_GRACE.get(stopping);
+  if (known !== undefined) return known;
+  const over = new AbortController();
+  setMaxListeners(0, over.signal);
+  AFTER_GRACE.set(stopping, over.signal);
+  const begin = (): void => void setTimeout(() => over.abort(), graceMs).unref();
+  if (stopping.aborted) begin();
+  else stopping.addEventListener('abort', begin);
+  return over.signal;
+}
