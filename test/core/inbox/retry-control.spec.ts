@@ -126,6 +126,7 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
       const [queue, ledger] = [await broker.open(), await openLedger()];
       const signals: AbortSignal[] = [];
       const service = await ledger.start(queue.consumer(), {
+        inbox: { shutdownGraceMs: 10 },
         work(step, { signal }) {
           signals.push(signal);
           if (step === 'a') throw new RetryLaterError('not yet', 3_600_000);
@@ -135,7 +136,7 @@ for (const broker of [RABBITMQ, REDIS, JETSTREAM]) {
       await expect.poll(ledger.effects, PATIENT).toEqual(['b']);
       expect(signals[0]?.aborted).toBe(false);
       await service.close();
-      expect(signals[0]?.aborted).toBe(true);
+      await expect.poll(() => signals[0]?.aborted).toBe(true);
     });
   });
 }
