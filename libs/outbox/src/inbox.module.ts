@@ -47,6 +47,7 @@ import { RequestReceiver } from './core/inbox/nest/inbox.guard.js';
 import { InProcessHandlers } from './core/listeners/in-process-handlers.js';
 import { checkIdleListeners } from './core/listeners/listener-explorer.js';
 import { InheritedOptions } from './core/listeners/listener-inbox-options.js';
+import { ListenerSlots } from './core/listeners/listener-slots.js';
 import type { OutdatedTables } from './core/schema/outdated-tables.js';
 import { type ExpectedTables, OutboxStartupModule, SchemaStartup } from './core/schema/schema-startup.js';
 import { SHUTDOWN_MODULES, ShutdownOrder } from './core/support/shutdown.js';
@@ -251,6 +252,7 @@ export function createInternals(
   const services: Omit<BrokerServices, 'service'> = {
     options,
     failures,
+    slots: createSlots(options, dataSource),
     crashState,
     crashMarks: database.failed,
     health,
@@ -274,15 +276,16 @@ export function createService(internals: Internals, dataSourceName: string): Inb
   return new InboxService(context, database.store, options, services.telemetry, erase);
 }
 
-export function createListeners(
-  { options, dataSource, caller }: Internals,
-  handlers: InboxHandlers,
-): InProcessHandlers {
+export function createListeners({ services, caller }: Internals, handlers: InboxHandlers): InProcessHandlers {
+  return new InProcessHandlers(handlers, caller, services.slots);
+}
+
+function createSlots(options: ResolvedInboxOptions, dataSource: DataSource): ListenerSlots {
   const poolSize = applicationPoolSize(dataSource.options);
   const limit = options.listenerConcurrency ?? Math.max(1, Math.floor(poolSize / 2));
   // A configured limit is never exceeded. Otherwise one connection always stays free for the application.
   const ceiling = options.listenerConcurrency ?? Math.max(limit, poolSize - 1);
-  return new InProcessHandlers(handlers, caller, { limit, ceiling });
+  return new ListenerSlots({ limit, ceiling });
 }
 
 /** Attaches the inbox to the broker servers, which can start before any lifecycle hook. */

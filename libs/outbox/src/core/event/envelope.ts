@@ -116,11 +116,6 @@ async function runWithCause<T>(cause: Cause | undefined, handler: () => Promise<
   }
 }
 
-/** Whether the calling code is part of a handler that is running for this event. */
-export function isInHandlerOf({ id }: HandledEvent): boolean {
-  return causes.getStore()?.cause?.event?.id === id;
-}
-
 /** The correlation and causation ids for an event that is emitted now; undefined outside a handler. */
 export function causationHeaders(): EventHeaders | undefined {
   return causes.getStore()?.cause?.headers;

@@ -46,6 +46,8 @@ export interface GuardedHandler {
   readonly where: string;
   readonly consumer: string;
   readonly keepResult: boolean;
+  /** False if a broker's event need not wait for the earlier ones of its aggregate. */
+  readonly ordered?: boolean | undefined;
   readonly onStale?: 'skip' | 'park' | undefined;
   /** The listener options. Set if the dispatcher calls the method: for a listener and for a background route. */
   readonly form: ListenerForm | undefined;

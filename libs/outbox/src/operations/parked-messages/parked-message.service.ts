@@ -1,4 +1,5 @@
 import { Logger } from '@nestjs/common';
+import { AttemptWatch } from '../../brokers/shared/attempt-watch.js';
 import { readBrokerMessage } from '../../brokers/shared/broker-message.js';
 import type {
   FailedMessageStore,
@@ -26,7 +27,7 @@ import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
 import type { Operation } from '../audit/operation-log.service.js';
-import { callInContext } from './parked-message-context.js';
+import { contextOf } from './parked-message-context.js';
 
 /** The ids of redriven parked messages, by outcome. */
 export interface RedriveResult {
@@ -164,12 +165,18 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
       read: () => uncommitted.event,
       apply: applyWithoutRequest({ method, handler }, uncommitted),
     };
-    const sender = { ...parkedAsSender(parked, handler, caller), ...asRoute };
-    const call = async (message: InboundMessage, context: object): Promise<unknown> =>
-      caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined })(message, payloadOf(parked), context);
-    const message = await callInContext(parked, handler, sender, call).catch((error: unknown) => {
+    const attempts = new AttemptWatch(handler.inbox);
+    const message = new InboundMessage(handler, { ...parkedAsSender(parked, handler, caller, attempts), ...asRoute });
+    const context = contextOf(parked, () => attempts.reject([handler]));
+    try {
+      await caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined })(
+        message,
+        payloadOf(parked),
+        context,
+      );
+    } catch (error) {
       throw caller.watch.explain(error, handler.where) ?? error;
-    });
+    }
     // A test's transaction may end only after the redrive.
     await message.confirmCommit({ waits: false });
     const isAdmitted = message.event !== undefined;
@@ -204,14 +211,20 @@ function noHandlerError({ id, source, consumer, eventType }: ParkedMessage): Con
   );
 }
 
-function parkedAsSender(parked: ParkedMessage, handler: GuardedHandler, caller: HandlerCaller): Sender {
+function parkedAsSender(
+  parked: ParkedMessage,
+  handler: GuardedHandler,
+  caller: HandlerCaller,
+  attempts: AttemptWatch,
+): Sender {
   const { inbox, where } = handler;
   return {
     rejectsOtherTypes: handler.source === undefined && isEncodedPacket(parked),
     read: (source) => readBrokerMessage(parked, source),
+    apply: attempts.apply,
     attemptOf: async ({ consumer }, event, manager) => ({
       number: await brokerServicesOf(inbox).failures.attemptNumber(manager(), consumer, event.id),
-      signal: inbox.shutdown.signal,
+      signal: attempts.takeSignal(),
     }),
     fail(failure) {
       const explanation = caller.watch.explain(failure.error, where);

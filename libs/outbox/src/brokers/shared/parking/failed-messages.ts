@@ -7,6 +7,7 @@ import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import type { UncommittedMessage } from '../../../core/inbox/routes/uncommitted-event.js';
 import { aggregateDigest } from '../../../core/inbox/store/inbox-store.js';
+import type { ListenerSlots } from '../../../core/listeners/listener-slots.js';
 import { detachHooks, type UnfinishedWork } from '../../../core/support/background.js';
 import {
   ConfigurationError,
@@ -214,6 +215,7 @@ function storableMessage({ source, contentType, headers, body }: RawMessage): Ra
 /** What InboxModule adds to the services of an inbox for messages from a broker. */
 export interface BrokerServices extends InboxServices {
   readonly failures: FailedMessages;
+  readonly slots: ListenerSlots;
   readonly crashState: SharedCrashState;
   readonly crashMarks: FailedMessageStore;
 }

@@ -55,6 +55,7 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
     where: handler.where,
     consumer: declaration.consumer,
     onStale: declaration.onStale,
+    ordered: declaration.ordered,
     keepResult: declaration.keepResult ?? false,
     form: handler.isInProcess || handler.isRoute ? declaration.form : undefined,
     isBackground: handler.isRoute && Boolean(declaration.background),

@@ -19,6 +19,8 @@ export interface InboxConsumerOptions {
   readonly source?: InboxSource | InboxSourceFactory;
   /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
   readonly onStale?: 'skip' | 'park';
+  /** False lets a broker's event run while an earlier one of its aggregate runs or waits for a retry. Default true. */
+  readonly ordered?: boolean;
   /** Accepted event classes or type names. Default: those of `@InboxEvent`, or all types without it. */
   readonly events?: readonly (EventClass | string)[];
   /**
@@ -36,6 +38,7 @@ const OPTION_NAMES: OptionNames<InboxConsumerOptions> = {
   keepResult: 'boolean',
   source: 'opaque',
   onStale: true,
+  ordered: 'boolean',
   events: 'opaque',
   background: BACKGROUND_OPTION_NAMES,
   maxBodyBytes: true,
@@ -126,6 +129,7 @@ function backgroundForm(consumer: string, options: InboxConsumerOptions): Listen
       `${where}: "background" must be true, or an object with "transaction" and settings of a destination.`,
     );
   }
+  if (options.ordered !== undefined) throw new ConfigurationError(`${where}: "ordered" belongs inside "background".`);
   if (keepResult) {
     throw new ConfigurationError(
       `${where}: "keepResult" cannot be combined with "background", which responds before the method runs.`,
