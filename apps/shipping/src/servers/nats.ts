@@ -4,6 +4,6 @@ import type { BrokerPlaces } from './broker.js';
 
 export function serversFor({ url, places }: BrokerPlaces): MicroserviceOptions[] {
   return places.map((place) => ({
-    strategy: new JetStreamServer({ nats: url, stream: place, durable: place }),
+    strategy: new JetStreamServer({ nats: url, stream: place, durable: place, activeConsumer: true }),
   }));
 }

@@ -3,5 +3,7 @@ import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/se
 import type { BrokerPlaces } from './broker.js';
 
 export function serversFor({ url, places }: BrokerPlaces): MicroserviceOptions[] {
-  return places.map((place) => ({ strategy: new RedisStreamsServer({ redis: url, streams: [place], group: place }) }));
+  return places.map((place) => ({
+    strategy: new RedisStreamsServer({ redis: url, streams: [place], group: place, activeConsumer: true }),
+  }));
 }

@@ -1,5 +1,7 @@
 import { InboxHealthService, RetryLaterError } from 'nestjs-transactional-outbox';
-import { describe, expect, it } from 'vitest';
+import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
+import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
+import { describe, expect, it, vi } from 'vitest';
 import { closedAfterTest, PATIENT } from '../../../brokers/shared/server-harness.js';
 import { gate } from '../../../support/gate.js';
 import { startTcpProxy } from '../../../support/tcp-proxy.js';
@@ -72,4 +74,48 @@ it.skipIf(JETSTREAM.mayLack)('JetStream: health is down while another process ke
     .toContain('earlier messages');
   await other.close();
   await expect.poll(ledger.effects, PATIENT).toEqual(['b:1', 'a:1']);
+});
+
+it('a Redis Streams or JetStream server must state "activeConsumer"', () => {
+  const redis = { redis: 'redis://127.0.0.1', streams: ['a'], group: 'a' };
+  const nats = { nats: '127.0.0.1', stream: 'a', durable: 'a' };
+  expect(() => new RedisStreamsServer(redis as never)).toThrow('"activeConsumer" is required');
+  expect(() => new JetStreamServer(nats as never)).toThrow('"activeConsumer" is required');
+});
+
+describe.skipIf(REDIS.mayLack)('Redis Streams: the active consumer', () => {
+  const takeOverAfterMs = 3_600_000;
+
+  it('leaves an entry to a reader without the option that is still working on it', async () => {
+    const [queue, ledger] = [await REDIS.open(), await openLedger()];
+    const resume = gate();
+    const [slow, active] = [vi.fn(() => resume.opened.then(() => true)), vi.fn(() => true)];
+    await publish(queue, 'a:1');
+    await ledger.start(queue.consumer({ takeOverAfterMs }), { guard: slow });
+    await expect.poll(() => slow.mock.calls, PATIENT).toHaveLength(1);
+    await publish(queue, 'a:2');
+    const proxy = closedAfterTest(await startTcpProxy(queue.url));
+    const url = proxy.through(queue.url);
+    await ledger.start(queue.consumer({ activeConsumer: true, takeOverAfterMs, url }), { guard: active });
+    for (let scans = 0; scans < 3; scans += 1) {
+      const scan = proxy.holdBack(/xpending/i);
+      await scan.held;
+      scan.letGo();
+    }
+    expect(active).not.toHaveBeenCalled();
+    resume.open();
+    await expect.poll(ledger.effects, PATIENT).toEqual(['a:1', 'a:2']);
+  });
+
+  it('does not wait for the entries of a predecessor that has closed', async () => {
+    const [queue, ledger] = [await REDIS.open(), await openLedger()];
+    const first = await ledger.start(queue.consumer({ activeConsumer: true, takeOverAfterMs }), {
+      work: (step) => step === 'a:1' && Promise.reject(new RetryLaterError('not here', 3_600_000)),
+    });
+    await publish(queue, 'a:1', 'a:2', 'b:1');
+    await expect.poll(ledger.effects, PATIENT).toEqual(['b:1']);
+    await first.close();
+    await ledger.start(queue.consumer({ activeConsumer: true, takeOverAfterMs }));
+    await expect.poll(ledger.effects, PATIENT).toEqual(['b:1', 'a:1', 'a:2']);
+  });
 });

@@ -30,6 +30,7 @@ export interface Queue {
     concurrency?: number;
     activeConsumer?: boolean;
     stalledAfterMs?: number;
+    takeOverAfterMs?: number;
   }): MicroserviceOptions;
 }
 
@@ -87,7 +88,7 @@ export const REDIS: Broker = {
       await client.del(stream);
       client.disconnect();
     });
-    const settings = { streams: [stream], group: 'ledger', takeOverAfterMs: 2000 };
+    const settings = { streams: [stream], group: 'ledger', takeOverAfterMs: 2000, activeConsumer: false };
     return {
       url: redis.url,
       transport: closedAfterTest(new RedisStreamsTransport({ redis: redis.url, stream: () => stream })),
@@ -112,7 +113,14 @@ export const JETSTREAM: Broker = {
       url: nats.url,
       transport: closedAfterTest(new NatsTransport({ nats: nats.url, subject: () => stream })),
       consumer: ({ url = nats.url, ...options } = {}) => ({
-        strategy: new JetStreamServer({ nats: url, stream, durable: 'ledger', ackWaitMs: 2000, ...options }),
+        strategy: new JetStreamServer({
+          nats: url,
+          stream,
+          durable: 'ledger',
+          ackWaitMs: 2000,
+          activeConsumer: false,
+          ...options,
+        }),
       }),
     };
   },

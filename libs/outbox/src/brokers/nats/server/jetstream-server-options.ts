@@ -16,8 +16,8 @@ export interface JetStreamServerOptions extends MessageServerOptions {
   readonly concurrency?: number;
   /** Milliseconds until a dead process's messages are redelivered; default 30,000. Used only when the durable consumer is created. */
   readonly ackWaitMs?: number;
-  /** Only one process of the durable consumer receives, which keeps order across processes and restarts; default false. */
-  readonly activeConsumer?: boolean;
+  /** True: only one process receives, which keeps order across processes and restarts. False: all do, in any order. */
+  readonly activeConsumer: boolean;
 }
 
 export const OPTION_NAMES: OptionNames<JetStreamServerOptions> = {

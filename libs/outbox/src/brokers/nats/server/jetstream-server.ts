@@ -19,7 +19,7 @@ import { logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
 import { checkOptions, requireWhole } from '../../../core/support/options.js';
 import { monotonicMs, waitFor, withDeadline } from '../../../core/support/timing.js';
-import { ActiveConsumer } from '../../shared/message-server/active-consumer.js';
+import { ActiveConsumer, requireActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import type { ConsumedMessage } from '../../shared/message-server/message-context.js';
 import { MessageServer, readParts, type WildcardSyntax } from '../../shared/message-server/message-server.js';
 import { resolveLimits } from '../../shared/message-server/message-server-options.js';
@@ -69,7 +69,7 @@ export class JetStreamServer extends MessageServer {
       open: async () => this.openSession(await connect()),
       close: ({ connection }) => connection.close(),
     });
-    if (!options.activeConsumer) return;
+    if (!requireActiveConsumer('JetStreamServer', options.activeConsumer)) return;
     this.lease = new JetStreamLease(
       options,
       (send) => this.request(({ manager }) => send(manager)),

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { checkOptions, type OptionNames, requireWhole } from '../../../core/support/options.js';
+import { requireActiveConsumer } from '../../shared/message-server/active-consumer.js';
 import { type MessageServerOptions, SERVER_OPTION_NAMES } from '../../shared/message-server/message-server-options.js';
 import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams-transport-options.js';
 
@@ -21,8 +22,8 @@ export interface RedisStreamsServerOptions extends MessageServerOptions {
   readonly concurrency?: number;
   /** Idle time in ms after which another consumer claims a pending entry; default 60,000. */
   readonly takeOverAfterMs?: number;
-  /** Only one process of the group reads each stream, which keeps order across processes and restarts; default false. */
-  readonly activeConsumer?: boolean;
+  /** True: only one process reads each stream, which keeps order across processes and restarts. False: all do, in any order. */
+  readonly activeConsumer: boolean;
 }
 
 const OPTION_NAMES: OptionNames<RedisStreamsServerOptions> = {
@@ -57,7 +58,7 @@ export function resolveRedisStreamsServerOptions(options: RedisStreamsServerOpti
     group,
     consumer: options.consumer ?? `${hostname()}-${process.pid}-${randomUUID().slice(0, 8)}`,
     startAt,
-    activeConsumer: options.activeConsumer ?? false,
+    activeConsumer: requireActiveConsumer('RedisStreamsServer', options.activeConsumer),
     takeOverAfterMs: requireWhole('RedisStreamsServer', 'takeOverAfterMs', options.takeOverAfterMs ?? 60_000, {
       min: 100,
     }),

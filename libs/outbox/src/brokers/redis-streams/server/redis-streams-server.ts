@@ -17,6 +17,8 @@ import {
 } from './redis-streams-server-options.js';
 
 const SCANS_PER_TAKE_OVER = 3;
+/** How often the active reader looks whether another consumer has finished an earlier entry. */
+const BLOCKED_POLL_MS = 100;
 
 /**
  * A NestJS microservice server that reads Redis Streams in a consumer group. An entry is acknowledged after its handlers,
@@ -118,6 +120,7 @@ export class RedisStreamsServer extends MessageServer {
       );
       const claimed = await reader.claimOldest(stream, known, count, this.closing);
       if (claimed.entries.length + claimed.deletedIds.length > 0) await this.takeClaimed(stream, claimed);
+      else if (claimed.isBlocked) await waitFor(BLOCKED_POLL_MS, this.closing);
       else await reader.read([stream], count, this.closing);
     });
   }
@@ -173,6 +176,8 @@ export class RedisStreamsServer extends MessageServer {
 }
 
 const BLOCK_MS = 1000;
+/** More than a reader holds at the highest `concurrency`. */
+const MOST_ABANDONED = 10_000;
 /** The cursor with which a scan of the pending entries starts and ends. */
 const SCAN_BOUNDARY = '0-0';
 
@@ -266,15 +271,23 @@ class GroupConnection {
     }, signal);
   }
 
-  /** Claims the oldest pending entries that are not `known`, whichever consumer has them. */
-  claimOldest(stream: string, known: ReadonlySet<string>, count: number, signal: AbortSignal): Promise<Claimed> {
+  /** Claims the oldest pending entries that are not `known`. It `isBlocked` at one that another consumer still renews. */
+  claimOldest(
+    stream: string,
+    known: ReadonlySet<string>,
+    count: number,
+    signal: AbortSignal,
+  ): Promise<Claimed & { readonly isBlocked: boolean }> {
+    const { group, consumer, takeOverAfterMs } = this.settings;
     return this.request(async (client) => {
-      const pending = await client.xpending(stream, this.settings.group, '-', '+', known.size + count);
-      const rows = (pending as PendingReply[]).filter(([id]) => !known.has(id)).slice(0, count); // as in read()
+      const pending = await client.xpending(stream, group, '-', '+', known.size + count);
+      const oldest = (pending as PendingReply[]).filter(([id]) => !known.has(id)).slice(0, count); // as in read()
+      const blockedAt = oldest.findIndex(([, owner, idleMs]) => owner !== consumer && idleMs < takeOverAfterMs);
+      const rows = blockedAt < 0 ? oldest : oldest.slice(0, blockedAt);
       const ids = rows.map(([id]) => id);
       // Reading has counted the first delivery, and each claim counts another.
       const redelivered = rows.filter(([, , , deliveries]) => deliveries > 1).map(([id]) => id);
-      return this.claim(client, stream, ids, new Set(redelivered));
+      return { ...(await this.claim(client, stream, ids, new Set(redelivered))), isBlocked: blockedAt >= 0 };
     }, signal);
   }
 
@@ -283,7 +296,22 @@ class GroupConnection {
     const holdFor = async (ms: number): Promise<boolean> =>
       Number(await this.request((client) => client.eval(HOLD_LEASE, 1, `${stream}:active:${group}`, consumer, ms))) ===
       1;
-    return { hold: () => holdFor(takeOverAfterMs), release: async () => void (await holdFor(1)) };
+    const release = async (): Promise<void> => {
+      await this.abandon(stream);
+      await holdFor(1);
+    };
+    return { hold: () => holdFor(takeOverAfterMs), release };
+  }
+
+  /** Makes this consumer's pending entries look idle, so that the next active reader need not wait for them. */
+  private abandon(stream: string): Promise<void> {
+    const { group, consumer, takeOverAfterMs } = this.settings;
+    return this.request(async (client) => {
+      const pending = await client.xpending(stream, group, '-', '+', MOST_ABANDONED, consumer);
+      const ids = (pending as PendingReply[]).map(([id]) => id); // as in read()
+      if (ids.length === 0) return;
+      await client.call('xclaim', [stream, group, consumer, 0, ...ids, 'IDLE', takeOverAfterMs, 'JUSTID']);
+    });
   }
 
   /** Resets the idle time of entries. With JUSTID, Redis does not count a delivery. */

@@ -1,8 +1,17 @@
 import type { LoggerService } from '@nestjs/common';
+import { ConfigurationError } from '../../../core/support/errors.js';
 import { logLine } from '../../../core/support/log-text.js';
 import { untilAborted, waitFor } from '../../../core/support/timing.js';
 
 const STANDBY_POLL_MS = 500;
+
+/** No default is right for everyone: one reader limits the throughput, and several reorder an aggregate's events. */
+export function requireActiveConsumer(server: string, activeConsumer: boolean | undefined): boolean {
+  if (activeConsumer !== undefined) return activeConsumer;
+  throw new ConfigurationError(
+    `${server}: "activeConsumer" is required. Set it to true to keep the order of each aggregate's events, or to false to let all processes receive at once, in any order.`,
+  );
+}
 
 /** A lease in the broker that expires unless it is renewed. */
 export interface ConsumerLease {
