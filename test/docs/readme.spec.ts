@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { Controller, Injectable, Module, Post, UseGuards } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { InjectRepository, TypeOrmModule } from '@nestjs/typeorm';
-import { IsUUID } from 'class-validator';
+import { IsString, IsUUID } from 'class-validator';
 import { findFreePort } from 'embedded-postgres-server';
 import {
   AggregateId,
@@ -33,6 +33,12 @@ import { codeBlocks, pages, wordsOf } from './pages.js';
 @OutboxEvent('order.placed', { aggregate: 'order' })
 class OrderPlaced {
   @AggregateId() @IsUUID() orderId: string;
+}
+
+@OutboxEvent('order.canceled', { aggregate: 'order' })
+class OrderCanceled {
+  @AggregateId() @IsUUID() orderId: string;
+  @IsString() reason: string;
 }
 
 @Entity('orders')
@@ -84,7 +90,7 @@ async function startSender(databaseUrl: string, url: string, secret: string) {
       OutboxModule.forRoot({
         listeners: true, // for @OnOutboxEvent
         destinations: { shipping: { transport: new HttpTransport({ url, secret, requireInbox: true }) } },
-        routes: [{ events: [OrderPlaced], to: ['shipping'] }],
+        routes: [{ events: [OrderPlaced, OrderCanceled], to: ['shipping'] }],
         dispatcher: { schedule: '*/5 * * * * *' }, // optional
       }),
     ],
@@ -107,12 +113,13 @@ class Shipment {
 class ShippingController {
   constructor(@InjectRepository(Shipment) private readonly shipments: Repository<Shipment>) {}
 
-  // In the receiver, an event that is already in `processed_events` is skipped.
+  // In the receiver, one method takes all types. An event that is already in `processed_events` is skipped.
   @Post('events')
   @UseGuards(InboxGuard)
   @InboxConsumer('shipping')
-  async ship(@InboxEvent(OrderPlaced) { orderId }: OrderPlaced): Promise<void> {
-    await this.shipments.insert({ orderId });
+  async ship(@InboxEvent(OrderPlaced, OrderCanceled) event: OrderPlaced | OrderCanceled): Promise<void> {
+    if (event instanceof OrderPlaced) await this.shipments.insert({ orderId: event.orderId });
+    else await this.shipments.delete({ orderId: event.orderId });
   }
 }
 
@@ -164,6 +171,12 @@ it("the README's sender and receiver ship each order once, also if its event is 
   const confirmed = await orders.query('select id from orders where "isConfirmed" order by id');
   expect(confirmed).toHaveLength(2);
   expect(await shipping.query('select "orderId" as id from shipments order by 1')).toEqual(confirmed);
+
+  const [canceled, kept] = confirmed;
+  const outbox = sender.get(OutboxService);
+  const event = createEvent(OrderCanceled, { orderId: String(canceled?.id), reason: 'out of stock' });
+  await outbox.transaction(() => outbox.emit(event));
+  await expect.poll(() => shipping.query('select "orderId" as id from shipments')).toEqual([kept]);
 });
 
 it('every TypeScript block of the README quotes this file', () => {
