@@ -6,8 +6,8 @@ import { type InputOptions, rolldown } from 'rolldown';
 
 const PACKAGE = 'nestjs-transactional-outbox';
 const ENTRY = '\0library';
-/** What rolling-upgrade/billing-app.ts imports. */
-const SUBPATHS = ['', '/in-process', '/webhooks'];
+/** What the applications in rolling-upgrade/ import. */
+const SUBPATHS = ['', '/in-process', '/webhooks', '/http', '/rabbitmq'];
 
 /** The release's test/processes/dispatcher.ts. */
 export function bundleDispatcher(): Promise<Buffer> {

@@ -1,0 +1,76 @@
+import 'reflect-metadata';
+import { Module } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import {
+  AggregateId,
+  createEvent,
+  type EventEncoder,
+  OutboxEvent,
+  OutboxModule,
+  OutboxService,
+  outboxMigrations,
+} from 'nestjs-transactional-outbox';
+import { HttpTransport } from 'nestjs-transactional-outbox/http';
+import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
+
+// A service that runs on the last release and on the current library. It sends the steps FIRST to LAST of one order to
+// receiver-app.ts in three ways. The current version has taken the changelog's steps.
+
+const {
+  DATABASE,
+  VERSION,
+  FIRST,
+  LAST,
+  ROUTE = '',
+  SECRET,
+  RABBITMQ = '',
+  CLOUD_QUEUE = '',
+  NEST_QUEUE = '',
+} = process.env;
+
+@OutboxEvent('order.changed', { aggregate: 'order', ordered: true })
+class OrderChanged {
+  @AggregateId() orderId: string;
+  step: number;
+}
+
+/** The recipe for plain Nest messages in the manual of 0.10.0. */
+const encode: EventEncoder = ({ envelope }) => {
+  const { type, payload, version, aggregateType, aggregateId, sequence, createdAt, headers } = envelope;
+  const place = { source: '/nestjs-transactional-outbox', aggregateType, aggregateId, sequence: sequence?.toString() };
+  return {
+    body: JSON.stringify({ pattern: type, data: payload }),
+    contentType: 'application/json',
+    headers: { event: JSON.stringify({ ...place, version, createdAt, headers }) },
+  };
+};
+
+const formats =
+  VERSION === 'new'
+    ? ({ cloud: { format: 'cloudevents' }, nest: { format: 'nest' } } as const)
+    : { cloud: {}, nest: { encode } };
+const toQueue = (queue: string) => ({ url: RABBITMQ, exchange: '', routingKey: () => queue });
+
+@Module({
+  imports: [
+    TypeOrmModule.forRoot({ type: 'postgres', url: DATABASE, migrations: outboxMigrations(), migrationsRun: true }),
+    OutboxModule.forRoot({
+      destinations: {
+        http: { transport: new HttpTransport({ url: ROUTE, secret: SECRET, requireInbox: true }), backoff: () => 20 },
+        cloud: { transport: new RabbitmqTransport({ ...toQueue(CLOUD_QUEUE), ...formats.cloud }) },
+        nest: { transport: new RabbitmqTransport({ ...toQueue(NEST_QUEUE), ...formats.nest }) },
+      },
+      routes: [{ events: [OrderChanged], to: ['http', 'cloud', 'nest'] }],
+    }),
+  ],
+})
+class SenderModule {}
+
+const app = await NestFactory.createApplicationContext(SenderModule, { logger: ['error'] });
+app.enableShutdownHooks(['SIGTERM']);
+const outbox = app.get(OutboxService);
+for (let step = Number(FIRST); step <= Number(LAST); step += 1) {
+  await outbox.transaction(() => outbox.emit(createEvent(OrderChanged, { orderId: 'a', step })));
+}
+process.stdout.write('ready\n');

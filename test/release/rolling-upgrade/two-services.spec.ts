@@ -1,0 +1,63 @@
+import { findFreePort } from 'embedded-postgres-server';
+import { expect, it, onTestFailed, onTestFinished } from 'vitest';
+import { closedAfterTest } from '../../brokers/shared/server-harness.js';
+import { SECRET } from '../../core/inbox/inbox-app.js';
+import { rabbitmq } from '../../support/brokers.js';
+import { type ChildProgram, startChild } from '../../support/child-process.js';
+import { createTestDatabase } from '../../support/database.js';
+import { eventually } from '../../support/eventually.js';
+import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
+import { LAST_RELEASE } from '../versions.js';
+import { installPrograms, PATIENT, type Version } from './programs.js';
+
+const STEPS_PER_PHASE = 6;
+
+it.skipIf(rabbitmq.mayLack).each([
+  ['sender', { sender: 'new', receiver: 'old' }],
+  ['receiver', { sender: 'old', receiver: 'new' }],
+] as const)(
+  'every event is applied once and in order, over HTTP and in both RabbitMQ formats, if the %s is upgraded first',
+  { timeout: 300_000 },
+  async (_, between) => {
+    const databases = { sender: await createTestDatabase(), receiver: await createTestDatabase() };
+    for (const database of Object.values(databases)) onTestFinished(() => database.drop());
+    await databases.receiver.query('create table booking (id serial, way text, step integer, sequence integer)');
+    const openQueue = async () => closedAfterTest(await openRabbitmqQueue({ durable: true })).name;
+    const port = await findFreePort();
+    const shared = {
+      CLOUD_QUEUE: await openQueue(),
+      NEST_QUEUE: await openQueue(),
+      RABBITMQ: rabbitmq.url,
+      PORT: String(port),
+      ROUTE: `http://127.0.0.1:${port}/events`,
+      SECRET,
+      NO_COLOR: '1',
+    };
+    const programs = {
+      sender: await installPrograms(LAST_RELEASE, 'sender-app.ts'),
+      receiver: await installPrograms(LAST_RELEASE, 'receiver-app.ts'),
+    };
+    const start = async (role: keyof typeof programs, version: Version, more = {}): Promise<ChildProgram> => {
+      const env = { ...shared, ...more, DATABASE: databases[role].url, VERSION: version };
+      const child = startChild(programs[role][version], { env });
+      onTestFinished(() => child.kill('SIGKILL'));
+      onTestFailed(() => void process.stderr.write(`The ${version} ${role}:\n${child.lines.slice(-30).join('\n')}\n`));
+      await child.waitForLine(/^ready$/, PATIENT.timeoutMs);
+      return child;
+    };
+
+    const phases = [{ sender: 'old', receiver: 'old' }, between, { sender: 'new', receiver: 'new' }] as const;
+    for (const [index, { sender, receiver }] of phases.entries()) {
+      const last = (index + 1) * STEPS_PER_PHASE;
+      const steps = { FIRST: String(last - STEPS_PER_PHASE + 1), LAST: String(last) };
+      const children = [await start('receiver', receiver), await start('sender', sender, steps)];
+      const all = Array.from({ length: last }, (_, before) => before + 1);
+      await eventually(async () => {
+        const booked = await databases.receiver.query(`select way, array_agg(step order by id) as steps,
+          array_agg(sequence order by id) as sequences from booking group by way order by way`);
+        expect(booked).toEqual(['cloud', 'http', 'nest'].map((way) => ({ way, steps: all, sequences: all })));
+      }, PATIENT);
+      for (const child of children.toReversed()) await child.kill('SIGTERM');
+    }
+  },
+);
