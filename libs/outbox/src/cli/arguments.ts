@@ -71,6 +71,14 @@ export function withRate(command: Command): Command {
   return command.option('--per-second <count>', 'maximum events per second', wholeNumber(1, 10_000));
 }
 
+export interface OutOfOrder {
+  readonly allowOutOfOrder?: boolean;
+}
+
+export function withOutOfOrder(command: Command): Command {
+  return command.option('--allow-out-of-order', 'let the inbox apply stale events');
+}
+
 export function withAll(command: Command): Command {
   return command.option('--all', 'select everything that exists now');
 }

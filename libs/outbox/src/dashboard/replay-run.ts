@@ -2,7 +2,7 @@ import { ConflictException, type OnApplicationShutdown } from '@nestjs/common';
 import type { ManualChange } from '../core/manual-changes/manual-change.js';
 import { runDetached } from '../core/support/background.js';
 import { describeError } from '../core/support/log-text.js';
-import type { ReplayFilter, ReplayService } from '../operations/replay/replay.service.js';
+import type { ReplayFilter, ReplayOptions, ReplayService } from '../operations/replay/replay.service.js';
 
 interface ReplayProgress {
   readonly by: string;
@@ -35,7 +35,7 @@ export class ReplayRun implements OnApplicationShutdown {
   async start(
     filter: ReplayFilter,
     change: ManualChange,
-    limits: { readonly perSecond: number | undefined; readonly atMost: number },
+    limits: Pick<ReplayOptions, 'perSecond' | 'atMost' | 'allowOutOfOrder'>,
   ): Promise<ReplayProgress> {
     if (this.running !== undefined)
       throw new ConflictException('A replay is already running. Wait for it to finish, or stop it.');

@@ -37,16 +37,18 @@ export async function rollBackAfter<T>(
 }
 
 /**
- * Deletes all events, scheduled events, dedupe keys, deliveries, dead letters and the audit log. Use it between tests
- * that commit. Call it while nothing is being dispatched. After `synchronize(true)`, it creates the tables of the outbox
- * and the inbox again.
+ * Deletes all events, scheduled events, dedupe keys, deliveries, dead letters and the audit log, and the sequences that the
+ * inbox has applied. Use it between tests that commit. Call it while nothing is being dispatched. After `synchronize(true)`,
+ * it creates the tables of the outbox and the inbox again.
  *
  * @returns the number of deleted events.
  * @throws ConfigurationError when the application has no outbox in that DataSource.
  */
 export async function clearOutbox(app: INestApplicationContext, choice: OutboxChoice = {}): Promise<number> {
   const { dataSource, store } = outboxOf(app, choice);
-  await app.get(SchemaStartup, { strict: false }).restoreDropped(dataSource);
+  const startup = app.get(SchemaStartup, { strict: false });
+  await startup.restoreDropped(dataSource);
+  await store.clearPositions(startup.componentsOf(dataSource).flatMap(({ positions }) => positions ?? []));
   return store.clear();
 }
 

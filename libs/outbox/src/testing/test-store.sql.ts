@@ -1,5 +1,5 @@
 import { DEAD, DONE, PENDING } from '../core/database/fragments.sql.js';
-import type { OutboxNames } from '../core/database/table-names.js';
+import type { InboxNames, OutboxNames } from '../core/database/table-names.js';
 
 /**
  * Reads the logged events of type $1 (null for all), oldest first, including the current transaction's events. Locks
@@ -81,6 +81,11 @@ reachable as (update ${names.destination}
   where failures > 0 or resume_at > now() or failed_at is not null),
 log as (delete from ${names.event} returning 1)
 select count(*)::int as events from log`;
+}
+
+/** Deletes an inbox's applied sequences, which would be ahead of the emptied counters. Locks what it deletes. */
+export function clearPositionsSql({ sequence }: Pick<InboxNames, 'sequence'>): string {
+  return `delete from ${sequence}`;
 }
 
 /** As readEmittedEventsSql, for the events that are still scheduled, in the order in which they are due. */

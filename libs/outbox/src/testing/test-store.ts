@@ -95,6 +95,10 @@ export class PostgresTestStore {
     return (scheduled?.events ?? 0) + (logged?.events ?? 0);
   }
 
+  async clearPositions(tables: readonly string[]): Promise<void> {
+    for (const sequence of tables) await this.rows(sql.clearPositionsSql({ sequence }));
+  }
+
   /** @returns how many scheduled events are due now. */
   async advanceSchedule(byMs: number): Promise<number> {
     return (await this.rows<{ due: number }>(sql.advanceScheduleSql(this.names), [byMs]))[0]?.due ?? 0;

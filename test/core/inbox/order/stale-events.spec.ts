@@ -90,6 +90,6 @@ describe('onStale', () => {
   });
 
   it('rejects an unknown policy when the handler is defined', () => {
-    expect(() => Inbox('ledger', { onStale: 'Skip' as never })(class {})).toThrow(`use 'skip' or 'park'`);
+    expect(() => Inbox('ledger', { onStale: 'Skip' as never })(class {})).toThrow(`use 'skip', 'park' or 'apply'`);
   });
 });

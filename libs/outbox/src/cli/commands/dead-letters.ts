@@ -6,7 +6,7 @@ import type {
 } from '../../operations/dead-letters/dead-letter.service.js';
 import { warnOfCustomerMessages } from '../../operations/dead-letters/external-dead-letters.js';
 import { parseId } from '../../operations/input/typed-text.js';
-import { type Limit, wholeNumber, withLimit, withRate } from '../arguments.js';
+import { type Limit, type OutOfOrder, wholeNumber, withLimit, withOutOfOrder, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
@@ -36,7 +36,11 @@ export function addDeadLetters(cli: CommandContext): void {
   );
   const redriveCommand = addCommand(cli, group, 'redrive [ids...]', 'queue them for delivery again', redrive);
   withDedupeWindow(withRate(withSelection(redriveCommand, DEAD_LETTER_FILTER)));
-  redriveCommand.option('--limit <count>', 'maximum number, oldest first', wholeNumber(1, 2_147_483_647));
+  withOutOfOrder(redriveCommand).option(
+    '--limit <count>',
+    'maximum number, oldest first',
+    wholeNumber(1, 2_147_483_647),
+  );
   withSelection(addCommand(cli, group, 'discard [ids...]', 'discard them permanently', discard), DEAD_LETTER_FILTER);
 }
 
@@ -63,17 +67,17 @@ type Change = DedupeWindowOptions &
   FilterOptions &
   RecordedChangeOptions & { readonly limit?: number; readonly perSecond?: number };
 
-async function redrive(call: Invocation<Change>): Promise<CommandResult> {
+async function redrive(call: Invocation<Change & OutOfOrder>): Promise<CommandResult> {
   const { options, terminal } = call;
   const change = manualChangeOf(options);
   const { filter, confirmedIds, deadLetters } = await selectForChange(call);
   warnAboutAge(call, [await deadLetters.oldestEmittedAt(filter)]);
-  const { limit, perSecond } = options;
+  const { limit, perSecond, allowOutOfOrder } = options;
   const chosen = Math.min(confirmedIds.length, limit ?? Number.POSITIVE_INFINITY);
   const rate = perSecond === undefined ? '' : ` at ${perSecond} per second`;
   const plan = { summary: `Redrive ${pluralize(chosen, 'dead letter')}${rate}.`, data: { selected: chosen } };
   return runConfirmed(plan, options, terminal, async () => {
-    const redriven = await deadLetters.redrive(filter, change, { limit, perSecond, confirmedIds });
+    const redriven = await deadLetters.redrive(filter, change, { limit, perSecond, allowOutOfOrder, confirmedIds });
     await explainHolds(call, filter);
     return { data: { redriven }, text: `${pluralize(redriven, 'dead letter')} redriven.` };
   });

@@ -9,7 +9,7 @@ import { PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { describeError } from '../../core/support/log-text.js';
 import { ParkedMessageService } from '../../operations/parked-messages/parked-message.service.js';
-import { type Limit, withLimit } from '../arguments.js';
+import { type Limit, type OutOfOrder, withLimit, withOutOfOrder } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { filterOf, requireSelection, warnAboutAge, withFilter, withSelection } from '../selection.js';
@@ -26,7 +26,7 @@ export function addInbox(cli: CommandContext): void {
   const group = cli.program.command('inbox').description('manage messages that a consumer could not process');
   withLimit(withFilter(addCommand(cli, group, 'parked', 'list them, oldest first', parked), PARKED_FILTER));
   const redriveCommand = addCommand(cli, group, 'redrive [ids...]', 'start the application and process them', redrive);
-  withSelection(redriveCommand, PARKED_FILTER);
+  withOutOfOrder(withSelection(redriveCommand, PARKED_FILTER));
   withSelection(addCommand(cli, group, 'discard [ids...]', 'discard them permanently', discard), PARKED_FILTER);
 }
 
@@ -40,7 +40,7 @@ async function parked({ session, options }: Invocation<FilterOptions & Limit>): 
   };
 }
 
-async function redrive(call: Invocation<InboxChange>): Promise<CommandResult> {
+async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<CommandResult> {
   const { session, options, terminal } = call;
   const { app } = session.config ?? {};
   if (app === undefined) {
@@ -60,7 +60,7 @@ async function redrive(call: Invocation<InboxChange>): Promise<CommandResult> {
     try {
       const token = outboxToken(ParkedMessageService, undefined);
       const service = application.get<ParkedMessageService>(token, { strict: false });
-      const result = await service.redrive(filter, changeOf(options));
+      const result = await service.redrive(filter, changeOf(options), { allowOutOfOrder: options.allowOutOfOrder });
       const { processed, failed } = result;
       return {
         data: result,

@@ -1,7 +1,7 @@
 import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
 import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
-import { wholeNumber, withRate } from '../arguments.js';
+import { type OutOfOrder, wholeNumber, withOutOfOrder, withRate } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
@@ -29,7 +29,12 @@ import {
 
 const MOST_SUGGESTED = 5;
 
-interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, ProgressOptions, DedupeWindowOptions {
+interface ReplayCommandOptions
+  extends ReplayFilter,
+    RecordedChangeOptions,
+    ProgressOptions,
+    DedupeWindowOptions,
+    OutOfOrder {
   readonly all?: boolean;
   readonly perSecond?: number;
   readonly atMost?: number;
@@ -38,7 +43,7 @@ interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, Prog
 export function addReplay(cli: CommandContext): void {
   const command = addCommand(cli, cli.program, 'replay [event-ids...]', 'send delivered events again', replay);
   withRate(withSelection(withDedupeWindow(command), [...BLOCKED_KEY_FILTER, 'emittedBefore', 'emittedAfter']));
-  withFilter(command, ['type'])
+  withOutOfOrder(withFilter(command, ['type']))
     .option('--include-discarded', 'also send discarded dead letters')
     .option('--at-most <count>', 'fail if more events match (default: 100000)', wholeNumber(1, 1_000_000))
     .option('--progress', 'show progress');
@@ -46,7 +51,7 @@ export function addReplay(cli: CommandContext): void {
 
 async function replay({ session, options, args, terminal }: Invocation<ReplayCommandOptions>): Promise<CommandResult> {
   const change = manualChangeOf(options);
-  const { perSecond, atMost } = options;
+  const { perSecond, atMost, allowOutOfOrder } = options;
   const given = filterOf(REPLAY_FILTER, options, args);
   requireSelection(given, options.all);
   const services = await session.outbox();
@@ -69,6 +74,7 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
     const queued = await services.replays.replay(filter, change, {
       perSecond,
       atMost,
+      allowOutOfOrder,
       signal: terminal.signal,
       onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
     });

@@ -7,6 +7,7 @@ import type { InboxService } from './inbox.service.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
 import type { InboxShutdown } from './inbox-shutdown.js';
 import type { InboxSource } from './inbox-source.js';
+import type { StalePolicy } from './stale-events.js';
 
 export interface InboxServices {
   readonly options: ResolvedInboxOptions;
@@ -48,7 +49,7 @@ export interface GuardedHandler {
   readonly keepResult: boolean;
   /** False if a broker's event need not wait for the earlier ones of its aggregate. */
   readonly ordered?: boolean | undefined;
-  readonly onStale?: 'skip' | 'park' | undefined;
+  readonly onStale?: StalePolicy | undefined;
   /** The listener options. Set if the dispatcher calls the method: for a listener and for a background route. */
   readonly form: ListenerForm | undefined;
   readonly isBackground: boolean;

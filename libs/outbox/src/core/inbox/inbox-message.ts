@@ -1,6 +1,7 @@
 import { createHash, type Hash, hash } from 'node:crypto';
 import { isPlaceholderId, type ReceivedEvent } from '../event/envelope.js';
 import { InboxRefusedError, UnexpectedStateError } from '../support/errors.js';
+import type { StalePolicy } from './stale-events.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
 
 /** An event for one consumer. */
@@ -13,12 +14,12 @@ export interface InboxMessage {
    * sequence and time. Pass the producer's time, not the time of receipt.
    */
   readonly event: Pick<ReceivedEvent, 'id' | 'type' | 'payload'> &
-    Partial<Pick<ReceivedEvent, 'headers' | 'createdAt' | 'stableContent'>> &
+    Partial<Pick<ReceivedEvent, 'headers' | 'createdAt' | 'stableContent' | 'isOrdered'>> &
     Partial<Record<'source' | 'aggregateType' | 'aggregateId' | 'sequence', unknown>>;
   /** Stores the handler's result, at most 1 MiB of JSON, and returns it for duplicates. Default false. */
   readonly keepResult?: boolean;
-  /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
-  readonly onStale?: 'skip' | 'park' | undefined;
+  /** What to do with a numbered event that is older than an applied one. Default: throw NonRetryableError. */
+  readonly onStale?: StalePolicy | undefined;
 }
 
 /** The outcome of `process()`: `processed` if this call ran the handler, or `duplicate` if an earlier call did. */

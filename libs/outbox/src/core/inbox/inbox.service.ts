@@ -32,7 +32,7 @@ import { toUnavailableError } from './failure.js';
 import { runInEventContext } from './handler-context.js';
 import { type InboxMessage, type InboxResult, isSameContent, toProcessedEntry } from './inbox-message.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
-import { StaleEvents } from './stale-events.js';
+import { positionToCheck, StaleEvents } from './stale-events.js';
 import {
   aggregateDigest,
   type InboxStore,
@@ -247,7 +247,8 @@ export class InboxService {
   ): Promise<InboxResult<T>> {
     const recorded = await this.recording(manager, message, record);
     if (!recorded.isRecorded) return this.duplicate(manager, entry, recorded.earlier);
-    if (message.onStale !== undefined && (await this.staleEvents.skips(manager, message))) {
+    const position = positionToCheck(message);
+    if (position !== undefined && (await this.staleEvents.skips(manager, message, position))) {
       return { outcome: 'duplicate', result: undefined, isStale: true };
     }
     const result = await runInEventContext(message, this.limits.aroundHandler, () => handler(manager));

@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { keepsOrder, type ReceivedEvent } from '../event/envelope.js';
+import { allowsOutOfOrder, STALE_PROBLEM } from '../event/out-of-order.js';
 import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../support/errors.js';
 import { logLine } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
@@ -15,10 +16,16 @@ const PARKING_REASONS: Readonly<Record<Exclude<EventAge, 'next'>, string>> = {
   unknown: 'may be stale, or its producer was restored',
 };
 
+/**
+ * What to do with a numbered event that is older than one that the consumer has applied: `'skip'` drops it, `'apply'` runs
+ * the handler, and `'park'` keeps it for an operator. The default parks it too, but applies a restored producer's new events.
+ */
+export type StalePolicy = 'skip' | 'park' | 'apply';
+
 export function requireStalePolicy(consumer: string, onStale: unknown): void {
-  if (onStale === undefined || onStale === 'skip' || onStale === 'park') return;
+  if (onStale === undefined || onStale === 'skip' || onStale === 'park' || onStale === 'apply') return;
   throw new ConfigurationError(
-    `Consumer "${consumer}": "onStale" is ${JSON.stringify(onStale)}; use 'skip' or 'park'.`,
+    `Consumer "${consumer}": "onStale" is ${JSON.stringify(onStale)}; use 'skip', 'park' or 'apply'.`,
   );
 }
 
@@ -37,11 +44,11 @@ export class StaleEvents {
    *
    * @throws NonRetryableError for an event that must be parked.
    */
-  async skips(manager: EntityManager, { consumer, event, onStale }: InboxMessage): Promise<boolean> {
-    requireStalePolicy(consumer, onStale);
-    const position = requirePosition(event);
-    if (position === undefined) return false;
-    const { aggregate, sequence } = position;
+  async skips(
+    manager: EntityManager,
+    { consumer, event, onStale }: InboxMessage,
+    { aggregate, sequence }: Position,
+  ): Promise<boolean> {
     const stamp = { sequence, createdAtMs: timeOf(event) };
     const applied = await this.store.lockPosition(manager, { consumer, aggregate });
     const age = ageOf(stamp, applied, this.startedAtMs);
@@ -51,7 +58,8 @@ export class StaleEvents {
       this.telemetry.reusedSequence(consumer);
       this.logger.warn(logLine('producer reused a sequence', { ...fields, applied: String(applied.sequence) }));
     }
-    if (age === 'next' || (age === 'reused' && (onStale === 'skip' || sequence === applied.sequence))) {
+    const isAllowed = allowsOutOfOrder(event);
+    if (age === 'next' || (age === 'reused' && (onStale !== 'park' || isAllowed || sequence === applied.sequence))) {
       await this.store.savePosition(manager, { consumer, aggregate }, positionAfter(stamp, applied));
       return false;
     }
@@ -59,8 +67,10 @@ export class StaleEvents {
       this.logger.warn(logLine('stale event skipped', fields));
       return true;
     }
+    if (isAllowed) return false;
     throw new NonRetryableError(
-      `Event ${event.id} (sequence ${sequence}) ${PARKING_REASONS[age]}: consumer "${consumer}" has applied sequence ${applied.sequence} of ${event.aggregateType} ${event.aggregateId}. Reconcile it manually, then discard it.`,
+      `Event ${event.id} (sequence ${sequence}) ${PARKING_REASONS[age]}: consumer "${consumer}" has applied sequence ${applied.sequence} of ${event.aggregateType} ${event.aggregateId}. Discard it, or redrive it with --allow-out-of-order to apply it anyway.`,
+      { problems: [STALE_PROBLEM] },
     );
   }
 }
@@ -71,31 +81,35 @@ function timeOf({ createdAt }: InboxMessage['event']): number | undefined {
   return Number.isNaN(ms) ? undefined : ms;
 }
 
-/** Callers of `process()` pass their own objects, whose ids and sequences may be numbers or text. */
-function requirePosition(event: InboxMessage['event']): Position | undefined {
-  const [source, aggregateType, aggregateId, sequence] = [
+/**
+ * The position by which an event is compared with the applied ones, or undefined if it is not. By default, that needs an event
+ * that keeps its order. Callers of `process()` pass their own objects, whose ids and sequences may be numbers or text.
+ */
+export function positionToCheck({ consumer, event, onStale }: InboxMessage): Position | undefined {
+  requireStalePolicy(consumer, onStale);
+  if (event.sequence == null || onStale === 'apply' || (onStale === undefined && event.isOrdered === false)) {
+    return undefined;
+  }
+  const [source = '', aggregateType, aggregateId, sequence = ''] = [
     event.source,
     event.aggregateType,
     event.aggregateId,
     event.sequence,
   ].map((value) => value?.toString());
-  if (sequence === undefined) return undefined;
-  if (!/^\d+$/.test(sequence)) throw new InboxRefusedError('the sequence is not a non-negative integer.', 400);
-  return positionOf({ source: source ?? '', aggregateType, aggregateId, sequence: BigInt(sequence) });
+  if (!/^\d+$/.test(sequence)) {
+    if (onStale === undefined) return undefined;
+    throw new InboxRefusedError('the sequence is not a non-negative integer.', 400);
+  }
+  // Without an aggregate type, a CloudEvent's `sequence` can mean anything.
+  const aggregate = aggregateOf({ source, aggregateType, aggregateId });
+  return aggregate === undefined ? undefined : { aggregate, sequence: BigInt(sequence) };
 }
 
 /** The place of an ordered event among the events of its aggregate. */
-export interface Position {
+interface Position {
   /** Includes the producer, because each one numbers its own aggregates. Its digest is stored: keep the format. */
   readonly aggregate: string;
   readonly sequence: bigint;
-}
-
-/** Undefined for an unordered event. Without an aggregate type, a CloudEvent's `sequence` can mean anything. */
-export function positionOf(event: Partial<ReceivedEvent> | undefined): Position | undefined {
-  if (event?.sequence === undefined) return undefined;
-  const aggregate = aggregateOf(event);
-  return aggregate === undefined ? undefined : { aggregate, sequence: event.sequence };
 }
 
 /** Identifies the aggregate of an event that must wait for the earlier ones. Undefined for any other event. */

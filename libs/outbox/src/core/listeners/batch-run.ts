@@ -6,6 +6,7 @@ import { runForEvent } from '../event/event-context.js';
 import type { BatchDelivery, BatchOutcome } from '../event/handlers.js';
 import { copyJson, isPlainObject } from '../event/json.js';
 import { copyHeaders } from '../event/origin.js';
+import { OUT_OF_ORDER_HEADER } from '../event/out-of-order.js';
 import { trackCopy } from '../event/values-to-mask.js';
 import { type ApplyEvent, instanceFor } from '../inbox/apply-event.js';
 import { runAround, runInEventContext } from '../inbox/handler-context.js';
@@ -296,5 +297,7 @@ function notSharedError(path: string): ConfigurationError {
 }
 
 function sharedHeaders(headers: EventHeaders): EventHeaders {
-  return Object.fromEntries(Object.entries(headers).filter(([name]) => !isPerEventHeader(name)));
+  return Object.fromEntries(
+    Object.entries(headers).filter(([name]) => !isPerEventHeader(name) && name !== OUT_OF_ORDER_HEADER),
+  );
 }

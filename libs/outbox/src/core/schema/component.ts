@@ -27,6 +27,8 @@ export interface SchemaComponent extends SchemaPlace {
   readonly markers?: readonly { readonly table: string; readonly column: string }[];
   /** The steps whose reversal would lose events that still wait. */
   readonly waiting: readonly WaitingEvents[];
+  /** The table of an inbox's applied sequences. */
+  readonly positions?: string;
 }
 
 export interface WaitingEvents {

@@ -80,6 +80,7 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
       { table: names.processed, column: 'aggregate_digest' },
     ],
     waiting: [parkedMessages(names)],
+    positions: names.sequence,
   };
 }
 

@@ -73,11 +73,15 @@ export class SchemaStartup {
   async restoreDropped(dataSource: DataSource): Promise<void> {
     const dropped: SchemaComponent[] = [];
     // Components can share a version table, so look for all before creating any.
-    for (const { component } of this.needed.filter((tables) => tables.dataSource === dataSource)) {
+    for (const component of this.componentsOf(dataSource)) {
       const rows: unknown[] = await dataSource.query(component.dialect.versionTablePresence(component));
       if (rows.length === 0) dropped.push(component);
     }
     for (const component of dropped) await migrate(dataSource, component);
+  }
+
+  componentsOf(dataSource: DataSource): SchemaComponent[] {
+    return this.needed.filter((tables) => tables.dataSource === dataSource).map(({ component }) => component);
   }
 
   private async check(tables: ExpectedTables): Promise<number | undefined> {

@@ -337,7 +337,14 @@ export class NonRetryableError extends InboxRefusedError {
   /** Distinguishes it from the inbox's own rejections. */
   override readonly code = 'NON_RETRYABLE';
 
-  constructor(message: string, options: { readonly cause?: unknown } = {}) {
+  constructor(
+    message: string,
+    options: {
+      readonly cause?: unknown;
+      /** @internal */
+      readonly problems?: readonly string[];
+    } = {},
+  ) {
     super(message, 422, options);
   }
 }

@@ -85,6 +85,12 @@ export class Fields {
     return value;
   }
 
+  flag(name: string): boolean {
+    const { [name]: value = false } = this.values;
+    if (typeof value !== 'boolean') throw new BadRequestException(`"${name}" must be true or false.`);
+    return value;
+  }
+
   /** Reads each of these conditions as its type. */
   filter<Key extends ConditionKey & keyof AnyFilter>(keys: readonly Key[]): Pick<AnyFilter, Key> {
     const entries = keys.map((key) => [key, this.condition(key)]);

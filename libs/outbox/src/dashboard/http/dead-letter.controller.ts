@@ -51,9 +51,19 @@ export class DeadLetterController extends ApiController {
 
   @Post('redrive')
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [...CHANGE, 'atMost', 'digest', 'perSecond']);
+    const fields = Fields.ofFilter(body, DEAD_LETTER_FILTER, [
+      ...CHANGE,
+      'atMost',
+      'digest',
+      'perSecond',
+      'allowOutOfOrder',
+    ]);
     const change = this.operator.changeOf(request, fields);
-    const options = { ...(await this.confirmed(fields)), perSecond: fields.wholeNumber('perSecond', 1, 10_000) };
+    const options = {
+      ...(await this.confirmed(fields)),
+      perSecond: fields.wholeNumber('perSecond', 1, 10_000),
+      allowOutOfOrder: fields.flag('allowOutOfOrder'),
+    };
     const count = await this.services.deadLetters.redrive(fields.filter(DEAD_LETTER_FILTER), change, options);
     this.replies.json(response, { count: requireChanged(count) });
   }

@@ -65,8 +65,10 @@ export class InboxController extends ApiController {
 
   @Post('redrive')
   async redrive(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change } = await this.readChange(body, request);
-    const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length }, change);
+    const fields = Fields.of(body, ['ids', 'allowOutOfOrder', ...CHANGE]);
+    const { ids, change } = await this.readChange(fields, request);
+    const options = { allowOutOfOrder: fields.flag('allowOutOfOrder') };
+    const { processed, failed } = await this.inbox().parked.redrive({ ids, limit: ids.length }, change, options);
     this.logChange('parked messages redriven by an operator', change, {
       processed: processed.length,
       failed: failed.length,
@@ -76,14 +78,13 @@ export class InboxController extends ApiController {
 
   @Post('discard')
   async discard(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const { ids, change } = await this.readChange(body, request);
+    const { ids, change } = await this.readChange(Fields.of(body, ['ids', ...CHANGE]), request);
     const count = await this.inbox().parked.discard({ ids }, change);
     this.logChange('parked messages discarded by an operator', change, { count });
     this.replies.json(response, { count });
   }
 
-  private async readChange(body: unknown, request: unknown) {
-    const fields = Fields.of(body, ['ids', ...CHANGE]);
+  private async readChange(fields: Fields, request: unknown) {
     const ids = parkedIds(fields);
     if (ids === undefined) throw new BadRequestException('"ids" is missing.');
     const change = this.operator.changeOf(request, fields);

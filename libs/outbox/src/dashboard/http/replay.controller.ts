@@ -28,11 +28,12 @@ export class ReplayController {
 
   @Post()
   async start(@Body() body: unknown, @Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const fields = Fields.ofFilter(body, REPLAY_FILTER, [...CHANGE, 'atMost', 'perSecond']);
+    const fields = Fields.ofFilter(body, REPLAY_FILTER, [...CHANGE, 'atMost', 'perSecond', 'allowOutOfOrder']);
     const change = this.operator.changeOf(request, fields);
     const limits = {
       atMost: fields.requiredNumber('atMost', 1, 1_000_000),
       perSecond: fields.wholeNumber('perSecond', 1, 10_000),
+      allowOutOfOrder: fields.flag('allowOutOfOrder'),
     };
     const replay = await this.run.start(fields.filter(REPLAY_FILTER), change, limits);
     if (replay.total === 0)

@@ -80,3 +80,12 @@ export function openAction({ title, verb, isDangerous = false, describe, fields 
     }
   }
 }
+
+/** The operator's permission to apply stale events: a `field` for the dialog, and the `value()` for the request. */
+export function outOfOrderChoice() {
+  const box = el('input', { name: 'allowOutOfOrder', type: 'checkbox' });
+  return {
+    field: field('Allow out of order', box, 'A stale event is then applied, and can overwrite newer data.'),
+    value: () => box.checked || undefined,
+  };
+}

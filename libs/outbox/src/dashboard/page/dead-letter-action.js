@@ -1,4 +1,4 @@
-import { openAction } from './action-dialog.js';
+import { openAction, outOfOrderChoice } from './action-dialog.js';
 import { post } from './api.js';
 import { el, field } from './dom.js';
 import { inWords } from './filter-form.js';
@@ -15,11 +15,12 @@ const RATES = [
 export function openDeadLetterAction(verb, filter, onDone) {
   const isRedrive = verb === 'redrive';
   const pace = el('select', { name: 'perSecond' }, ...RATES.map(([value, words]) => el('option', { value }, words)));
+  const outOfOrder = outOfOrderChoice();
   openAction({
     title: isRedrive ? 'Redrive dead letters' : 'Discard dead letters',
     verb: isRedrive ? 'Redrive' : 'Discard',
     isDangerous: !isRedrive,
-    fields: isRedrive ? [field('Rate', pace)] : [],
+    fields: isRedrive ? [field('Rate', pace), outOfOrder.field] : [],
     describe: async () => {
       const reached = await post('dead-letters/count', filter);
       const what = filter.ids === undefined ? inWords(filter) : filter.ids.length === 1 ? ` (${filter.ids[0]})` : '';
@@ -50,6 +51,7 @@ export function openDeadLetterAction(verb, filter, onDone) {
         atMost: described.count,
         digest: described.digest,
         perSecond,
+        allowOutOfOrder: outOfOrder.value(),
       });
       return `${several(done.count, 'dead letter')} ${isRedrive ? 'redriven' : 'discarded'}.`;
     },

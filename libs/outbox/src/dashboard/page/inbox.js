@@ -1,4 +1,4 @@
-import { openAction } from './action-dialog.js';
+import { openAction, outOfOrderChoice } from './action-dialog.js';
 import { get, post } from './api.js';
 import { openDialog } from './dialog.js';
 import { button, el } from './dom.js';
@@ -77,10 +77,12 @@ export class Inbox {
 
   #act(verb, { id, consumer, eventType }) {
     const isRedrive = verb === 'redrive';
+    const outOfOrder = outOfOrderChoice();
     openAction({
       title: `${isRedrive ? 'Redrive' : 'Discard'} parked message ${id}`,
       verb: isRedrive ? 'Redrive' : 'Discard',
       isDangerous: !isRedrive,
+      fields: isRedrive ? [outOfOrder.field] : [],
       describe: async () => ({
         isPossible: true,
         warning: isRedrive && (await post('inbox/preview', { ids: [id] })).warning,
@@ -91,7 +93,7 @@ export class Inbox {
         ],
       }),
       perform: async (change) => {
-        const done = await post(`inbox/${verb}`, { ids: [id], ...change });
+        const done = await post(`inbox/${verb}`, { ids: [id], ...change, allowOutOfOrder: outOfOrder.value() });
         if (!isRedrive) return `Message ${id} was discarded.`;
         return done.count > 0 ? `Message ${id} was processed.` : `Message ${id} has failed again and stays parked.`;
       },

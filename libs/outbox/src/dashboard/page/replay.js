@@ -1,4 +1,4 @@
-import { openAction } from './action-dialog.js';
+import { openAction, outOfOrderChoice } from './action-dialog.js';
 import { announce } from './announce.js';
 import { post } from './api.js';
 import { button, el, field } from './dom.js';
@@ -124,11 +124,12 @@ export class Replay {
 
   #replay(filter) {
     const pace = el('input', { name: 'perSecond', type: 'number', min: 1, max: 10_000, value: 100, required: true });
+    const outOfOrder = outOfOrderChoice();
     openAction({
       title: 'Replay delivered events',
       verb: 'Replay',
       isDangerous: true,
-      fields: [field('Events per second', pace)],
+      fields: [field('Events per second', pace), outOfOrder.field],
       describe: async () => {
         const { destinations, warning } = await post('replay/preview', filter);
         const total = sum(destinations);
@@ -148,6 +149,7 @@ export class Replay {
           ...change,
           atMost: described.total,
           perSecond: Number(pace.value),
+          allowOutOfOrder: outOfOrder.value(),
         });
         return replay.state === 'done'
           ? `${several(replay.queued, 'event')} queued again.`

@@ -1,5 +1,6 @@
 import { describeNewerVersion, describeUnknownType } from '../../core/event/envelope.js';
 import { isObject, memberAt, peekJson } from '../../core/event/json.js';
+import { STALE_PROBLEM } from '../../core/event/out-of-order.js';
 import { UNMARKED_PAYLOADS } from '../../core/event/values-to-mask.js';
 import { storableText } from '../../core/support/log-text.js';
 import type { OutgoingEvent } from '../../core/transport/transport.js';
@@ -18,8 +19,9 @@ export function inboxReasonOf({ head, bodyStart }: ExchangeResult, { envelope }:
   const body = peekJson(bodyStart.toString());
   if (!isObject(body) || body.statusCode !== head.status || !INBOX_CODES.includes(body.code)) return undefined;
   // A problem can quote a sensitive value that the receiver has changed, which masking would not recognize.
-  const problems = UNMARKED_PAYLOADS.has(Object(envelope.payload)) ? shorten(body.problems) : '';
-  return problems === '' ? String(body.code) : `${body.code}: ${problems}`;
+  const problems = shorten(body.problems);
+  const isSafe = problems === STALE_PROBLEM || UNMARKED_PAYLOADS.has(Object(envelope.payload));
+  return problems !== '' && isSafe ? `${body.code}: ${problems}` : String(body.code);
 }
 
 /** The message of an inbox route that waits for a newer handler. No other text of the body is returned. */

@@ -10,6 +10,7 @@ import type { Operation } from './operation-log.service.js';
 interface InboxChange extends Partial<ManualChange> {
   readonly action: 'redrive' | 'discard';
   readonly messages: readonly FailedMessageKey[];
+  readonly allowOutOfOrder?: boolean;
 }
 
 type Warn = (text: string) => void;
@@ -45,12 +46,13 @@ export class InboxAuditLog {
    * @param work returns the number of messages that it changed.
    */
   async record(change: InboxChange, work: () => Promise<number>, warn: Warn): Promise<number> {
-    const { action, messages, by = 'the application', reason = 'no reason given' } = change;
+    const { action, messages, allowOutOfOrder, by = 'the application', reason = 'no reason given' } = change;
     checkChange(action, { by, reason });
     if (messages.length === 0) return 0;
     const details = {
       consumers: [...new Set(messages.map(({ consumer }) => consumer))],
       messageIds: messages.map(({ messageId }) => messageId),
+      ...(allowOutOfOrder && { allowOutOfOrder }),
     };
     const values = [by, reason, `inbox-${action}`, JSON.stringify({ ...details, unfinished: true })];
     const [entry] = await this.query(beginInboxOperationSql, values, (why) => warn(`Not recorded in ${why}`));

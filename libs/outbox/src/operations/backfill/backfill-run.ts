@@ -218,13 +218,14 @@ export class BackfillRun {
     eventIds: readonly string[],
     order?: PageMark & Readonly<Record<'orderingKeys' | 'deliveryIds' | 'aggregates', unknown>>,
   ): Promise<ReadonlySet<string>> {
-    const { selection, operation, onBatch } = this.settings;
+    const { selection, operation, allowOutOfOrder, onBatch } = this.settings;
     await this.hold.renew();
     const unordered = { orderingKeys: [], deliveryIds: [], aggregates: '[]', recentId: null, queuedByOthers: null };
     const values = sql.QUEUE_BACKFILLED.values({
       destination: selection.destination,
       operation,
       eventIds,
+      allowOutOfOrder,
       optOuts: selection.optOuts,
       ...(order ?? unordered),
     });

@@ -52,6 +52,7 @@ export const QUEUE_BACKFILLED = namedParameters({
   optOuts: 'jsonb',
   recentId: 'uuid',
   queuedByOthers: 'bigint',
+  allowOutOfOrder: 'boolean',
 });
 
 const MOST_EXAMPLES = 5;
@@ -269,6 +270,7 @@ export function queueBackfilledSql(names: OutboxNames): string {
     ordering_key: 'a.ordering_key',
     payload_bytes: 'a.payload_bytes',
     redrives: p.operation,
+    allows_out_of_order: p.allowOutOfOrder,
   });
   return `with aggregates as materialized (
   select g.*, coalesce((${counter} for share skip locked), case when (${counter}) is null then 0 end) as latest

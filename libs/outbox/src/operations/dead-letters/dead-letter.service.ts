@@ -84,6 +84,7 @@ export interface RedriveRequest extends Confirmed {
   readonly spacingMs: number;
   /** Delay of the first delivery in ms; default 0. */
   readonly delayMs?: number;
+  readonly allowOutOfOrder?: boolean;
 }
 
 /** Storage operations on dead letters. They must not change pending or completed deliveries. */
@@ -155,15 +156,16 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
   async redrive(
     filter: DeadLetterFilter,
     change: ManualChange,
-    { limit, spacingMs, delayMs = 0, confirmedIds } = EVERYTHING_AT_ONCE,
+    { limit, spacingMs, delayMs = 0, allowOutOfOrder = false, confirmedIds } = EVERYTHING_AT_ONCE,
   ): Promise<ChangedDeliveries> {
-    const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}) };
+    const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}), ...(allowOutOfOrder && { allowOutOfOrder }) };
     const values = sql.REDRIVE_DEAD.values(filter, {
       ...auditValues(change, details),
       limit,
       confirmedIds,
       spacingMs,
       delayMs,
+      allowOutOfOrder,
     });
     return changedIn((await this.client.query(sql.redriveDeadLettersSql(this.names), values)).rows);
   }
@@ -191,6 +193,8 @@ export interface RedriveOptions extends Confirmed {
   readonly delayMs?: number;
   /** Maximum number of dead letters, oldest first; default all. */
   readonly limit?: number;
+  /** Lets an inbox apply an event that it would otherwise reject as stale; default false. */
+  readonly allowOutOfOrder?: boolean;
 }
 
 /** Lists, redrives and discards dead letters. Changes are recorded in the audit log. */
@@ -250,14 +254,18 @@ export class DeadLetterService {
   async redrive(filter: DeadLetterFilter, change: ManualChange, options: RedriveOptions = {}): Promise<number> {
     const checked = checkFilter('redrive', filter, DEAD_LETTER_FILTER);
     checkChange('redrive', change);
-    checkOptions('redrive()', options, { perSecond: true, delayMs: true, limit: true, confirmedIds: 'opaque' });
+    checkOptions('redrive()', options, {
+      perSecond: true,
+      delayMs: true,
+      limit: true,
+      allowOutOfOrder: 'boolean',
+      confirmedIds: 'opaque',
+    });
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
     const delayMs = wholeNumber('delayMs', options.delayMs, 0, 0, NO_LIMIT);
-    return this.wakeDispatchers(
-      await this.store.redrive(checked, change, { limit, spacingMs, delayMs, confirmedIds: options.confirmedIds }),
-    );
+    return this.wakeDispatchers(await this.store.redrive(checked, change, { ...options, limit, spacingMs, delayMs }));
   }
 
   /**

@@ -14,6 +14,7 @@ export const REDRIVE_DEAD = filterParameters(DEAD_LETTER_FILTER, {
   ...CHANGE_TYPES,
   spacingMs: 'float8',
   delayMs: 'float8',
+  allowOutOfOrder: 'boolean',
 });
 
 /** Uses the index `…_dead` (destination, id). */
@@ -78,7 +79,7 @@ export function redriveDeadLettersSql(names: OutboxNames): string {
     available_at = clock_timestamp() + n.wait_ms * interval '1 millisecond',
     holds_key = d.holds_key or (d.lane is not null and n.wait_ms > 0),
     redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
-    history = ${withRedrive(p.actor)}
+    allows_out_of_order = d.allows_out_of_order or ${p.allowOutOfOrder}, history = ${withRedrive(p.actor)}
   from numbered n where d.id = n.id and d.status = ${DEAD}
   returning d.destination
 ), ${recordOperation(names, 'redrive', p)}

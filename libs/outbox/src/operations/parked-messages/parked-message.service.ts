@@ -10,6 +10,7 @@ import type {
 } from '../../brokers/shared/parking/failed-message-store.js';
 import { brokerServicesOf } from '../../brokers/shared/parking/failed-messages.js';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
+import { allowedOutOfOrder } from '../../core/event/out-of-order.js';
 import { MASK, marksOf, maskFields } from '../../core/event/sensitive.js';
 import type { InboxHandlers, RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
 import { receivedPaths } from '../../core/inbox/failure.js';
@@ -22,7 +23,7 @@ import { checkFilter, PARKED_FILTER } from '../../core/manual-changes/filters.js
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
@@ -35,6 +36,11 @@ export interface RedriveResult {
   readonly processed: readonly string[];
   /** Messages that failed again. They stay parked with the new reason. */
   readonly failed: readonly string[];
+}
+
+interface RedriveOrder {
+  /** Applies an event that would otherwise be parked as stale; default false. */
+  readonly allowOutOfOrder?: boolean;
 }
 
 /** Lists, redrives and discards broker messages that a consumer could not process. */
@@ -87,7 +93,9 @@ export class ParkedMessageService {
   async redrive(
     filter: ParkedMessageFilter & { readonly limit?: number } = {},
     change: Partial<ManualChange> = {},
+    options: RedriveOrder = {},
   ): Promise<RedriveResult> {
+    checkOptions('redrive()', options, { allowOutOfOrder: 'boolean' });
     const processed: string[] = [];
     const failed: string[] = [];
     const checked = checkFilter('redrive', filter, [...PARKED_FILTER, 'limit'], { mayBeEmpty: true });
@@ -97,7 +105,7 @@ export class ParkedMessageService {
         // Read each at its turn: the bodies may not fit in memory, and one may be discarded or erased meanwhile.
         const [message] = await this.list({ ids: [id] });
         if (message === undefined) continue;
-        if (await runDetached(() => redriveMessage(message, this.handlers, this.caller))) {
+        if (await runDetached(() => redriveMessage(message, this.handlers, this.caller, options))) {
           await this.store.remove({ ids: [message.id] });
           processed.push(message.id);
         } else {
@@ -106,7 +114,7 @@ export class ParkedMessageService {
       }
       return processed.length;
     };
-    await this.audit.record({ ...change, action: 'redrive', messages }, work, this.warn);
+    await this.audit.record({ ...change, ...options, action: 'redrive', messages }, work, this.warn);
     return { processed, failed };
   }
 
@@ -153,7 +161,12 @@ function takesMarkedClass({ knownClasses = [] }: GuardedHandler, { eventType }: 
  * @returns whether it is done: processed, a duplicate, or of a type that its consumer ignores.
  * @throws ConfigurationError if the application has no handler for it; the error of a guard or interceptor.
  */
-async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, caller: HandlerCaller): Promise<boolean> {
+async function redriveMessage(
+  parked: ParkedMessage,
+  handlers: InboxHandlers,
+  caller: HandlerCaller,
+  { allowOutOfOrder }: RedriveOrder,
+): Promise<boolean> {
   const uncommitted = readUncommitted(parked);
   const candidates = uncommitted ? routesFor(parked, handlers) : candidatesFor(parked, handlers);
   if (candidates.length === 0) throw noHandlerError(parked);
@@ -166,7 +179,9 @@ async function redriveMessage(parked: ParkedMessage, handlers: InboxHandlers, ca
       apply: applyWithoutRequest({ method, handler }, uncommitted),
     };
     const attempts = new AttemptWatch(handler.inbox);
-    const message = new InboundMessage(handler, { ...parkedAsSender(parked, handler, caller, attempts), ...asRoute });
+    const sender = { ...parkedAsSender(parked, handler, caller, attempts), ...asRoute };
+    const readAllowed: Sender['read'] = async (source) => allowedOutOfOrder(await sender.read(source));
+    const message = new InboundMessage(handler, allowOutOfOrder ? { ...sender, read: readAllowed } : sender);
     const context = contextOf(parked, () => attempts.reject([handler]));
     try {
       await caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined })(

@@ -64,6 +64,8 @@ export interface ReplayOptions {
    * memory.
    */
   readonly atMost?: number;
+  /** Lets an inbox apply an event that it would otherwise reject as stale; default false. */
+  readonly allowOutOfOrder?: boolean;
   /** Called after each batch with the queued and total counts. */
   readonly onProgress?: (queued: number, total: number) => void;
   /** Stops after the current batch. Deliveries that are already queued are still sent. */
@@ -115,7 +117,13 @@ export class ReplayService {
   async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
     const checked = checkFilter('replay', filter, FILTER);
     checkChange('replay', change);
-    checkOptions('replay()', options, { perSecond: true, atMost: true, onProgress: true, signal: 'opaque' });
+    checkOptions('replay()', options, {
+      perSecond: true,
+      atMost: true,
+      allowOutOfOrder: 'boolean',
+      onProgress: true,
+      signal: 'opaque',
+    });
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
     const includeDiscarded = checked.includeDiscarded === true;
@@ -134,9 +142,15 @@ export class ReplayService {
     selected: readonly ReplayedDelivery[],
     filter: ReplayFilter,
     change: ManualChange,
-    { perSecond, onProgress, signal = new AbortController().signal }: ReplayOptions & { readonly perSecond: number },
+    {
+      perSecond,
+      allowOutOfOrder = false,
+      onProgress,
+      signal = new AbortController().signal,
+    }: ReplayOptions & { readonly perSecond: number },
   ): Promise<number> {
-    const { rows } = await this.client.query(sql.beginReplaySql(this.names), operationValues(change, filter));
+    const entry = operationValues(change, { ...filter, ...(allowOutOfOrder && { allowOutOfOrder }) });
+    const { rows } = await this.client.query(sql.beginReplaySql(this.names), entry);
     const operation = Number(rows[0]?.id);
     const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
     const hold = new RetentionHold(this.client, this.names, operation);
@@ -145,7 +159,7 @@ export class ReplayService {
     for (let from = 0; from < selected.length && !signal.aborted; from += size) {
       const step = selected.slice(from, from + size);
       await hold.renew();
-      queued += await this.queueBatch(operation, change.by, step);
+      queued += await this.queueBatch(step, { operation, by: change.by, allowOutOfOrder });
       for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
       onProgress?.(queued, selected.length);
       if (perSecond > 0 && from + size < selected.length) await waitFor((step.length / perSecond) * 1000, signal);
@@ -154,13 +168,15 @@ export class ReplayService {
     return queued;
   }
 
-  private async queueBatch(operation: number, by: string, deliveries: readonly ReplayedDelivery[]): Promise<number> {
+  private async queueBatch(
+    deliveries: readonly ReplayedDelivery[],
+    replay: Readonly<Record<'operation' | 'by' | 'allowOutOfOrder', unknown>>,
+  ): Promise<number> {
     const values = sql.QUEUE_REPLAYED.values({
       eventIds: deliveries.map(({ eventId }) => eventId),
       destinations: deliveries.map(({ destination }) => destination),
       orderingKeys: deliveries.map((one) => (one.isOrdered ? orderingKey(one.aggregateType, one.aggregateId) : null)),
-      operation,
-      by,
+      ...replay,
     });
     const { rows } = await this.betweenErasures.query(sql.queueReplayedSql(this.names), values);
     return Number(rows[0]?.queued);

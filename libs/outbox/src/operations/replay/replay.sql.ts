@@ -22,6 +22,7 @@ export const QUEUE_REPLAYED = namedParameters({
   orderingKeys: 'bigint[]',
   operation: 'int',
   by: 'text',
+  allowOutOfOrder: 'boolean',
 });
 
 /**
@@ -83,6 +84,7 @@ export function queueReplayedSql(names: OutboxNames): string {
       ordering_key: 'a.ordering_key',
       payload_bytes: 'a.payload_bytes',
       redrives: p.operation,
+      allows_out_of_order: p.allowOutOfOrder,
       history: `jsonb_build_array(jsonb_build_object('at', clock_timestamp(), 'redrivenBy', ${p.by}))`,
     },
     'd',
@@ -102,7 +104,7 @@ export function queueReplayedSql(names: OutboxNames): string {
   set id = default, ordering_key = excluded.ordering_key, lane = excluded.lane, status = ${PENDING}, attempts = 0, redrives = excluded.redrives, available_at = excluded.available_at,
     created_at = excluded.created_at, done_at = null, lease_owner = null, lease_until = null, lease_version = 0,
     redriven_at = clock_timestamp(), is_checked = false, failed_at = null, receiver = null, is_postponed = false,
-    last_error = null, history = ${withRedrive(p.by)}
+    allows_out_of_order = excluded.allows_out_of_order, last_error = null, history = ${withRedrive(p.by)}
   where d.status = ${DONE}
   returning 1
 ), counted as (

@@ -1,6 +1,7 @@
 import { DEAD, inMs, PENDING } from '../../database/fragments.sql.js';
 import { literal } from '../../database/sql.js';
 import type { OutboxNames } from '../../database/table-names.js';
+import { OUT_OF_ORDER_HEADER } from '../../event/out-of-order.js';
 import {
   type ClaimVariant,
   chainCandidates,
@@ -71,7 +72,9 @@ charged as (${chargeGate(names)}),
 claimed as materialized (${leaseOrReap(names)})${variant === 'unordered' ? '' : `,\nchecked as (${checkNext(names)})`}
 
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
-  e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
+  e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload,
+  case when c.allows_out_of_order then e.headers || jsonb_build_object('${OUT_OF_ORDER_HEADER}', e.id) else e.headers end as headers,
+  e.version, e.sequence,
   date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
   ${inMs('c.failed_at')} as failed_at_ms, ${inMs('now() - c.redriven_at')} as redrive_age_ms, c.receiver,
   c.timeouts,
@@ -101,7 +104,7 @@ function leaseOrReap(names: OutboxNames): string {
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
     d.expiries > 0 and d.id in (select id from heads where is_suspect) as is_isolated,
-    d.failed_at, d.redriven_at, d.receiver,
+    d.failed_at, d.redriven_at, d.receiver, d.allows_out_of_order,
     jsonb_array_length(jsonb_path_query_array(d.history, ${TIMEOUT_ERRORS})) as timeouts`;
 }
 

@@ -11,6 +11,7 @@ interface DeliveryColumns {
   readonly payload_bytes: string;
   readonly redrives?: string;
   readonly history?: string;
+  readonly allows_out_of_order?: string;
 }
 
 /** A condition: the stored event has a sequence, or keeps its order at a destination. */

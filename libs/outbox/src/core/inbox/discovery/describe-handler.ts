@@ -48,13 +48,14 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
   const knownClasses = [...new Set([...[...classes.values()].flat(), ...named])];
   for (const known of knownClasses) warnAboutUnknownSensitivePaths(known);
   const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
+  const isUnordered = (declaration.ordered ?? declaration.form?.settings.ordered) === false;
   return {
     inbox,
     controller: handler.controller,
     method: handler.method,
     where: handler.where,
     consumer: declaration.consumer,
-    onStale: declaration.onStale,
+    onStale: declaration.onStale ?? (isUnordered ? 'apply' : undefined),
     ordered: declaration.ordered,
     keepResult: declaration.keepResult ?? false,
     form: handler.isInProcess || handler.isRoute ? declaration.form : undefined,

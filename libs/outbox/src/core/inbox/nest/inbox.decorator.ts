@@ -7,7 +7,7 @@ import { ConfigurationError } from '../../support/errors.js';
 import { checkOptions, type OptionNames, wholeNumber } from '../../support/options.js';
 import { MAX_CONSUMER_CHARACTERS } from '../inbox-message.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
-import { requireStalePolicy } from '../stale-events.js';
+import { requireStalePolicy, type StalePolicy } from '../stale-events.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type BackgroundOptions, toListenerForm } from './listener-options.js';
 
@@ -17,8 +17,8 @@ export interface InboxConsumerOptions {
   readonly keepResult?: boolean;
   /** How messages are verified and read, for example `stripeSource({ secret })`; default CloudEvents. */
   readonly source?: InboxSource | InboxSourceFactory;
-  /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
-  readonly onStale?: 'skip' | 'park';
+  /** What to do with a numbered event that is older than an applied one. Default: keep it for an operator. */
+  readonly onStale?: StalePolicy;
   /** False lets a broker's event run while an earlier one of its aggregate runs or waits for a retry. Default true. */
   readonly ordered?: boolean;
   /** Accepted event classes or type names. Default: those of `@InboxEvent`, or all types without it. */

@@ -5,6 +5,7 @@ import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.j
 import { isObject } from '../../event/json.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { type OptionNames, wholeNumber } from '../../support/options.js';
+import type { StalePolicy } from '../stale-events.js';
 
 /** How the dispatcher calls a method, and the settings of its destination. */
 export interface BackgroundOptions extends DestinationSettings {
@@ -17,8 +18,8 @@ export interface BackgroundOptions extends DestinationSettings {
 
 /** The options of a listener, and the settings of its destination. */
 export interface OnOutboxEventOptions extends BackgroundOptions {
-  /** What to do with an ordered event that is older than one already applied with this option. Default: apply it. */
-  readonly onStale?: 'skip' | 'park';
+  /** What to do with a numbered event that is older than an applied one. Default: keep it for an operator. */
+  readonly onStale?: StalePolicy;
   /** Calls the method with an array of events, in one transaction. */
   readonly batch?: ListenerBatchOptions;
   /** Injection token of the DataSource whose inbox and transaction the listener uses. Needed only with several inboxes. */
@@ -42,9 +43,9 @@ export function toListenerForm(where: string, options: OnOutboxEventOptions): Li
   if (!isObject(options)) reject(`the options are ${JSON.stringify(options)}. Pass an object, or omit them.`);
   const { transaction = true, batch, onStale } = options;
   if (!transaction && batch !== undefined) reject('"batch" needs a transaction. Remove it or "transaction: false".');
-  if (!transaction && onStale !== undefined)
-    reject('"onStale" needs a transaction. Remove it or "transaction: false".');
-  if (batch !== undefined && onStale !== undefined) reject('"onStale" cannot be combined with "batch".');
+  const checksStale = onStale !== undefined && onStale !== 'apply';
+  if (!transaction && checksStale) reject('"onStale" needs a transaction. Remove it or "transaction: false".');
+  if (batch !== undefined && checksStale) reject('"onStale" cannot be combined with "batch".');
   if (batch !== undefined && options.batchSize !== undefined)
     reject('"batch.size" replaces "batchSize". Remove the latter.');
 

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import type { EventQueue, QueuedEvent } from '../../event/handlers.js';
 import { copyJson, isNestedWithin, isPlainObject, memberAt } from '../../event/json.js';
+import { allowedOutOfOrder, allowsOutOfOrder } from '../../event/out-of-order.js';
 import { MAX_DEPTH } from '../../event/payload-json.js';
 import { type FieldPath } from '../../event/sensitive.js';
 import { trackCopy } from '../../event/values-to-mask.js';
@@ -55,9 +56,10 @@ export function isStoredEvent(consumer: string, { aggregateType }: ReceivedEvent
   return aggregateType === aggregateTypeOf(consumer);
 }
 
-export function fromStoredEvent({ payload, headers, createdAt }: ReceivedEvent): ReceivedEvent {
+export function fromStoredEvent({ id, payload, headers, createdAt }: ReceivedEvent): ReceivedEvent {
   const outer = payload as StoredPayload | { readonly json: string }; // written by toQueuedEvent()
-  const received = fromStoredPayload('json' in outer ? JSON.parse(outer.json) : outer);
+  const stored = fromStoredPayload('json' in outer ? JSON.parse(outer.json) : outer);
+  const received = allowsOutOfOrder({ id, headers }) ? allowedOutOfOrder(stored) : stored;
   trackCopy(payload, received.payload);
   traceThrough(received, { headers, createdAt });
   return received;

@@ -1,0 +1,157 @@
+import { Controller, Injectable, Post } from '@nestjs/common';
+import {
+  BackfillService,
+  DeadLetterService,
+  Inbox,
+  type InboxConsumerOptions,
+  InboxEvent,
+  InboxModule,
+  NonRetryableError,
+  OnOutboxEvent,
+  type OnOutboxEventOptions,
+  OutboxDispatcher,
+  OutboxModule,
+} from 'nestjs-transactional-outbox';
+import { HttpTransport } from 'nestjs-transactional-outbox/http';
+import { clearOutbox } from 'nestjs-transactional-outbox/testing';
+import { describe, expect, it } from 'vitest';
+import { closedAfterTest } from '../../../brokers/shared/server-harness.js';
+import { outboxHere } from '../../../cli/outbox-cli.js';
+import { OrderNoted, type OutboxApp, SkippableStep, skippable, startOutboxApp } from '../../../support/outbox-app.js';
+import { SECRET, startInboxApp } from '../inbox-app.js';
+
+const OPERATOR = { by: 'support', reason: 'test' };
+const ALLOW = '--allow-out-of-order';
+
+/** Fails the first call for step 1. */
+function openLedger() {
+  const applied: number[] = [];
+  let hasFailed = false;
+  const apply = ({ step }: SkippableStep): void => {
+    const fails = step === 1 && !hasFailed;
+    hasFailed ||= fails;
+    if (fails) throw new NonRetryableError('no address');
+    applied.push(step);
+  };
+  return { applied, apply };
+}
+
+async function emitSteps({ outbox, dispatcher }: OutboxApp, ...steps: number[]): Promise<void> {
+  for (const step of steps) await outbox.transaction(() => outbox.emit(skippable('a', step)));
+  await dispatcher.drain();
+}
+
+async function run({ database, dispatcher }: OutboxApp, ...words: string[]): Promise<void> {
+  const result = await outboxHere([...words, '--reason', 'test', '--yes'], { env: { DATABASE_URL: database.url } });
+  expect(result).toMatchObject({ code: 0 });
+  await dispatcher.drain();
+}
+
+async function withListener(options: OnOutboxEventOptions = {}, database?: OutboxApp['database']) {
+  const { applied, apply } = openLedger();
+  @Injectable()
+  class Ledger {
+    @OnOutboxEvent('ledger', SkippableStep, options)
+    async book(event: SkippableStep): Promise<void> {
+      apply(event);
+    }
+  }
+  const setup = { imports: [InboxModule.forRoot({ migrate: 'auto' })], providers: [Ledger], database };
+  const sender = closedAfterTest(await startOutboxApp({ ...setup, outbox: { listeners: true } }));
+  return { applied, sender };
+}
+
+async function startRoute(options: InboxConsumerOptions = {}) {
+  const { applied, apply } = openLedger();
+  @Controller()
+  class Ledger {
+    @Post('events')
+    @Inbox('ledger', options)
+    async book(@InboxEvent(SkippableStep) event: SkippableStep): Promise<void> {
+      apply(event);
+    }
+  }
+  const outbox = OutboxModule.forRoot({ listeners: true, migrate: 'auto', dispatcher: { schedule: false } });
+  const imports = options.background ? [outbox] : [];
+  const receiver = closedAfterTest(await startInboxApp({ controllers: [Ledger], imports }));
+  const transport = new HttpTransport({ url: `${receiver.url}/events`, secret: SECRET, requireInbox: true });
+  const routing = {
+    destinations: { ledger: { transport } },
+    routes: [{ events: [SkippableStep, OrderNoted], to: ['ledger'] }],
+  };
+  return { applied, receiver, sender: closedAfterTest(await startOutboxApp({ outbox: routing })) };
+}
+
+describe.each([
+  ['a listener', withListener],
+  ['an HTTP route', startRoute],
+])('a dead letter of %s that a later event has passed', (_, start) => {
+  it('dies again as stale, and is applied when the redrive allows it', async () => {
+    const { applied, sender } = await start();
+    await emitSteps(sender, 1, 2);
+    await run(sender, 'dead-letters', 'redrive', '--all');
+    expect(applied).toEqual([2]);
+    expect(await sender.module.get(DeadLetterService).list()).toMatchObject([
+      { error: expect.stringMatching(/is stale.*--allow-out-of-order/) },
+    ]);
+    await run(sender, 'dead-letters', 'redrive', '--all', ALLOW);
+    expect(applied).toEqual([2, 1]);
+  });
+
+  it('is applied by a replay that allows it', async () => {
+    const { applied, sender } = await start();
+    await emitSteps(sender, 1, 2);
+    const replay = ['replay', '--destination', 'ledger', '--include-discarded'];
+    await run(sender, 'dead-letters', 'discard', '--all');
+    await run(sender, ...replay);
+    expect(applied).toEqual([2]);
+    await run(sender, 'dead-letters', 'discard', '--all');
+    await run(sender, ...replay, ALLOW);
+    expect(applied).toEqual([2, 1]);
+  });
+});
+
+it("a background route's stale dead letter is applied when the receiver's redrive allows it", async () => {
+  const { applied, sender, receiver } = await startRoute({ background: true });
+  const [dispatcher, deadLetters] = [receiver.app.get(OutboxDispatcher), receiver.app.get(DeadLetterService)];
+  await emitSteps(sender, 1, 2);
+  await dispatcher.drain();
+  await run({ ...sender, database: receiver.database, dispatcher }, 'keys', 'release', '--all');
+  for (const allowOutOfOrder of [false, true]) {
+    expect(applied).toEqual([2]);
+    await deadLetters.redrive({ destination: 'ledger' }, OPERATOR, { allowOutOfOrder });
+    await dispatcher.drain();
+  }
+  expect(applied).toEqual([2, 1]);
+});
+
+it("a backfill's permission also holds when its event has to be redriven", async () => {
+  const before = closedAfterTest(await startOutboxApp());
+  await emitSteps(before, 1);
+  const { applied, sender } = await withListener({}, before.database);
+  await emitSteps(sender, 2);
+  await sender.module
+    .get(BackfillService)
+    .backfill({ destination: 'ledger', types: ['order.skippable'] }, OPERATOR, { allowOutOfOrder: true });
+  await sender.dispatcher.drain();
+  await run(sender, 'dead-letters', 'redrive', '--all');
+  expect(applied).toEqual([2, 1]);
+});
+
+it.each([{ ordered: false }, { onStale: 'apply' }, { onStale: 'apply', transaction: false }] as const)(
+  'a listener with %j gets a redriven event after a later one',
+  async (options) => {
+    const { applied, sender } = await withListener(options);
+    await emitSteps(sender, 1, 2);
+    await run(sender, 'dead-letters', 'redrive', '--all');
+    expect(applied).toEqual([2, 1]);
+  },
+);
+
+it('clearOutbox() lets the next test number an aggregate from 1 again', async () => {
+  const { applied, sender } = await withListener({ onStale: 'park' });
+  await emitSteps(sender, 2, 3, 4);
+  await clearOutbox(sender.module);
+  await emitSteps(sender, 5);
+  expect(applied).toEqual([2, 3, 4, 5]);
+});
