@@ -69,7 +69,7 @@ export interface RateLimitOptions {
 
 /** A named delivery target with independent delivery state, retries and limits. */
 export interface DestinationOptions {
-  /** The transport that publishes the events, for example `new HttpTransport({ url })`. */
+  /** The transport that publishes the events, for example `new HttpTransport(options)`. */
   readonly transport: Transport;
   /**
    * `false` lets the events of an aggregate run in parallel and pass a failing one, whatever their class says. If unset, they

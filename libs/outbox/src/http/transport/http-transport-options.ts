@@ -66,7 +66,8 @@ export interface HttpTransportOptions {
   readonly connections?: number;
   /**
    * Counts a 2xx response as delivered only if it comes from a route with `@Inbox`, and retries any other. The error of a
-   * rejected event includes the inbox's reason. Do not set it for a receiver without such a route. Default false.
+   * rejected event includes the inbox's reason. Use false for a receiver without such a route. Required with a fixed
+   * `url`; with a `url` function, the default is false.
    */
   readonly requireInbox?: boolean;
   /**
@@ -142,7 +143,7 @@ export function resolveHttpOptions(options: HttpTransportOptions, closing: Abort
         ? undefined
         : wholeOption('unreachableDelayMs', options.unreachableDelayMs, 1000),
     connections: wholeOption('connections', options.connections ?? 32, 1),
-    requireInbox: options.requireInbox ?? false,
+    requireInbox: resolveRequireInbox(options),
     classify: options.classify ? isolated(options.classify) : () => undefined,
     onAttempt: options.onAttempt && ignoringErrors(options.onAttempt),
     keptResponseBytes: options.onAttempt || options.requireInbox ? RESPONSE_START_BYTES : 0,
@@ -169,7 +170,14 @@ function resolveEndpoint({ url, endpoint }: HttpTransportOptions): HttpTransport
   throw new ConfigurationError('HttpTransport: "endpoint" must be a function, and requires a "url" function.');
 }
 
-/** A text from an environment variable must not turn the check on or off by accident. */
+/** Neither default is safe: false accepts a maintenance page, and true repeats events to a receiver without an inbox. */
+function resolveRequireInbox({ url, requireInbox }: HttpTransportOptions): boolean {
+  if (typeof requireInbox === 'boolean' || typeof url === 'function') return requireInbox ?? false;
+  throw new ConfigurationError(
+    'HttpTransport: set "requireInbox": true if the URL leads to a route with @Inbox, so that the 2xx of a maintenance page or of another route is no delivery, and false for any other receiver.',
+  );
+}
+
 /** `secret: process.env.NAME` with the variable unset must not turn into unsigned requests. */
 function resolveSigner(options: HttpTransportOptions): CredentialOptions['signer'] {
   if (typeof options.secret === 'function') return options.secret;
