@@ -66,7 +66,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ with TLS, accounts and a lowered si
   const urlOf = (form: string): string =>
     form.replaceAll('HOST', new URL(server.url).host).replace('TLS', `127.0.0.1:${tlsPort}`);
   const open = (form = 'amqp://app:s3cret@HOST', options: Partial<RabbitmqTransportOptions> = {}): RabbitmqTransport =>
-    closedAfterTest(new RabbitmqTransport({ url: urlOf(form), ...options }));
+    closedAfterTest(new RabbitmqTransport({ url: urlOf(form), format: 'cloudevents', ...options }));
   const load = (heading: string, form: string) =>
     loadWith(PAGE, heading, { RABBITMQ_URL: urlOf(form), RABBITMQ_CA_FILE: certificate.certFile });
 
@@ -86,6 +86,12 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ with TLS, accounts and a lowered si
     await expect.poll(() => service.health().status).toBe('down');
     proxy.refuse(undefined);
     await expect.poll(() => service.health().status).toBe('up');
+  });
+
+  it("the page's example for the default exchange delivers with its permissions", async () => {
+    await closedAfterTest((await load('Publishing', 'amqp://orders:s3cret@HOST/shop')).transport).connect?.();
+    const { transport } = await load('Services that use plain Nest messages', 'amqp://orders:s3cret@HOST/shop');
+    expect(await publishAndClose(transport)).toBe('delivered');
   });
 
   it("the page's TLS example delivers with its permissions", async () => {
@@ -133,7 +139,9 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ with TLS, accounts and a lowered si
   it('takes a login from fields, or from the socket options', async () => {
     const ca = [readFileSync(certificate.certFile)];
     const url = { protocol: 'amqps', hostname: '127.0.0.1', port: tlsPort, username: 'umlaut', password: 's3cretä' };
-    expect(await publishAndClose(new RabbitmqTransport({ url, socketOptions: { ca } }))).toBe('delivered');
+    expect(await publishAndClose(new RabbitmqTransport({ url, socketOptions: { ca }, format: 'cloudevents' }))).toBe(
+      'delivered',
+    );
     const socketOptions = { ca, credentials: credentials.amqplain('app', 's3cret') };
     expect(await publishAndClose(open('amqps://TLS', { socketOptions }))).toBe('delivered');
   });
@@ -165,6 +173,8 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ with TLS, accounts and a lowered si
     const client = closedAfterTest(
       new ClientRMQ({ urls: [urlOf('amqp://app:s3cret@HOST')], exchange: 'outbox', wildcards: true }),
     );
-    expect(await publishAndClose(new ClientProxyTransport({ client, pattern: () => 'unbound' }))).toBe('delivered');
+    expect(await publishAndClose(new ClientProxyTransport({ client, pattern: () => 'unbound', method: 'emit' }))).toBe(
+      'delivered',
+    );
   });
 });

@@ -1,13 +1,6 @@
 import { Controller, Logger } from '@nestjs/common';
 import { ClientRMQ, EventPattern, Transport as NestTransport } from '@nestjs/microservices';
-import {
-  Inbox,
-  InboxEnvelope,
-  InboxEvent,
-  type InboxSource,
-  ReplayService,
-  type Transport,
-} from 'nestjs-transactional-outbox';
+import { Inbox, InboxEvent, type InboxSource, ReplayService, type Transport } from 'nestjs-transactional-outbox';
 import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
 import { lastValueFrom } from 'rxjs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -19,7 +12,6 @@ import { openRabbitmq } from '../settlement/queues.js';
 import { startPlainConsumer } from '../shared/plain-nest.js';
 import { closedAfterTest } from '../shared/server-harness.js';
 
-const DEFAULT_SOURCE = '/nestjs-transactional-outbox';
 const STEPS = [1, 2, 3, 4, 5];
 const stepsOf = (orderId: string, steps = STEPS) => steps.map((step) => ({ orderId, step }));
 
@@ -119,30 +111,6 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     await expect.poll(() => [received, applied]).toEqual([stepsOf('a'), stepsOf('a')]);
   });
 
-  it("the source restores an event's source, version, headers, order and time", async () => {
-    const { server, source, transport } = await openPage();
-    const received = vi.fn();
-    @Controller()
-    class Shipping {
-      @EventPattern<string>('order.step')
-      @Inbox('shipping', { source, events: ['order.step'] })
-      async onStep(@InboxEnvelope() envelope: unknown): Promise<void> {
-        received(envelope);
-      }
-    }
-    await startConsumer({ ...server, options: { ...server.options, noAck: false } }, [Shipping]);
-    const sent = await publish(
-      { transport: closedAfterTest(transport) },
-      { type: 'order.step', version: 2, sequence: 7n, headers: { tenant: 'Zürich' } },
-    );
-    const { id, version, headers, aggregateType, aggregateId, sequence, createdAt } = sent;
-    await expect
-      .poll(() => received.mock.calls)
-      .toMatchObject([
-        [{ id, source: DEFAULT_SOURCE, version, headers, aggregateType, aggregateId, sequence, createdAt }],
-      ]);
-  });
-
   it("an old sender's message is parked if it keeps failing or has no id", async () => {
     const page = await openPage();
     const work = vi.fn<() => void>(outOfStock);
@@ -155,7 +123,7 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     expect(applied).toEqual(stepsOf('old', [1]));
   });
 
-  it('a new consumer parks the default format, also if its handler names no class', async () => {
+  it('a new consumer with the source parks a CloudEvent, also if its handler names no class', async () => {
     const { queue, server, source } = await openPage();
     const shipping = inboxController('shipping', on('order.step'), { source, events: ['order.step'] });
     const { parked } = await startConsumer({ ...server, options: { ...server.options, noAck: false } }, [shipping]);
@@ -166,7 +134,7 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     expect(shipping.work).not.toHaveBeenCalled();
   });
 
-  it('an old consumer discards the default format, and gets those events in a replay with "encode"', async () => {
+  it('an old consumer discards CloudEvents, and gets those events in a replay with the format "nest"', async () => {
     const { queue, server, transport } = await openPage();
     const error = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => undefined);
     onTestFinished(() => error.mockRestore());
@@ -183,12 +151,12 @@ describe.skipIf(rabbitmq.mayLack)('beside services that use plain Nest messages 
     await expect.poll(() => received).toEqual(stepsOf('lost'));
   });
 
-  it('a replay with "encode" gives an inbox the events that reached no queue, and repeats no other', async () => {
+  it('a replay with the format "nest" gives an inbox the events that reached no queue, and repeats no other', async () => {
     const { queue, transport } = await openPage();
     const shipping = inboxController('shipping', on('order.step'), { events: ['order.step'] });
     const { committed, parked } = await startConsumer(queue.consumer({ prefetchCount: 1 }), [shipping]);
     // The spy makes the second event count as delivered without sending it.
-    const losing = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.place });
+    const losing = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.place, format: 'cloudevents' });
     const before = await startSender(losing);
     for (const step of [1, 2]) {
       await emitSteps(before, 'a', step);

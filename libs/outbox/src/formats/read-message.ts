@@ -24,6 +24,7 @@ import {
   requireSingleId,
   SECOND_ID_HEADER,
 } from './message.js';
+import { packetMetadata } from './nest-packet.js';
 import { readCloudEvent, readStructuredEvent } from './read-cloud-event.js';
 import { readVerified, toSourceMessage } from './read-with-source.js';
 import { isNestPacket, nestClientSource } from './sources.js';
@@ -113,8 +114,13 @@ function messageIn({ source }: RawMessage, notification: SnsNotification): RawMe
   return { source, contentType: '', headers: snsAttributes(notification), body: Buffer.from(notification.Message) };
 }
 
-/** Whether RabbitmqTransport has sent a Nest packet from `encode`. The id header that it adds makes it no CloudEvent. */
-export function isEncodedPacket({ headers, body }: RawMessage): boolean {
+/** Whether RabbitmqTransport has sent a Nest packet from `encode`, whose pattern need not be the event's type. */
+export function isEncodedPacket(raw: RawMessage): boolean {
+  return isOutboxPacket(raw) && packetMetadata(raw.headers).type === undefined;
+}
+
+/** Whether RabbitmqTransport has sent a Nest packet. The id header that it adds makes it no CloudEvent. */
+function isOutboxPacket({ headers, body }: RawMessage): boolean {
   const id = headers.cloudEvents_id;
   // With an "id" header, the whole packet would be read as the payload of a Debezium record.
   if (id === undefined || id !== headers[MESSAGE_ID_HEADER] || headers.id !== undefined) return false;
@@ -123,7 +129,7 @@ export function isEncodedPacket({ headers, body }: RawMessage): boolean {
 }
 
 function bindingOf(raw: RawMessage): Binding | undefined {
-  if (isEncodedPacket(raw)) return undefined;
+  if (isOutboxPacket(raw)) return undefined;
   const names = Object.keys(raw.headers);
   return BINDINGS.find(({ prefix }) => names.some((name) => name.startsWith(prefix)));
 }
@@ -143,13 +149,25 @@ function idsOf({ headers }: RawMessage): (string | undefined)[] {
 }
 
 function attributeValue({ prefix, isEncoded }: Binding, name: string, header: string): string {
+  if (name === 'time' && AMQP_TIMESTAMP.test(header)) return amqpTime(header);
   const value = name === 'id' ? idInHeader(header) : header;
   return isEncoded ? decodeHeaderValue(`${prefix}${name}`, value) : value;
 }
 
+/** How a header of the AMQP type `timestamp` looks as text, also in a parked message. */
+const AMQP_TIMESTAMP = /^\{"!":"timestamp","value":\d{1,14}\}$/;
+
+/** AMQP 0-9-1 counts seconds, and AMQP 1.0 milliseconds. A value above this limit, the year 5138, is in milliseconds. */
+const MAX_TIMESTAMP_SECONDS = 1e11;
+
+function amqpTime(header: string): string {
+  const value = Number(memberAt(peekJson(header), 'value'));
+  return new Date(value > MAX_TIMESTAMP_SECONDS ? value : value * 1000).toISOString();
+}
+
 function embeddedEvent({ headers }: RawMessage, body: unknown): unknown {
-  // With the documented Debezium connector the body is always the payload, even if it looks like an envelope.
-  if (headers.id !== undefined && 'eventHeaders' in headers) return undefined;
+  // With metadata in headers, from Debezium or RabbitmqTransport, a payload that looks like an envelope is still the payload.
+  if ((headers.id !== undefined && 'eventHeaders' in headers) || packetMetadata(headers).type) return undefined;
   const candidates = [body, isNestPacket(body) && body.data, isEventBridgeEvent(body) && body.detail];
   return candidates.find((candidate) => memberAt(candidate, 'specversion') !== undefined);
 }

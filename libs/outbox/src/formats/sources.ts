@@ -12,6 +12,7 @@ import { ConfigurationError, InboxRefusedError } from '../core/support/errors.js
 import { checkOptions, type OptionNames, wholeNumber } from '../core/support/options.js';
 import { isEventBridgeEvent, isSnsNotification, snsAttributes } from './declared-type.js';
 import { MESSAGE_ID_HEADER, parseSourceBody, requireSingleId } from './message.js';
+import { packetMetadata } from './nest-packet.js';
 import { WebhookVerifier } from './webhook-verifier.js';
 
 const SOURCE_OPTION_NAMES: OptionNames<SourceOptions> = { map: true };
@@ -102,7 +103,7 @@ const PATTERN_IN_ORIGIN = /^(?:Kafka topic|NATS subject|Redis channel|TCP patter
 
 /**
  * Messages of a plain `client.emit(pattern, data)`. The type is the pattern. The id is the AMQP `messageId` or the header
- * `message-id`; use `map` to take it from the data.
+ * `message-id`; use `map` to take it from the data. It also reads `format: 'nest'` of RabbitmqTransport.
  */
 export function nestClientSource(options: SourceOptions = {}): InboxSource {
   checkOptions('nestClientSource()', options, SOURCE_OPTION_NAMES);
@@ -112,7 +113,8 @@ export function nestClientSource(options: SourceOptions = {}): InboxSource {
       const type = PATTERN_IN_ORIGIN.exec(origin)?.[1];
       if (type !== undefined || !isNestPacket(json)) return { id, type, payload: json };
       const { pattern, data } = json;
-      return { id, type: isObject(pattern) ? JSON.stringify(pattern) : String(pattern ?? ''), payload: data };
+      const route = isObject(pattern) ? JSON.stringify(pattern) : String(pattern ?? '');
+      return { ...packetMetadata(headers), id, type: route, payload: data };
     }),
   };
 }

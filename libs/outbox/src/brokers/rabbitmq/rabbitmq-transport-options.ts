@@ -4,6 +4,7 @@ import { checkOptions, type OptionNames, requireWhole } from '../../core/support
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
+import { nestPacketEncoder } from '../../formats/nest-packet.js';
 
 /** The connection, exchange and routing of RabbitmqTransport. */
 export interface RabbitmqTransportOptions {
@@ -27,7 +28,12 @@ export interface RabbitmqTransportOptions {
    * RabbitMQ would close the channel.
    */
   readonly maxMessageBytes?: number;
-  /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
+  /**
+   * Required without `encode`. `nest` sends the body of `client.emit()`, which a Nest consumer reads with or without the
+   * inbox. `cloudevents` sends a CloudEvent in binary mode, which a Nest consumer without the inbox discards.
+   */
+  readonly format?: 'nest' | 'cloudevents';
+  /** Returns the body, content type and headers to send instead of a `format`. The transport adds the event id. */
   readonly encode?: EventEncoder;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
@@ -41,6 +47,7 @@ const OPTION_NAMES: OptionNames<RabbitmqTransportOptions> = {
   topology: true,
   unroutable: true,
   maxMessageBytes: true,
+  format: true,
   encode: true,
   source: true,
 };
@@ -74,6 +81,7 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions) {
       `RabbitmqTransport: "unroutable" is ${JSON.stringify(unroutable)}; use 'retry' or 'dead'.`,
     );
   }
+  const source = requireSource('RabbitmqTransport', options.source);
   return {
     url: withFrameMax(url),
     // amqplib sends a larger message in two writes. Nagle's algorithm would hold the second until TCP acknowledges the first.
@@ -83,9 +91,22 @@ export function resolveRabbitmqOptions(options: RabbitmqTransportOptions) {
     topology: options.topology ?? (async () => undefined),
     unroutable,
     maxMessageBytes: requireWhole('RabbitmqTransport', 'maxMessageBytes', options.maxMessageBytes ?? 16_777_216),
-    encoding: resolveEncoding('RabbitmqTransport', options.encode, toCustomMessage),
-    source: requireSource('RabbitmqTransport', options.source),
+    encoding: resolveEncoding('RabbitmqTransport', encoderOf(options, source), toCustomMessage),
+    source,
   };
+}
+
+/** There is no default, because the sender cannot see that a consumer discards its format. */
+function encoderOf({ format, encode }: RabbitmqTransportOptions, source: string): EventEncoder | undefined {
+  if (encode !== undefined) {
+    if (format === undefined) return encode;
+    throw new ConfigurationError('RabbitmqTransport: "encode" replaces "format". Remove "format".');
+  }
+  if (format === 'nest') return nestPacketEncoder(source);
+  if (format === 'cloudevents') return undefined;
+  throw new ConfigurationError(
+    `RabbitmqTransport: set "format": 'cloudevents' if every consumer has an inbox or reads CloudEvents, and 'nest' if one is a Nest service without the inbox, which discards CloudEvents.`,
+  );
 }
 
 function withFrameMax(url: string | Options.Connect): string | Options.Connect {

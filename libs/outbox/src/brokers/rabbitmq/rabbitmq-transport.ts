@@ -40,7 +40,7 @@ interface RoutedMessage extends CloudEventMessage {
  * Publishes persistent messages to a RabbitMQ exchange with publisher confirms. `delivered` means that RabbitMQ took
  * responsibility for the message in at least one queue; one that reached no queue is not delivered.
  *
- * The payload is the body; the CloudEvents attributes are headers with the prefix `cloudEvents_`.
+ * With `format: 'cloudevents'`, the payload is the body, and the attributes are headers with the prefix `cloudEvents_`.
  */
 export class RabbitmqTransport implements Transport {
   /** Messages can fail independently, so the next event of an aggregate waits for the acknowledgement. */
