@@ -9,8 +9,11 @@ import { createCertificate } from '../../support/certificate.js';
 import { closedAfterTest } from '../shared/server-harness.js';
 
 describe('a ClientRMQ that cannot connect', () => {
+  // The transport uses a client with persistent messages itself, instead of a copy.
   const clientWith = async (password: string): Promise<ClientRMQ> =>
-    closedAfterTest(new ClientRMQ({ urls: [`amqp://app:${password}@127.0.0.1:${await findFreePort()}`] }));
+    closedAfterTest(
+      new ClientRMQ({ urls: [`amqp://app:${password}@127.0.0.1:${await findFreePort()}`], persistent: true }),
+    );
 
   it.each([
     ['s3cret', /^unreachable.*ECONNREFUSED/],

@@ -4,7 +4,6 @@ import { type KafkaProducer, KafkaTransport } from 'nestjs-transactional-outbox/
 import { platformaticProducer } from 'nestjs-transactional-outbox/kafka/platformatic';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
-import { captureLog } from '../../support/capture-log.js';
 
 const idle: KafkaProducer = {
   connect: async () => undefined,
@@ -47,10 +46,13 @@ describe("a producer that behaves as Confluent's", () => {
     expect(new Set(stored)).toEqual(new Set(['first']));
   });
 
-  it('causes a warning if it does not wait for all replicas', async () => {
-    const warnings = captureLog('warn');
-    await publishOne(confluent([], 1));
-    expect(warnings).toContainEqual(expect.stringContaining('acks=1 can lose events'));
+  it.each([0, 1])('gets no event while it has acks=%i', async (acks) => {
+    const stored: unknown[] = [];
+    const outcome = await publishOne(confluent(stored, acks));
+    expect([outcome, stored]).toEqual([
+      { kind: 'unreachable', error: expect.stringContaining('Set "acks" to -1') },
+      [],
+    ]);
   });
 });
 
@@ -97,11 +99,11 @@ it('a producer that hangs in connect() is replaced, and one that hangs in discon
   expect(await afterAMinute(transport.close())).toBeUndefined();
 });
 
-it('a subclass of ClientKafka with unsafe settings causes a warning', () => {
+it('a subclass of ClientKafka with unsafe settings is refused', () => {
   class CustomClient extends ClientKafka {}
-  const warnings = captureLog('warn');
-  new ClientProxyTransport({ client: new CustomClient({ send: { acks: 0 } }) });
-  expect(warnings).toContainEqual(expect.stringContaining('can lose events'));
+  expect(() => new ClientProxyTransport({ client: new CustomClient({ send: { acks: 0 } }) })).toThrow(
+    'can lose events',
+  );
 });
 
 it('platformaticProducer() names the options that it needs', () => {

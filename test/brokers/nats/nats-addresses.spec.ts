@@ -7,7 +7,6 @@ import { NatsTransport, type NatsTransportOptions } from 'nestjs-transactional-o
 import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { BrokerServer } from '../../support/broker-server.js';
-import { captureLogWithArguments } from '../../support/capture-log.js';
 import { type Certificate, createCertificate } from '../../support/certificate.js';
 import { mayLackNatsServer, startNatsServer } from '../../support/nats-server.js';
 import { closedAfterTest, consume, publishAll } from '../shared/server-harness.js';
@@ -70,7 +69,6 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
     'nats://OPEN/',
     ' nats://OPEN\n',
     'nats://orders:unused@OPEN',
-    'nats://orders:outdated@GUESTS',
     'nats://orders:100%,unused@OPEN',
     'nats://orders:hunter@USERS',
     'nats://orders:hunter@localhost:USERS',
@@ -89,14 +87,10 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
     for (const nats of formsOf(address(text))) await expectToWork(nats);
   });
 
-  it('a refused login gets a warning, without the password, if the server admits guests', async () => {
-    const log = captureLogWithArguments('log', 'warn', 'error');
+  it('a refused login is not replaced by a guest, who may be in another account', async () => {
     await expectToWork(address('nats://orders:hunter@GUESTS'));
-    expect(log.join('\n')).not.toContain('refused the login');
-    await expectToWork(address('nats://orders:outdated@GUESTS'));
-    // One is from the transport, and one from the server.
-    expect(log.join('\n').match(/NATS refused the login in the URL/g)).toHaveLength(2);
-    expect(log.join('\n')).not.toContain('outdated');
+    const transport = closedAfterTest(new NatsTransport({ nats: address('nats://orders:outdated@GUESTS') }));
+    await expect(transport.connect()).rejects.toThrow(/Authorization Violation/i);
   });
 
   it.each<[string, string, () => object]>([

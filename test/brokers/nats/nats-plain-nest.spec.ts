@@ -1,7 +1,9 @@
-import { Transport } from '@nestjs/microservices';
+import { Controller } from '@nestjs/common';
+import { EventPattern, Transport } from '@nestjs/microservices';
+import { Inbox, InboxEnvelope, type ReceivedEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { nats } from '../../support/brokers.js';
-import { publish } from '../settlement/consumer.js';
+import { publish, startConsumer } from '../settlement/consumer.js';
 import { openJetStream } from '../settlement/queues.js';
 import { encodePacket, startPlainConsumer } from '../shared/plain-nest.js';
 import { publishAll } from '../shared/server-harness.js';
@@ -30,4 +32,21 @@ describe.skipIf(nats.mayLack)("an unchanged consumer on Nest's NATS server", () 
     await publishAll(queue.transport, PAYLOADS);
     await expect.poll(() => received.filter((data) => data !== 'ready')).toEqual(expected);
   });
+});
+
+it.skipIf(nats.mayLack)("an inbox handler on Nest's NATS server gets payloads that look like packets", async () => {
+  const queue = await openJetStream();
+  const received: unknown[] = [];
+  @Controller()
+  class Shipping {
+    @EventPattern<string>(queue.place)
+    @Inbox('shipping')
+    async onEvent(@InboxEnvelope() { payload }: ReceivedEvent): Promise<void> {
+      received.push(payload);
+    }
+  }
+  await startConsumer({ transport: Transport.NATS, options: { servers: [nats.url] } }, [Shipping]);
+  await expect.poll(() => publish(queue, { payload: 1 }).then(() => received)).toContain(1);
+  await publishAll(queue.transport, PAYLOADS);
+  await expect.poll(() => received).toEqual(expect.arrayContaining(PAYLOADS));
 });

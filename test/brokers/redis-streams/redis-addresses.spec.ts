@@ -115,12 +115,13 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
       'a client without a ready check',
       () => () => new Redis(address('redis://limited:hunter@HOST/2'), { enableReadyCheck: false }),
     ],
-  ])('if SELECT fails, each continues in database 0 and logs one error: %s', async (_, redis) => {
-    const senders = await expectToUse(redis(), 0);
-    await admin.call('CLIENT', 'KILL', 'TYPE', 'normal');
-    for (const transport of senders) await expect.poll(() => publishOne(transport)).toEqual({ kind: 'delivered' });
-    expect(errors()).toEqual(Array(3).fill(expect.stringMatching(/database 0 is in use.*drain/)));
+  ])('if SELECT fails, none of them uses database 0: %s', async (_, redis) => {
+    await expectRefusal(redis(), 'Remove the database number');
+    for (const transport of transports(redis()))
+      expect(await publishOne(transport)).toMatchObject({ kind: 'unreachable' });
   });
+
+  it('a user without SELECT can name database 0', () => expectToUse(address('redis://limited:hunter@HOST/0'), 0));
 
   it('BullmqTransport combines "url" with the other options', async () => {
     const options = { redis: { url: address('redis://HOST/2'), password }, queue: name };

@@ -1,10 +1,10 @@
 import { Cluster, Redis } from 'ioredis';
+import { BullmqTransport } from 'nestjs-transactional-outbox/bullmq';
 import { RedisStreamsTransport } from 'nestjs-transactional-outbox/redis-streams';
 import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
 import type { BrokerServer } from '../../support/broker-server.js';
-import { captureLog } from '../../support/capture-log.js';
 import { startRedisCluster } from '../../support/redis-cluster.js';
 import {
   mayLackRedis,
@@ -48,7 +48,7 @@ for (const flavour of REDIS_FLAVOURS) {
       const { primary, replica } = await startPair(flavour);
       let address = primary.url; // stands for a DNS name
       const redis = (): Redis => new Redis(address);
-      const transport = closedAfterTest(new RedisStreamsTransport({ redis }));
+      const transport = closedAfterTest(new RedisStreamsTransport({ redis, minReplicas: 0 }));
       const calls = await consume(new RedisStreamsServer({ redis, ...GROUP }));
       await publishAll(transport, [1]);
 
@@ -79,13 +79,16 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     expect((await replica.client.xrange(STREAM, '-', '+')).flat(2)).toContain(event.envelope.id);
   });
 
-  it('warns about the settings that can lose an acknowledged entry, and only about those', async () => {
-    const log = captureLog('log', 'warn', 'error');
+  it('with a replica, events wait until minReplicas is stated', async () => {
     const { primary } = await startPair('redis');
-    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, minReplicas: 1 })), [1]);
-    expect(log.join('\n')).not.toMatch(/"maxLength"|"minReplicas"/);
-    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis: primary.url, maxLength: 10 })), [2]);
-    await expect.poll(() => log.join('\n'), PATIENT).toMatch(/"maxLength".*"minReplicas"/s);
+    const open = (options: { minReplicas?: number }) => [
+      closedAfterTest(new RedisStreamsTransport({ redis: primary.url, ...options })),
+      closedAfterTest(new BullmqTransport({ redis: primary.url, queue: 'emails', ...options })),
+    ];
+    const waits = { kind: 'unreachable', error: expect.stringContaining('Set "minReplicas" to 1') };
+    for (const transport of open({})) expect(await publishOne(transport)).toEqual(waits);
+    expect(await primary.client.keys('*')).toEqual(['replicated']);
+    for (const transport of open({ minReplicas: 0 })) await publishAll(transport, [1]);
   });
 
   it('with minReplicas in a cluster, counts the replicas of the node that has the stream', async () => {

@@ -6,12 +6,16 @@ import { enableInboxRoutes } from 'nestjs-transactional-outbox';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { ShopModule } from './shop.module.js';
 
-/** The transport replaces a ClientKafka that does not wait for acknowledgements, and warns about a subclass. Neither connects. */
+/** The transport replaces a ClientKafka that does not wait for acknowledgements, and refuses a subclass. Neither connects. */
 function checkKafkaClients(): void {
   class OwnClient extends ClientKafka {}
   for (const [name, Client] of Object.entries({ "Nest's client": ClientKafka, 'a subclass': OwnClient })) {
     process.stdout.write(`checking ${name}\n`);
-    new ClientProxyTransport({ client: new Client({ send: { acks: 0 } }) });
+    try {
+      new ClientProxyTransport({ client: new Client({ send: { acks: 0 } }) });
+    } catch (error) {
+      process.stdout.write(`${Object(error).message}\n`);
+    }
   }
 }
 

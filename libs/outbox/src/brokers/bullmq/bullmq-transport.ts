@@ -2,7 +2,7 @@ import { type JobsOptions, Queue } from 'bullmq';
 import { isolated } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
-import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
+import { checkOptions, type OptionNames } from '../../core/support/options.js';
 import { untilAborted, withDeadline } from '../../core/support/timing.js';
 import {
   type Dead,
@@ -20,8 +20,12 @@ import {
 import { isDead, toCloudEventJson } from '../../formats/cloud-event-message.js';
 import { type CustomValue, invalidEncoding, type PreparedEvent } from '../../formats/custom-message.js';
 import { encodeBatch, resolveEncoding } from '../../formats/encode-batch.js';
-import { closeClient, errorOutcome, needsNewConnection, openClient } from '../redis-streams/redis-client.js';
-import { clientFactory, type RedisStreamsTransportOptions } from '../redis-streams/redis-streams-transport-options.js';
+import { closeClient, errorOutcome, needsNewConnection, openSender } from '../redis-streams/redis-client.js';
+import {
+  clientFactory,
+  type RedisStreamsTransportOptions,
+  resolveMinReplicas,
+} from '../redis-streams/redis-streams-transport-options.js';
 import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 
@@ -45,7 +49,7 @@ export interface BullmqTransportOptions {
   readonly jobOptions?: BullmqJobOptions | ((event: OutgoingEvent) => BullmqJobOptions);
   /** Returns the job's data, as a JSON value or a promise of one. Default: the CloudEvent. */
   readonly encode?: (event: OutgoingEvent) => unknown;
-  /** Replicas that must confirm a job (`WAIT`) before its event is delivered; default 0. Set it if Redis can fail over. */
+  /** Replicas that must confirm a job (`WAIT`) before its event is delivered. Required if Redis has replicas. */
   readonly minReplicas?: number;
   /** CloudEvents `source`: a URI reference of the producing application; default `/nestjs-transactional-outbox`. */
   readonly source?: string;
@@ -85,7 +89,7 @@ export function resolveBullmqOptions(options: BullmqTransportOptions) {
     encoding: resolveEncoding<CustomValue>('BullmqTransport', options.encode, (value) =>
       JSON.stringify(value) === undefined ? invalidEncoding('a JSON value') : { value },
     ),
-    minReplicas: requireWhole('BullmqTransport', 'minReplicas', options.minReplicas ?? 0, { min: 0 }),
+    minReplicas: resolveMinReplicas('BullmqTransport', options.minReplicas),
     source: requireSource('BullmqTransport', options.source),
   };
 }
@@ -144,8 +148,8 @@ export class BullmqTransport implements Transport {
   }
 
   async #open(): Promise<Connection> {
-    const { createClient, queue: name, prefix } = this.#options;
-    const client = await openClient(createClient());
+    const { createClient, queue: name, prefix, minReplicas } = this.#options;
+    const client = await openSender(createClient(), minReplicas);
     try {
       // skipMetasUpdate keeps the queue settings that the application's own Queue has stored.
       const queue = new Queue(name, { connection: client, prefix, skipMetasUpdate: true });
@@ -186,7 +190,7 @@ export class BullmqTransport implements Transport {
 
   async #replicate(connection: Connection): Promise<PublishOutcome> {
     const { minReplicas } = this.#options;
-    if (minReplicas === 0) return delivered;
+    if (!minReplicas) return delivered;
     // In a cluster, the key sends the pipeline to the node that has the queue.
     const pipeline = connection.client.pipeline().exists(connection.queue.toKey('id'));
     const replies = await pipeline

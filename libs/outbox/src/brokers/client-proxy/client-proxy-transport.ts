@@ -1,5 +1,4 @@
 import { types } from 'node:util';
-import { Logger } from '@nestjs/common';
 import { lastValueFrom, type Observable } from 'rxjs';
 import { runIsolated } from '../../core/support/background.js';
 import { isClassNamed } from '../../core/support/class-name.js';
@@ -44,8 +43,9 @@ export interface ClientProxyTransportOptions {
   /** Pattern of the handler; default: the event's type. */
   readonly pattern?: (event: OutgoingEvent) => unknown;
   /**
-   * `emit` (default) completes when the client has sent the event, which some brokers do not acknowledge. `send`
-   * completes when a `@MessagePattern` handler has processed the event and responded.
+   * `send` completes when a `@MessagePattern` handler has processed the event and responded. `emit` completes when the client
+   * has sent it, even if nothing receives it. Required, except for a Kafka client and a RabbitMQ client that sends to a
+   * queue: these use `emit`, and wait until the broker has stored the event.
    */
   readonly method?: 'emit' | 'send';
   /** Returns the value or record to send instead of a CloudEvent, or a promise of it. It must contain the event id. */
@@ -69,7 +69,7 @@ const OPTION_NAMES: OptionNames<ClientProxyTransportOptions> = {
 export class ClientProxyTransport implements Transport {
   readonly capabilities: TransportCapabilities = { batch: false, keepsOrderPerKey: false, deduplicates: false };
   readonly #client: EmittingClient;
-  readonly #replacement: (EmittingClient & KafkaClient) | undefined;
+  readonly #replacement: (EmittingClient & NestClient) | undefined;
   readonly #pattern: (event: OutgoingEvent) => unknown;
   readonly #method: 'emit' | 'send';
   readonly #encoding: Encoding<CustomValue>;
@@ -88,7 +88,8 @@ export class ClientProxyTransport implements Transport {
         `ClientProxyTransport: "method" is ${JSON.stringify(method)}; use 'emit' or 'send'.`,
       );
     }
-    this.#replacement = method === 'emit' ? replaceUnsafeKafkaClient(client) : undefined;
+    if (options.method === undefined) requireAcknowledgingClient(client);
+    this.#replacement = method === 'emit' ? replaceUnsafeClient(client, options) : undefined;
     this.#client = this.#replacement ?? client;
     this.#pattern = pattern ?? (({ envelope }) => envelope.type);
     this.#method = method;
@@ -197,22 +198,25 @@ function contains(value: unknown, id: string): boolean {
   return (types.isMap(value) ? [...value.values()] : Object.values(value)).some((member) => contains(member, id));
 }
 
-interface KafkaClientOptions {
+interface ClientOptions {
   readonly producer?: { readonly idempotent?: boolean };
   readonly send?: { readonly acks?: number };
   readonly producerOnlyMode?: boolean;
   readonly serializer?: unknown;
+  readonly persistent?: boolean;
+  readonly wildcards?: boolean;
+  readonly exchangeType?: string;
 }
 
-/** The used members of Nest's `ClientKafka`. */
-export interface KafkaClient {
-  readonly options?: KafkaClientOptions;
+/** The used members of Nest's `ClientKafka` and `ClientRMQ`. */
+interface NestClient {
+  readonly options?: ClientOptions;
   readonly serializer?: { serialize(value: unknown): { readonly key?: unknown } };
   close(): Promise<void>;
 }
 
 /** False for subclasses, which may have another constructor and may map patterns to topics. */
-function isKafkaClient(client: object): client is KafkaClient {
+function isKafkaClient(client: object): client is NestClient {
   return isClassNamed(client.constructor, 'ClientKafka');
 }
 
@@ -222,26 +226,45 @@ export function isKafkaError(client: object, method: 'emit' | 'send', error: unk
   return method === 'emit' || (error instanceof Error && error.name.startsWith('KafkaJS'));
 }
 
+function optionsOf(client: object): ClientOptions {
+  return Object(Reflect.get(client, 'options'));
+}
+
+/** @throws ConfigurationError if the client's `emit` can complete for an event that no broker keeps. */
+function requireAcknowledgingClient(client: object): void {
+  const { wildcards, exchangeType } = optionsOf(client);
+  // ClientRMQ does not notice that an exchange has dropped a message for which no queue is bound.
+  const sendsToQueue = 'setupChannel' in client && !wildcards && exchangeType !== 'fanout';
+  if (sendsToQueue || 'subscribeToResponseOf' in client) return;
+  throw new ConfigurationError(
+    `ClientProxyTransport: this client cannot tell whether anything has received an emitted event. Set "method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.`,
+  );
+}
+
 /**
- * Returns a copy of a `ClientKafka` whose settings let `emit` complete for a record that is not stored: `acks` of 0 or 1,
- * or KafkaJS's idempotent producer, which reuses sequence numbers after an error. The caller closes the copy.
+ * Returns a copy of a client whose settings let `emit` complete for a message that is not stored: on RabbitMQ, Nest's
+ * default of transient messages; on Kafka, `acks` of 0 or 1, or KafkaJS's idempotent producer, which reuses sequence
+ * numbers after an error. The caller closes the copy.
+ *
+ * @throws ConfigurationError for a subclass, which may have another constructor.
  */
-function replaceUnsafeKafkaClient<Client extends object>(client: Client): (Client & KafkaClient) | undefined {
-  if (!('subscribeToResponseOf' in client)) return undefined;
-  const { options = {} } = client as Partial<KafkaClient>; // only ClientKafka and its subclasses have that method
-  if (!options.producer?.idempotent && (options.send?.acks ?? -1) === -1) return undefined;
-  if (!isKafkaClient(client)) {
-    new Logger('Outbox').warn(
-      'ClientProxyTransport: this Kafka client can lose events. Remove "producer.idempotent" and "send.acks" from its options, or use KafkaTransport.',
+function replaceUnsafeClient(
+  client: EmittingClient,
+  { method }: ClientProxyTransportOptions,
+): (EmittingClient & NestClient) | undefined {
+  const options = optionsOf(client);
+  const copy = (name: string, safe: ClientOptions, step: string): EmittingClient & NestClient => {
+    // Taken from the instance, because @nestjs/microservices is an optional peer.
+    if (isClassNamed(client.constructor, name)) return Reflect.construct(client.constructor, [{ ...options, ...safe }]);
+    throw new ConfigurationError(
+      `ClientProxyTransport: this subclass of ${name} can lose events. ${step} its options.`,
     );
-    return undefined;
+  };
+  const { producer, send, persistent } = options;
+  if ('setupChannel' in client && method === undefined && !persistent) {
+    return copy('ClientRMQ', { persistent: true }, 'Set "persistent: true" in');
   }
-  // Taken from the instance, because @nestjs/microservices is an optional peer.
-  const ClientKafka = client.constructor as new (options: KafkaClientOptions) => Client & KafkaClient;
-  return new ClientKafka({
-    ...options,
-    producer: { ...options.producer, idempotent: false },
-    send: { ...options.send, acks: -1 },
-    producerOnlyMode: true,
-  });
+  if (!('subscribeToResponseOf' in client) || (!producer?.idempotent && (send?.acks ?? -1) === -1)) return undefined;
+  const safe = { producer: { ...producer, idempotent: false }, send: { ...send, acks: -1 }, producerOnlyMode: true };
+  return copy('ClientKafka', safe, 'Remove "producer.idempotent" and "send.acks" from');
 }

@@ -1,6 +1,5 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
-import { Logger } from '@nestjs/common';
-import { DeliveryError } from '../../core/support/errors.js';
+import { ConfigurationError, DeliveryError } from '../../core/support/errors.js';
 import { withDeadline } from '../../core/support/timing.js';
 import type { KafkaBatch, KafkaProducer } from './kafka-producer.js';
 import { groupByKey, type KafkaRecord, toTopicMessages } from './kafka-record.js';
@@ -17,6 +16,7 @@ export class ProducerSession {
   async connect(): Promise<void> {
     try {
       await this.producer.connect();
+      refuseWeakAcks(this.producer);
     } catch (error) {
       await this.end(); // it may have connected to some brokers
       throw error;
@@ -107,7 +107,6 @@ class ProducerGuard {
       if (!rejectsSendOptions(error)) throw error;
     }
     this.#isConfluent = true;
-    warnAboutWeakAcks(this.producer);
     return sendThroughConfluent(this.producer, records);
   }
 
@@ -185,11 +184,11 @@ function rejectsSendOptions(error: unknown): boolean {
 }
 
 /** The `acks` of Confluent's client are fixed when the producer is created, so the transport cannot raise them. */
-function warnAboutWeakAcks(producer: ConfluentProducer): void {
+function refuseWeakAcks(producer: ConfluentProducer): void {
   const config = producer._getInternalClient?.()?.globalConfig;
   const acks = String(config?.acks ?? config?.['request.required.acks']);
   if (acks !== '0' && acks !== '1') return;
-  new Logger('Outbox').warn(`KafkaTransport: a producer with acks=${acks} can lose events. Set "acks" to -1.`);
+  throw new ConfigurationError(`KafkaTransport: a producer with acks=${acks} can lose events. Set "acks" to -1.`);
 }
 
 /** librdkafka stores or rejects each record individually, so a record is sent only after its key's previous one is stored. */

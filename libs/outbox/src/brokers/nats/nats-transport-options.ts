@@ -1,5 +1,4 @@
-import { connect, errors, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
-import { Logger } from '@nestjs/common';
+import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { explainInvalidUrl } from '../../core/support/invalid-url.js';
 import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
@@ -60,31 +59,10 @@ async function connectToAny(user: string, options: NodeConnectionOptions): Promi
   for (const expanded of expandAddresses(options)) {
     try {
       // Reconnecting is off, because buffered messages would be sent after their timeout. The dispatcher retries instead.
-      return await logIn(user, { ...expanded, reconnect: false }, options);
+      return await connect({ ...expanded, reconnect: false });
     } catch (error) {
       failure = error;
     }
   }
   throw explainInvalidUrl(user, 'nats', failure);
-}
-
-/** A server with `no_auth_user` refuses a wrong login, but admits a client without one. Such a URL must keep working. */
-async function logIn(
-  user: string,
-  options: NodeConnectionOptions,
-  explicit: NodeConnectionOptions,
-): Promise<NatsConnection> {
-  try {
-    return await connect(options);
-  } catch (error) {
-    const isFromUrl = options.user !== explicit.user || options.token !== explicit.token;
-    if (!isFromUrl || !(error instanceof errors.AuthorizationError)) throw error;
-    const connection = await connect({ ...options, user: undefined, token: undefined }).catch(() =>
-      Promise.reject(error),
-    );
-    new Logger(user).warn(
-      'NATS refused the login in the URL, but accepted a connection without it. Correct or remove the login.',
-    );
-    return connection;
-  }
 }

@@ -18,6 +18,7 @@ import { percentEncode } from '../../formats/message.js';
 import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName, dedupeId } from '../shared/sending/message-names.js';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveNatsOptions } from './nats-transport-options.js';
+import { deniedOperation, StreamInterest } from './stream-interest.js';
 
 /** Defined by the CloudEvents binding for NATS, binary mode. */
 const ATTRIBUTE_PREFIX = 'ce-';
@@ -29,6 +30,7 @@ interface NatsMessage extends CloudEventMessage {
 interface JetStreamSession {
   readonly connection: NatsConnection;
   readonly client: JetStreamClient;
+  readonly interest: StreamInterest;
 }
 
 /**
@@ -65,8 +67,9 @@ export class NatsTransport implements Transport {
     return this.#lazyConnection.publish(batch, signal, async (session) => {
       const encodedBatch = encodeBatch(batch, (event) => this.#messageOf(event));
       const { encoded, outcomes } = encodedBatch;
+      const dropping = session.interest.findDropping(encoded.map(({ message }) => message.subject));
       const publishing = encoded.map(async ({ event, message }) => {
-        const outcome = await this.#publishOne(session, event, message);
+        const outcome = await this.#publishOne(session, event, message, dropping, signal);
         if (outcome !== undefined) outcomes.set(event, outcome);
       });
       await untilAborted(Promise.all(publishing), signal, () => undefined);
@@ -82,7 +85,11 @@ export class NatsTransport implements Transport {
 
   async #open(): Promise<JetStreamSession> {
     const connection = await this.#options.connect();
-    const session: JetStreamSession = { connection, client: jetstream(connection) };
+    const session: JetStreamSession = {
+      connection,
+      client: jetstream(connection),
+      interest: new StreamInterest(connection),
+    };
     void connection.closed().then(() => this.#lazyConnection.drop(session));
     return session;
   }
@@ -99,9 +106,17 @@ export class NatsTransport implements Transport {
     session: JetStreamSession,
     event: OutgoingEvent,
     message: NatsMessage,
+    dropping: Promise<ReadonlyMap<string, string>>,
+    signal: AbortSignal,
   ): Promise<PublishOutcome | undefined> {
     const { subject } = message;
     try {
+      const unread = (await dropping).get(subject);
+      if (signal.aborted) return undefined;
+      if (unread !== undefined) {
+        const error = `the stream "${unread}" has interest retention and no consumer, so it would drop the event. Create its consumer.`;
+        return { kind: 'unreachable', error };
+      }
       const { stream, seq, duplicate } = await session.client.publish(subject, message.body, {
         msgID: dedupeId(event),
         headers: headersOf(message),
@@ -196,12 +211,6 @@ function classify(error: unknown, subject: string): Dead | Retry | Unreachable {
     error: `the stream did not acknowledge: ${text}`,
     mayBeOutage: !(error instanceof JetStreamApiError),
   };
-}
-
-/** The operation that the user has no permission for, if that is the cause of the error. */
-function deniedOperation(error: unknown): 'publish' | 'subscription' | undefined {
-  if (error instanceof errors.PermissionViolationError) return error.operation;
-  return error instanceof Error ? deniedOperation(error.cause) : undefined;
 }
 
 /** Whether nothing subscribes to the subject. JetStream wraps that error in its own. */

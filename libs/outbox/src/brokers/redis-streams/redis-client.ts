@@ -1,9 +1,11 @@
 import { type Cluster, type Redis, ReplyError } from 'ioredis';
-import { ConnectionError } from '../../core/support/errors.js';
+import { ConfigurationError, ConnectionError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { withDeadline } from '../../core/support/timing.js';
 import { delivered, held, type PublishOutcome, withCause } from '../../core/transport/publish-outcome.js';
 import { unanswered } from '../shared/sending/lazy-connection.js';
+
+const OPEN_TIMEOUT_MS = 10_000;
 
 /**
  * Waits until a client is ready, then turns off its reconnection: ioredis would resend unanswered and queued commands on
@@ -11,17 +13,21 @@ import { unanswered } from '../shared/sending/lazy-connection.js';
  *
  * @throws the client's last error; ioredis itself often rejects only with "Connection is closed".
  */
-export async function openClient<T extends Redis | Cluster>(client: T, timeoutMs = 10_000): Promise<T> {
+export async function openClient<T extends Redis | Cluster>(client: T, timeoutMs = OPEN_TIMEOUT_MS): Promise<T> {
   let reason: unknown;
   // Without a listener, ioredis prints every error.
   client.on('error', (error) => {
     if (!isRefusedSelect(error)) reason = error;
   });
   try {
-    await withDeadline('Redis', timeoutMs, untilReady(client));
+    await withDeadline(
+      'Redis',
+      timeoutMs,
+      untilReady(client).then(() => requireDatabase(client)),
+    );
   } catch (error) {
     await closeClient(client);
-    throw withoutLogin(reason ?? error);
+    throw error instanceof ConfigurationError ? error : withoutLogin(reason ?? error);
   }
   disableReconnection(client);
   return client;
@@ -46,13 +52,37 @@ function isRefusedSelect(error: unknown): boolean {
   return name === 'ReplyError' && command?.name === 'select';
 }
 
-/** ioredis stays in database 0 if SELECT fails. A failed login also fails SELECT, and is not reported here. */
-export function onRefusedSelect(client: Redis | Cluster, report: (error: Error) => void): void {
-  client.on('error', (error: Error) => {
-    if (!isRefusedSelect(error) || error.message.startsWith('NOAUTH')) return;
-    if (client.status === 'ready') report(error);
-    else client.once('ready', () => report(error));
+/** Repeats SELECT, because ioredis stays in database 0 if its own one fails. */
+async function requireDatabase(client: Redis | Cluster): Promise<void> {
+  const database = 'condition' in client ? client.condition?.select : undefined;
+  if (!database) return;
+  await client.select(database).catch((error: Error) => {
+    if (!isRefusedSelect(error) || OTHER_THAN_SELECT.test(error.message)) throw error;
+    throw new ConfigurationError(
+      `Redis refused to select database ${database} (${error.message}). Remove the database number, to use database 0.`,
+    );
   });
+}
+
+/** A failed login and a busy server fail every command. */
+const OTHER_THAN_SELECT = /^(NOAUTH|BUSY|LOADING)\b/;
+
+/**
+ * Opens the client of a transport.
+ *
+ * @throws ConfigurationError if Redis has replicas and `minReplicas` is not set: a failover would lose acknowledged events.
+ */
+export async function openSender<T extends Redis | Cluster>(client: T, minReplicas: number | undefined): Promise<T> {
+  await openClient(client);
+  if (minReplicas !== undefined) return client;
+  // The user may lack the permission for INFO.
+  const replication = await withDeadline('Redis', OPEN_TIMEOUT_MS, client.info('replication')).catch(() => '');
+  const replicas = /^connected_slaves:([1-9]\d*)/m.exec(replication)?.[1];
+  if (replicas === undefined) return client;
+  await closeClient(client);
+  throw new ConfigurationError(
+    `Redis has replicas, and a failover can lose acknowledged events. Set "minReplicas" to ${replicas}, or to 0 to accept that.`,
+  );
 }
 
 export async function closeClient(client: Redis | Cluster): Promise<void> {

@@ -1,13 +1,10 @@
-import { Logger } from '@nestjs/common';
 import { Cluster, Redis, type RedisOptions } from 'ioredis';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { explainInvalidUrl } from '../../core/support/invalid-url.js';
-import { logLine } from '../../core/support/log-text.js';
 import { checkOptions, type OptionNames, requireWhole } from '../../core/support/options.js';
 import { type OutgoingEvent, requireSource } from '../../core/transport/transport.js';
 import { type EventEncoder, toCustomMessage } from '../../formats/custom-message.js';
 import { resolveEncoding } from '../../formats/encode-batch.js';
-import { onRefusedSelect } from './redis-client.js';
 
 /** The connection and streams of RedisStreamsTransport. */
 export interface RedisStreamsTransportOptions {
@@ -23,7 +20,7 @@ export interface RedisStreamsTransportOptions {
   readonly stream?: (event: OutgoingEvent) => string;
   /** Approximate maximum stream length (`MAXLEN ~`). Older entries are trimmed even if unread. Default: no limit. */
   readonly maxLength?: number;
-  /** Replicas that must confirm an entry (`WAIT`) before its event is delivered; default 0. Set it if Redis can fail over. */
+  /** Replicas that must confirm an entry (`WAIT`) before its event is delivered. Required if Redis has replicas. */
   readonly minReplicas?: number;
   /** Returns the body, content type and headers to send instead of a CloudEvent. The transport adds the event id. */
   readonly encode?: EventEncoder;
@@ -50,10 +47,14 @@ export function resolveRedisStreamsOptions(options: RedisStreamsTransportOptions
     /** 0: streams are not trimmed. */
     maxLength:
       options.maxLength === undefined ? 0 : requireWhole('RedisStreamsTransport', 'maxLength', options.maxLength),
-    minReplicas: requireWhole('RedisStreamsTransport', 'minReplicas', options.minReplicas ?? 0, { min: 0 }),
+    minReplicas: resolveMinReplicas('RedisStreamsTransport', options.minReplicas),
     encoding: resolveEncoding('RedisStreamsTransport', options.encode, toCustomMessage),
     source: requireSource('RedisStreamsTransport', options.source),
   };
+}
+
+export function resolveMinReplicas(user: string, minReplicas: number | undefined): number | undefined {
+  return minReplicas == null ? undefined : requireWhole(user, 'minReplicas', minReplicas, { min: 0 });
 }
 
 type RedisConnection = RedisStreamsTransportOptions['redis'];
@@ -61,20 +62,9 @@ type RedisConnection = RedisStreamsTransportOptions['redis'];
 /** @param url the address, if `redis` has only the other options. */
 export function clientFactory(user: string, redis: RedisConnection, url?: string): () => Redis | Cluster {
   const create = toFactory(user, redis, url);
-  let isReported = false;
-  // Refusing the connection would stop a sender and a consumer that both work in database 0.
-  const report = ({ message }: Error): void => {
-    if (isReported) return;
-    isReported = true;
-    const phrase =
-      'Redis refused SELECT, so database 0 is in use; to stay there, remove the database number; to move, drain database 0 before you grant SELECT';
-    new Logger(user).error(logLine(phrase, { error: message }));
-  };
   return () => {
     try {
-      const client = create();
-      onRefusedSelect(client, report);
-      return client;
+      return create();
     } catch (error) {
       throw explainInvalidUrl(user, 'redis', error);
     }

@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import type { Cluster, Redis } from 'ioredis';
 import { groupBy } from '../../core/support/group-by.js';
 import { warnAboutVersions } from '../../core/support/optional-packages.js';
@@ -15,7 +14,7 @@ import { invalidEncoding } from '../../formats/custom-message.js';
 import { type EncodedEvent, encodeBatch, orderedKey } from '../../formats/encode-batch.js';
 import { LazyConnection, unanswered } from '../shared/sending/lazy-connection.js';
 import { computedName } from '../shared/sending/message-names.js';
-import { closeClient, errorOutcome, needsNewConnection, openClient, replyOutcome } from './redis-client.js';
+import { closeClient, errorOutcome, needsNewConnection, openSender, replyOutcome } from './redis-client.js';
 import {
   type RedisStreamsTransportOptions,
   type ResolvedRedisStreamsOptions,
@@ -48,7 +47,6 @@ export class RedisStreamsTransport implements Transport {
   readonly #lazyConnection: LazyConnection<StreamClient>;
   /** Why a connection was discarded. Calls still running on it get the same outcome, and so spend no attempt. */
   readonly #outages = new WeakMap<StreamClient, PublishOutcome>();
-  #warned: Promise<void> | undefined;
 
   /** @throws ConfigurationError if an option is missing or invalid. */
   constructor(options: RedisStreamsTransportOptions) {
@@ -87,9 +85,7 @@ export class RedisStreamsTransport implements Transport {
     const client = this.#options.createClient() as StreamClient; // the next line defines the command
     client.defineCommand('appendEvents', { lua: APPEND_EVENTS_LUA, numberOfKeys: 1 });
     client.on('close', () => this.#lazyConnection.discard(client));
-    await openClient(client);
-    this.#warned ??= warnAboutLoss(client, this.#options);
-    return client;
+    return openSender(client, this.#options.minReplicas);
   }
 
   #messageOf(event: OutgoingEvent): StreamMessage | Dead {
@@ -124,7 +120,7 @@ export class RedisStreamsTransport implements Transport {
 
   async #runScript(client: StreamClient, stream: string, args: readonly ScriptArgument[]): Promise<PublishOutcome[]> {
     const { minReplicas } = this.#options;
-    if (minReplicas === 0) return (await client.appendEvents(stream, ...args)).map(replyOutcome);
+    if (!minReplicas) return (await client.appendEvents(stream, ...args)).map(replyOutcome);
     // WAIT covers the writes of its own connection. In a cluster, only a pipeline sends both commands to the same node.
     const pipeline = client.pipeline().eval(APPEND_EVENTS_LUA, 1, stream, ...args);
     const [[error, replies] = [], [waitError, replicas] = []] =
@@ -149,21 +145,6 @@ export class RedisStreamsTransport implements Transport {
 function fieldsOf(message: CloudEventMessage): (string | Buffer)[] {
   const prefixed = Object.entries(prefixedHeaders(message, 'ce_')).flat();
   return ['content-type', message.contentType, ...prefixed, 'data', message.body];
-}
-
-/** Logs the options under which Redis can drop an entry that it has acknowledged. Never rejects. */
-async function warnAboutLoss(client: Redis | Cluster, options: ResolvedRedisStreamsOptions): Promise<void> {
-  const logger = new Logger('RedisStreamsTransport');
-  if (options.maxLength > 0) {
-    logger.warn(
-      `"maxLength" trims unread entries: a consumer that is ${options.maxLength} entries behind loses events.`,
-    );
-  }
-  if (options.minReplicas > 0) return;
-  const replication = await client.info('replication').catch(() => ''); // The user may lack the permission for INFO.
-  if (/^connected_slaves:[1-9]/m.test(replication)) {
-    logger.warn('Redis has replicas, and a failover can lose acknowledged events. Set "minReplicas" to their number.');
-  }
 }
 
 /**

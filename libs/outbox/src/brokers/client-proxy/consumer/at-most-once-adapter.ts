@@ -53,6 +53,7 @@ function natsHeaders(context: Context): RawMessage['headers'] {
 export interface ParsingServer {
   deserializer?: { deserialize(...args: unknown[]): { readonly data?: unknown } | undefined };
   parseMessage?(text: string): unknown;
+  handleMessage?(channel: string, message: { readonly headers?: { get(name: string): string } }): unknown;
   getSocketInstance?(socket: unknown): { emitMessage(text: string): void };
 }
 
@@ -84,12 +85,22 @@ function keepPacketTexts(server: ParsingServer): void {
       return socket;
     });
   }
+  // The body of a CloudEvent is its payload. Nest's NATS server would misread or drop one that resembles its own packets.
+  let isCloudEvent = false;
+  if ('createNatsClient' in server) {
+    wrapRequiredMethod(server, 'handleMessage', (handleMessage) => (...args) => {
+      isCloudEvent = Boolean(args[1]?.headers?.get('ce-specversion'));
+      return handleMessage(...args);
+    });
+  }
   server.deserializer = withDeserialize(deserializer, (...args) => {
-    const [value] = args;
+    const [value, options] = args;
     // NATS passes the bytes, or since Nest 12 the message that holds them.
     const sent = current ?? [value, Object(value).data].find(ArrayBuffer.isView);
     current = undefined;
-    const packet = deserializer.deserialize(...args);
+    const payload = isCloudEvent && sent !== undefined ? peekJson(bodyOf(sent).toString()) : undefined;
+    const packet =
+      payload === undefined ? deserializer.deserialize(...args) : { pattern: Object(options).channel, data: payload };
     PACKETS.set(Object(packet?.data), sent);
     return packet;
   });

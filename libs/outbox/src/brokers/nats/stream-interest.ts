@@ -1,0 +1,55 @@
+import { jetstreamManager, type StreamInfo } from '@nats-io/jetstream';
+import { errors, type NatsConnection } from '@nats-io/transport-node';
+import { subjectsOverlap } from './server/subjects.js';
+
+const REQUEST_TIMEOUT_MS = 2000;
+
+/**
+ * Finds the streams that would acknowledge a message and drop it: those with interest retention and no consumer. They must
+ * be found before a publish, because such a stream also remembers the message's id, and drops a retry as a duplicate.
+ */
+export class StreamInterest {
+  /** The streams with another retention, which are read once per connection. */
+  private readonly retaining = new Map<string, StreamInfo>();
+  private isReadable = true;
+
+  constructor(private readonly connection: NatsConnection) {}
+
+  /**
+   * Maps each subject whose stream would drop a message to the name of that stream.
+   *
+   * @throws the client's error if the user may not receive any response.
+   */
+  async findDropping(subjects: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    const dropping = new Map<string, string>();
+    const streams = new Set(this.retaining.values());
+    for (const subject of new Set(subjects)) {
+      const known = [...streams].find(({ config }) => config.subjects?.some((one) => subjectsOverlap(one, subject)));
+      const stream = known ?? (this.isReadable ? await this.read(subject) : undefined);
+      if (stream === undefined) continue;
+      streams.add(stream);
+      const { config, state } = stream;
+      if (config.retention !== 'interest') this.retaining.set(config.name, stream);
+      else if (state.consumer_count === 0) dropping.set(subject, config.name);
+    }
+    return dropping;
+  }
+
+  private async read(subject: string): Promise<StreamInfo | undefined> {
+    try {
+      const { streams } = await jetstreamManager(this.connection, { checkAPI: false, timeout: REQUEST_TIMEOUT_MS });
+      return await streams.info(await streams.find(subject));
+    } catch (error) {
+      if (deniedOperation(error) === 'subscription') throw error;
+      // An account may publish without access to the API. If the stream is missing, the publish reports that.
+      if (deniedOperation(error) !== undefined || error instanceof errors.TimeoutError) this.isReadable = false;
+      return undefined;
+    }
+  }
+}
+
+/** The operation that the user has no permission for, if that is the cause of the error. */
+export function deniedOperation(error: unknown): 'publish' | 'subscription' | undefined {
+  if (error instanceof errors.PermissionViolationError) return error.operation;
+  return error instanceof Error ? deniedOperation(error.cause) : undefined;
+}

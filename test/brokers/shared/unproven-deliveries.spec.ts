@@ -1,0 +1,109 @@
+import { randomUUID } from 'node:crypto';
+import { jetstreamManager } from '@nats-io/jetstream';
+import { connect } from '@nats-io/transport-node';
+import { ClientKafka, ClientNats, ClientRedis, ClientRMQ, ClientTCP } from '@nestjs/microservices';
+import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
+import { HttpTransport } from 'nestjs-transactional-outbox/http';
+import { NatsTransport } from 'nestjs-transactional-outbox/nats';
+import { RabbitmqTransport } from 'nestjs-transactional-outbox/rabbitmq';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { outgoingEvent, publishOne } from '../../core/transport/transport-events.js';
+import { nats, rabbitmq } from '../../support/brokers.js';
+import { mayLackNatsServer, startNatsServer } from '../../support/nats-server.js';
+import { openRabbitmq } from '../settlement/queues.js';
+import { closedAfterTest } from './server-harness.js';
+
+const DELIVERED = { kind: 'delivered' };
+
+describe('HttpTransport', () => {
+  const create = (options: object): HttpTransport => closedAfterTest(new HttpTransport(options as never));
+  const url = 'http://127.0.0.1/events';
+
+  it.each([{ url }, { url, requireInbox: undefined }])('with a fixed URL, refuses %j', (options) => {
+    expect(() => create(options)).toThrow('set "requireInbox"');
+  });
+
+  it.each([{ url, requireInbox: true }, { url, requireInbox: false }, { url: () => url }])('accepts %j', (options) => {
+    expect(() => create(options)).not.toThrow();
+  });
+});
+
+it.each([
+  [{}, 'set "format"'],
+  [{ format: 'json' }, 'set "format"'],
+  [{ format: 'nest', encode: () => undefined }, 'Remove "format"'],
+])('RabbitmqTransport refuses %j', (options, step) => {
+  const all = { url: 'amqp://127.0.0.1', ...options };
+  expect(() => new RabbitmqTransport(all as never)).toThrow(step);
+});
+
+describe('ClientProxyTransport without "method"', () => {
+  it.each([
+    ['TCP', () => new ClientTCP({})],
+    ['Redis', () => new ClientRedis({})],
+    ['NATS', () => new ClientNats({})],
+    ['a topic exchange', () => new ClientRMQ({ wildcards: true })],
+    ['a fanout exchange', () => new ClientRMQ({ exchangeType: 'fanout' })],
+  ])('refuses a client for %s, which either method accepts', (_, create) => {
+    const client = create();
+    expect(() => new ClientProxyTransport({ client })).toThrow('Set "method"');
+    for (const method of ['emit', 'send'] as const) new ClientProxyTransport({ client, method });
+  });
+
+  it('accepts subclasses with safe settings, and refuses one that sends transient messages', () => {
+    class OwnRmq extends ClientRMQ {}
+    const clients = [new OwnRmq({ persistent: true }), new (class extends ClientKafka {})({})];
+    for (const client of clients) new ClientProxyTransport({ client });
+    expect(() => new ClientProxyTransport({ client: new OwnRmq({}) })).toThrow('Set "persistent: true"');
+  });
+
+  it.skipIf(rabbitmq.mayLack)("sends persistent messages with the defaults of Nest's RabbitMQ client", async () => {
+    const { place, channel } = await openRabbitmq();
+    const client = closedAfterTest(new ClientRMQ({ urls: [rabbitmq.url], queue: place }));
+    expect(await publishOne(closedAfterTest(new ClientProxyTransport({ client })))).toEqual(DELIVERED);
+    expect(await channel.get(place, { noAck: true })).toMatchObject({ properties: { deliveryMode: 2 } });
+  });
+});
+
+describe('a JetStream stream with interest retention', () => {
+  async function openStream(server: { servers: string; user?: string; pass?: string }) {
+    const name = `test-${randomUUID()}`;
+    const manager = await jetstreamManager(closedAfterTest(await connect(server)));
+    await manager.streams.add({ name, subjects: [`${name}.>`], storage: 'memory', retention: 'interest' });
+    onTestFinished(async () => void (await manager.streams.delete(name)));
+    return {
+      subject: () => `${name}.order`,
+      addConsumer: () => manager.consumers.add(name, { durable_name: 'shipping', ack_policy: 'explicit' }),
+      deleteConsumer: () => manager.consumers.delete(name, 'shipping'),
+      count: async () => (await manager.streams.info(name)).state.messages,
+    };
+  }
+
+  it.skipIf(nats.mayLack)('gets events only while it has a consumer', async () => {
+    const { subject, addConsumer, deleteConsumer, count } = await openStream({ servers: nats.url });
+    const transport = closedAfterTest(new NatsTransport({ nats: nats.url, subject }));
+    const event = outgoingEvent();
+    const waits = { kind: 'unreachable', error: expect.stringContaining('Create its consumer') };
+    expect(await publishOne(transport, event)).toEqual(waits);
+    await addConsumer();
+    expect(await publishOne(transport, event)).toEqual(DELIVERED);
+    expect(await count()).toBe(1);
+    await deleteConsumer();
+    expect(await publishOne(transport)).toEqual(waits);
+  });
+
+  it.skipIf(mayLackNatsServer)("gets the events of a user who may not read the stream's state", async () => {
+    const users = [
+      { user: 'admin', password: 'test' },
+      { user: 'orders', password: 'test', permissions: { publish: { deny: '$JS.API.>' } } },
+    ];
+    const server = await startNatsServer({ authorization: { users } });
+    onTestFinished(() => server.stop());
+    const { subject, addConsumer, count } = await openStream({ servers: server.url, user: 'admin', pass: 'test' });
+    await addConsumer();
+    const login = { servers: server.url, user: 'orders', pass: 'test' };
+    const transport = closedAfterTest(new NatsTransport({ nats: login, subject }));
+    for (const _ of [1, 2]) expect(await publishOne(transport)).toEqual(DELIVERED);
+    expect(await count()).toBe(2);
+  });
+});
