@@ -1,9 +1,8 @@
-import { Dependencies } from '@nestjs/common';
-import { type CustomStrategy, MessagePattern, type Server, Transport } from '@nestjs/microservices';
+import { Dependencies, type Type } from '@nestjs/common';
+import { MessagePattern, Transport } from '@nestjs/microservices';
 import { Test } from '@nestjs/testing';
 import { AggregateId, type InboxSource, OutboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { MessageServer } from '../../../libs/outbox/src/brokers/shared/message-server/message-server.js';
 import { OrderPlaced } from '../../core/inbox/inbox-app.js';
 import { nats, rabbitmq, redis } from '../../support/brokers.js';
 import { CustomServer } from '../shared/custom-server.js';
@@ -16,43 +15,28 @@ const OWN_SERVERS = [
   { name: 'SQS', mayLack: false, open: openSqs },
 ];
 const PROBLEM = /^(warn|error)/;
+const IN_PROVIDER = /shipping.handle will not get "order.placed".*"controllers"/;
+const misses = (name: string, type: string): string => `${name}.handle would miss "${type}"`;
 const PAID = { type: 'order.paid' };
 
 for (const { name, mayLack, open } of OWN_SERVERS) {
   describe.skipIf(mayLack)(`the server for ${name}`, () => {
-    it('reports a handler under "providers", and leaves the messages and the lease to another process', async () => {
-      const queue = await open();
-      for (let count = 0; count < 3; count += 1) await publish(queue);
-      const shipping = inboxController('shipping', on('order.placed'));
-      const idle = await startConsumer(queue.consumer({ activeConsumer: true }), [], { providers: [shipping] });
-      const { committed } = await startConsumer(queue.consumer({ activeConsumer: true }), [shipping]);
-      await expect.poll(committed).toHaveLength(3);
-      expect(idle.logged(PROBLEM)).toEqual([
-        expect.stringMatching(
-          /^error: \w+ has no handler.* shipping.handle will not get "order.placed".*"controllers"/,
-        ),
-      ]);
-    });
-
-    it('reports that it has no handler, and receives once it has one', async () => {
+    it('does not start with a handler under "providers", and leaves the messages to another process', async () => {
       const queue = await open();
       await publish(queue);
-      const options = queue.consumer() as CustomStrategy;
-      const { logged } = await startConsumer(options, []);
-      expect(logged(PROBLEM)).toEqual([expect.stringContaining('has no handler')]);
-      const handler = vi.fn();
-      (options.strategy as unknown as Server).addHandler('order.placed', handler, true);
-      await expect.poll(() => handler).toHaveBeenCalledOnce();
-      await publish(queue, PAID);
-      await expect.poll(() => logged(/^log: skipping .*order.paid/)).toHaveLength(1);
+      const shipping = inboxController('shipping', on('order.placed'));
+      await expect(startConsumer(queue.consumer(), [], { providers: [shipping] })).rejects.toThrow(IN_PROVIDER);
+      const { committed } = await startConsumer(queue.consumer(), [shipping]);
+      await expect.poll(committed).toHaveLength(1);
     });
 
-    it('is up without a handler, and so is the inbox', async () => {
-      const options = (await open()).consumer() as CustomStrategy;
-      const providers = [inboxController('shipping', on('order.placed'))];
-      const { health } = await startConsumer(options, [], { providers });
-      expect(health()).toMatchObject({ status: 'up', reasons: [] });
-      expect((options.strategy as MessageServer).health()).toMatchObject({ state: 'up' });
+    it('does not start without a handler', async () => {
+      await expect(startConsumer((await open()).consumer(), [])).rejects.toThrow(/has no handler.*"controllers"/);
+    });
+
+    it.each(['order.plcaed', 'order.*'])('does not start with the pattern %s for "order.placed"', async (pattern) => {
+      const starting = startConsumer((await open()).consumer(), [inboxController('shipping', on(pattern))]);
+      await expect(starting).rejects.toThrow(misses('shipping', 'order.placed'));
     });
 
     it('parks a message without a type for a @MessagePattern handler, which gets it in a redrive', async () => {
@@ -79,22 +63,20 @@ for (const { name, mayLack, open } of OWN_SERVERS) {
       await expect.poll(queue.remaining).toBe(0);
     });
 
-    it('warns that a handler for all messages misses a type with its own handler', async () => {
-      const queue = await open();
-      const controllers = [
-        inboxController('shipping', on('order.placed')),
-        inboxController('audit', on(queue.place), {}),
-      ];
-      const { logged, committed } = await startConsumer(queue.consumer(), controllers);
-      await expect
-        .poll(() => logged(PROBLEM))
-        .toEqual([expect.stringMatching(/^warn: audit.handle .* add "order.placed" to/)]);
-      await publish(queue);
-      await publish(queue, PAID);
-      await expect.poll(committed).toEqual(['audit', 'shipping']);
-    });
+    // A JetStream stream has other subjects, in which the type may arrive.
+    it.skipIf(name === 'JetStream')(
+      'does not start if a handler for all messages would miss a type with its own handler',
+      async () => {
+        const queue = await open();
+        const controllers = [
+          inboxController('shipping', on('order.placed')),
+          inboxController('audit', on(queue.place), {}),
+        ];
+        await expect(startConsumer(queue.consumer(), controllers)).rejects.toThrow(misses('audit', 'order.placed'));
+      },
+    );
 
-    it('gives that handler all messages after the advice, and does not warn about handlers that miss nothing', async () => {
+    it('gives that handler all messages after the advice, beside handlers that miss nothing', async () => {
       const queue = await open();
       const { logged, committed } = await startConsumer(queue.consumer(), [
         inboxController('shipping', on('order.placed', 'unreadable'), {}),
@@ -110,24 +92,47 @@ for (const { name, mayLack, open } of OWN_SERVERS) {
   });
 }
 
-for (const { name, mayLack, open } of [
-  ...OWN_SERVERS,
-  { name: 'RabbitMQ', mayLack: rabbitmq.mayLack, open: openRabbitmq },
-]) {
-  it.skipIf(mayLack).each([
-    ['order.plcaed', 'order.placed', /^error: shipping.handle takes "order.placed".* Add "order.placed" to/],
-    ['order.*', 'order.placed', /^error: shipping.handle takes "order.placed"/],
-    ['order.placed', 'order.*', /^log: skipping .*"order.placed"/],
-  ])(`on ${name}, the pattern %s with the type %s logs the first skip`, async (pattern, type, line) => {
-    const queue = await open();
-    const shipping = inboxController('shipping', on(pattern), { events: [type] });
-    const { logged, health } = await startConsumer(queue.consumer(), [shipping]);
-    await publish(queue);
-    await publish(queue);
-    await expect.poll(health).toMatchObject({ status: 'up', ignored: 2 });
-    await expect.poll(() => logged(/skipp/)).toEqual([expect.stringMatching(line)]);
+describe.skipIf(rabbitmq.mayLack)('on RabbitMQ, where a sender can choose any pattern,', () => {
+  it.each([
+    ['no handler', []],
+    ['a handler of other types', [inboxController('billing', on('#'), { events: ['invoice.sent'] })]],
+  ])('a type that a handler names is parked if its pattern selects %s', async (_, others) => {
+    const queue = await openRabbitmq();
+    const controllers = [inboxController('shipping', on('order.plcaed')), ...others];
+    const { parked, health, committed } = await startConsumer(
+      queue.consumer({ wildcards: others.length > 0 }),
+      controllers,
+    );
+    const { id } = await publish(queue);
+    await publish(queue, PAID);
+    await expect.poll(() => parked.list()).toMatchObject([{ consumer: 'shipping', messageId: id }]);
+    await expect.poll(health).toMatchObject({ ignored: 1 });
+    await parked.redrive();
+    expect([await committed(), await queue.remaining()]).toEqual([['shipping'], 0]);
   });
-}
+
+  it('a wildcard without types gets what no other pattern selects', async () => {
+    const queue = await openRabbitmq();
+    const controllers = [inboxController('shipping', on('order.placed')), inboxController('rest', on('order.*'), {})];
+    const { committed } = await startConsumer(queue.consumer({ wildcards: true }), controllers);
+    await publish(queue);
+    await publish(queue, PAID);
+    await expect.poll(committed).toEqual(['rest', 'shipping']);
+  });
+
+  it.each(['order.placed', '*.placed'])('a wildcard is refused if %s takes a type that it names', async (pattern) => {
+    const controllers = [inboxController('shipping', on(pattern)), inboxController('audit', on('order.*'))];
+    const starting = startConsumer((await openRabbitmq()).consumer({ wildcards: true }), controllers);
+    await expect(starting).rejects.toThrow(misses('audit', pattern));
+  });
+
+  it('a server with automatic acknowledgements does not listen, even if it is connected after startup', async () => {
+    const queue = await openRabbitmq();
+    const { app } = await startConsumer([], [inboxController('shipping', on('order.placed'))]);
+    app.connectMicroservice(queue.consumer({ noAck: true }));
+    await expect(app.startAllMicroservices()).rejects.toThrow('Set "noAck: false"');
+  });
+});
 
 describe.skipIf(redis.mayLack || nats.mayLack)('a skipped type', () => {
   it.each(['stream', 'server', 'subject', 'default stream'])(
@@ -152,26 +157,25 @@ describe.skipIf(redis.mayLack || nats.mayLack)('a skipped type', () => {
     expect(logged(/skipp/)).toEqual([]);
   });
 
-  it('is not logged after 100 others, unless a handler waits for it', async () => {
+  it('is not logged after 100 others', async () => {
     const queue = await openRedis();
-    const { logged, health } = await startConsumer(queue.consumer(), [inboxController('shipping', on('mistyped'))]);
+    const { logged, health } = await startConsumer(queue.consumer(), [inboxController('shipping', on('order.placed'))]);
     for (let index = 0; index < 110; index += 1) await publish(queue, { type: `type-${index}` });
-    await publish(queue);
-    await expect.poll(health).toMatchObject({ ignored: 111 });
-    expect([/^log: skipping/, /not logged/, /^error/].map((line) => logged(line).length)).toEqual([100, 1, 1]);
+    await expect.poll(health).toMatchObject({ ignored: 110 });
+    expect([/^log: skipping/, /not logged/].map((line) => logged(line).length)).toEqual([100, 1]);
   });
 });
 
 it.skipIf(redis.mayLack).each(['"order.placed"', '{"cmd":"ship"}'])(
-  'an inbox handler of %s that a @MessagePattern handler replaces is reported',
+  'an inbox handler of %s that a @MessagePattern handler replaces is refused',
   async (pattern) => {
     const controllers = ['shipping', 'audit'].map((name) => inboxController(name, MessagePattern(JSON.parse(pattern))));
-    const { logged } = await startConsumer((await openRedis()).consumer(), controllers);
-    expect(logged(PROBLEM)).toEqual([expect.stringContaining(`error: shipping.handle will not get ${pattern}`)]);
+    const starting = startConsumer((await openRedis()).consumer(), controllers);
+    await expect(starting).rejects.toThrow(`shipping.handle will not get ${pattern}`);
   },
 );
 
-it.skipIf(redis.mayLack)("a handler for a whole stream gets no warning about another server's handler", async () => {
+it.skipIf(redis.mayLack)("a handler for a whole stream starts beside another server's handler", async () => {
   const queue = await openRedis();
   const controllers = [inboxController('audit', on(queue.place), {}), controller('Cache', on('cache.clear'))];
   const { logged, committed } = await startConsumer([queue.consumer(), { strategy: new CustomServer() }], controllers);
@@ -180,22 +184,24 @@ it.skipIf(redis.mayLack)("a handler for a whole stream gets no warning about ano
   expect(logged(PROBLEM)).toEqual([]);
 });
 
-it.skipIf(redis.mayLack)("a handler for an aggregate type's stream is warned only about its events", async () => {
-  const queue = await openRedis();
-  const aggregate = queue.place;
-  @OutboxEvent('parcel.sent', { aggregate })
-  class ParcelSent {
-    @AggregateId() parcelId: string;
-  }
-  const stream = `outbox.event.${aggregate}`;
-  const { logged } = await startConsumer(queue.consumer({ streams: [stream] }), [
-    inboxController('audit', on(stream), {}),
-    inboxController('shipping', on('order.placed'), { events: [OrderPlaced] }),
-    inboxController('tracking', on('parcel.sent'), { events: [ParcelSent] }),
-  ]);
-  await expect.poll(() => logged(PROBLEM)).not.toEqual([]);
-  expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^warn: audit.handle .* add "parcel.sent" to/)]);
-});
+it.skipIf(redis.mayLack)(
+  "a handler for an aggregate type's stream is refused only for that aggregate's events",
+  async () => {
+    const queue = await openRedis();
+    const aggregate = queue.place;
+    @OutboxEvent('parcel.sent', { aggregate })
+    class ParcelSent {
+      @AggregateId() parcelId: string;
+    }
+    const stream = `outbox.event.${aggregate}`;
+    const starting = startConsumer(queue.consumer({ streams: [stream] }), [
+      inboxController('audit', on(stream), {}),
+      inboxController('shipping', on('order.placed'), { events: [OrderPlaced] }),
+      inboxController('tracking', on('parcel.sent'), { events: [ParcelSent] }),
+    ]);
+    await expect(starting).rejects.toThrow(`${misses('audit', 'parcel.sent')}, because`);
+  },
+);
 
 describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
   it.each([
@@ -266,54 +272,51 @@ describe.skipIf(nats.mayLack)('wildcards on JetStream', () => {
     await expect.poll(() => feed.work.mock.calls.map(([context]) => context.constructor.name)).toEqual(['NatsContext']);
   });
 
-  it.each([
-    ['>', 'warn'],
-    ['payments.>', 'log'],
-  ])('such as %s report a type that they may miss at the level %s', async (rest, level) => {
+  it('are refused only if they certainly miss a type', async () => {
     const queue = await openJetStream();
-    const { logged } = await startConsumer(queue.consumer(), [
-      inboxController('audit', on(`${queue.prefix}.${rest}`), {}),
-      inboxController('shipping', on('order.placed')),
-    ]);
-    await expect.poll(() => logged(/subscribes to/)).toEqual([expect.stringContaining(`${level}: audit.handle`)]);
+    const start = (rest: string) =>
+      startConsumer(queue.consumer(), [
+        inboxController('audit', on(`${queue.prefix}.${rest}`), {}),
+        inboxController('shipping', on('order.placed')),
+      ]);
+    await expect(start('>')).rejects.toThrow(misses('audit', 'order.placed'));
+    await start('payments.>');
   });
 
-  it.each(['pattern', 'place'] as const)('yield to an exact %s, with a warning', async (exact) => {
+  it('are refused if they take every type, and would yield to an exact subject', async () => {
     const queue = await openJetStream();
     const controllers = [
-      inboxController('audit', on(`${queue.prefix}.>`)),
-      inboxController('shipping', on(queue[exact])),
+      inboxController('audit', on(`${queue.prefix}.>`), {}),
+      inboxController('shipping', on(queue.place)),
     ];
-    const { committed, logged } = await startConsumer(queue.consumer(), controllers);
-    await publish(queue);
-    await expect.poll(queue.remaining).toBe(0);
-    expect(await committed()).toEqual(['shipping']);
-    await expect.poll(() => logged(PROBLEM)).toEqual([expect.stringContaining(`add "${queue[exact]}" to`)]);
+    await expect(startConsumer(queue.consumer(), controllers)).rejects.toThrow(misses('audit', queue.place));
   });
 });
 
-it.skipIf(redis.mayLack)(
-  'a mistyped pattern is reported at startup if a handler for the stream gets its events',
-  async () => {
-    const queue = await openRedis();
-    const controllers = [
-      inboxController('shipping', on('order.plcaed', 'unreadable')),
-      inboxController('audit', on(queue.place), {}),
-    ];
-    const { logged, committed } = await startConsumer(queue.consumer(), controllers);
-    await publish(queue);
-    await expect.poll(committed).toEqual(['audit']);
-    expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^error: shipping.handle .* Add "order.placed" to/)]);
-  },
-);
+it.skipIf(nats.mayLack).each<[string, (queue: { place: string; prefix: string }) => [string, string]]>([
+  ['a subject yields to a type', ({ place }) => [place, 'order.placed']],
+  ['a wildcard yields to a subject', ({ place, prefix }) => [`${prefix}.>`, place]],
+])('on JetStream, an event is parked for the handler that misses it because %s', async (_, patternsOf) => {
+  const queue = await openJetStream();
+  const [wide, exact] = patternsOf(queue);
+  const { committed, parked } = await startConsumer(queue.consumer(), [
+    inboxController('audit', on(wide)),
+    inboxController('billing', on(wide), { events: ['invoice.sent'] }),
+    inboxController('shipping', on(exact)),
+  ]);
+  await publish(queue);
+  await expect.poll(queue.remaining).toBe(0);
+  expect([await committed(), await parked.list()]).toMatchObject([['shipping'], [{ consumer: 'audit' }]]);
+  await parked.redrive();
+  expect(await committed()).toEqual(['audit', 'shipping']);
+});
 
 it.skipIf(redis.mayLack || rabbitmq.mayLack).each([
   ['on RabbitMQ', openRabbitmq, []],
   ['beside a controller', openRedis, [controller('Metrics', on('order.paid'))]],
-])('a handler under "providers" is reported %s', async (_, open, controllers) => {
+])('a handler under "providers" is refused %s', async (_, open, controllers) => {
   const providers = [inboxController('shipping', on('order.placed'))];
-  const { logged } = await startConsumer((await open()).consumer(), controllers, { providers });
-  expect(logged(PROBLEM)).toEqual([expect.stringMatching(/^error: shipping.handle will not get .*"controllers"/)]);
+  await expect(startConsumer((await open()).consumer(), controllers, { providers })).rejects.toThrow(IN_PROVIDER);
 });
 
 it.skipIf(nats.mayLack)(
@@ -350,20 +353,6 @@ it.skipIf(redis.mayLack)(
   },
 );
 
-it.skipIf(redis.mayLack)(
-  'a mistyped pattern is reported beside a handler of both the stream and the type',
-  async () => {
-    const queue = await openRedis();
-    const { logged } = await startConsumer(queue.consumer(), [
-      inboxController('shipping', on('order.plcaed')),
-      inboxController('audit', on(queue.place, 'order.placed'), {}),
-    ]);
-    await expect
-      .poll(() => logged(PROBLEM))
-      .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.placed"/)]);
-  },
-);
-
 describe.skipIf(redis.mayLack)('a handler for one of two streams', () => {
   const events = ['order.placed', 'payment.made'];
 
@@ -371,7 +360,7 @@ describe.skipIf(redis.mayLack)('a handler for one of two streams', () => {
     ['on one server', 1, {}, PLACED],
     ['on two servers', 2, {}, PLACED],
     ['with a shared list of types', 1, { events }, { events }],
-  ])("gets only information about the other stream's type, %s", async (_, servers, ofLedger, ofShipping) => {
+  ])("starts beside a handler of the other stream's type, %s", async (_, servers, ofLedger, ofShipping) => {
     const queue = await openRedis();
     const payments = `${queue.place}-payments`;
     const groups = servers === 1 ? [[queue.place, payments]] : [[queue.place], [payments]];
@@ -379,7 +368,7 @@ describe.skipIf(redis.mayLack)('a handler for one of two streams', () => {
       groups.map((streams) => queue.consumer({ streams })),
       [inboxController('ledger', on(payments), ofLedger), inboxController('shipping', on('order.placed'), ofShipping)],
     );
-    await expect.poll(() => logged(/\.handle /)).toEqual([expect.stringMatching(/^log: ledger.handle subscribes/)]);
+    expect(logged(PROBLEM)).toEqual([]);
   });
 });
 
@@ -391,57 +380,45 @@ it.skipIf(redis.mayLack)("another worker's controller that is injected as a prov
   expect(logged(PROBLEM)).toEqual([]);
 });
 
-it.skipIf(redis.mayLack)(
-  'a forgotten pattern is reported although a handler for the stream names its type',
-  async () => {
+describe.skipIf(redis.mayLack)('a type without a pattern', () => {
+  const events = ['order.placed', 'order.paid'];
+  const paid = (...patterns: string[]) => inboxController('shipping', on(...patterns), { events: ['order.paid'] });
+  const both = (name: string, ...patterns: string[]) => inboxController(name, on(...patterns), { events });
+  const audit = (...patterns: string[]) => inboxController('audit', on(...patterns), {});
+
+  it.each<[string, (stream: string) => Type[]]>([
+    ['it is forgotten', () => [both('shipping', 'order.placed')]],
+    ['a handler for the stream gets it', (stream) => [paid('order.piad', 'unreadable'), audit(stream)]],
+    ['another handler has the right pattern', (stream) => [paid('order.piad'), audit(stream, 'order.paid')]],
+    ['two handlers leave it out', () => [both('billing', 'order.placed'), both('shipping', 'order.placed')]],
+  ])('is refused if %s', async (_, controllersOf) => {
     const queue = await openRedis();
-    const { logged } = await startConsumer(queue.consumer(), [
-      inboxController('shipping', on('order.placed'), { events: ['order.placed', 'order.paid'] }),
-      inboxController('ledger', on(queue.place), { events: ['order.paid'] }),
-    ]);
-    await expect
-      .poll(() => logged(PROBLEM))
-      .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.paid"/)]);
-  },
-);
+    const starting = startConsumer(queue.consumer(), controllersOf(queue.place));
+    await expect(starting).rejects.toThrow(misses('shipping', 'order.paid'));
+  });
 
-it.skipIf(redis.mayLack)(
-  'handlers that share a list of types are reported if none subscribes to one of them',
-  async () => {
+  it('reaches a handler of "unreadable"', async () => {
     const queue = await openRedis();
-    const events = ['order.placed', 'order.paid'];
-    const { logged } = await startConsumer(queue.consumer(), [
-      ...['shipping', 'billing'].map((name) => inboxController(name, on('order.placed'), { events })),
-      inboxController('audit', on(queue.place, 'order.placed'), {}),
+    const { committed } = await startConsumer(queue.consumer(), [both('shipping', 'order.placed', 'unreadable')]);
+    await publish(queue, PAID);
+    await expect.poll(committed).toEqual(['shipping']);
+  });
+
+  it.each([
+    ['no handler', undefined, ['billing', 'shipping']],
+    ['a handler of other types', ['user.created'], ['billing', 'shipping']],
+    ['a handler that takes it', ['order.canceled'], []],
+  ])('of handlers that divide a list is parked unless it is handled: %s', async (_, ofStream, consumers) => {
+    const queue = await openRedis();
+    const options = { events: [...events, 'order.canceled'] };
+    const { parked } = await startConsumer(queue.consumer(), [
+      inboxController('shipping', on('order.placed'), options),
+      inboxController('billing', on('order.paid'), options),
+      ...(ofStream ? [inboxController('refunds', on(queue.place), { events: ofStream })] : []),
     ]);
-    await expect.poll(() => logged(/^error: .* takes "order.paid"/)).toHaveLength(2);
-  },
-);
-
-it.skipIf(redis.mayLack)('handlers that divide a list of types may leave one of them unused', async () => {
-  const queue = await openRedis();
-  const events = ['order.placed', 'order.paid', 'order.canceled'];
-  const { logged, committed } = await startConsumer(queue.consumer(), [
-    inboxController('shipping', on('order.placed'), { events }),
-    inboxController('billing', on('order.paid'), { events }),
-    inboxController('refunds', on(queue.place), { events: ['order.canceled'] }),
-  ]);
-  await publish(queue);
-  await expect.poll(committed).toEqual(['shipping']);
-  expect(logged(PROBLEM)).toEqual([]);
-});
-
-it.skipIf(redis.mayLack)('a listed type that no handler gets is reported only when it arrives', async () => {
-  const queue = await openRedis();
-  const { logged, committed } = await startConsumer(queue.consumer(), [
-    inboxController('shipping', on('order.placed'), { events: ['order.placed', 'order.paid'] }),
-    inboxController('accounts', on(queue.place), { events: ['user.created'] }),
-  ]);
-  await publish(queue);
-  await expect.poll(committed).toEqual(['shipping']);
-  expect(logged(PROBLEM)).toEqual([]);
-  await publish(queue, PAID);
-  await expect
-    .poll(() => logged(PROBLEM))
-    .toEqual([expect.stringMatching(/^error: shipping.handle takes "order.paid"/)]);
+    await publish(queue);
+    await publish(queue, { type: 'order.canceled' });
+    await expect.poll(queue.remaining).toBe(0);
+    expect((await parked.list()).map(({ consumer }) => consumer).sort()).toEqual(consumers);
+  });
 });

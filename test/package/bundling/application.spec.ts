@@ -120,20 +120,20 @@ describe.each<[string, Format, BuildOptions]>([
     await expect.poll(() => kafkaRequests).toContain('bundled-shop');
   });
 
-  it("recognizes Nest's Kafka client, and warns only about an unsafe subclass", () => {
-    const warning = 'this Kafka client can lose events';
-    expect(application.lines.filter((line) => line.startsWith('checking ') || line.includes(warning))).toEqual([
+  it("recognizes Nest's Kafka client, and refuses only an unsafe subclass", () => {
+    const refusal = 'can lose events';
+    expect(application.lines.filter((line) => line.startsWith('checking ') || line.includes(refusal))).toEqual([
       "checking Nest's client",
       'checking a subclass',
-      expect.stringContaining(warning),
+      expect.stringContaining(refusal),
     ]);
   });
 
-  it('rejects a Kafka server that can lose events, or logs the problem if its class was renamed', async () => {
+  it('rejects a Kafka server that can lose events, even if its class was renamed', async () => {
     const unsafe = start('--kafka-server');
     onTestFinished(() => unsafe.kill('SIGKILL'));
     const outcome = await unsafe.waitForLine(/^(listening on|ConfigurationError)/);
-    expect(outcome).toMatch(options.keepNames ? /^ConfigurationError/ : /^listening on/);
+    expect(outcome).toMatch(/^ConfigurationError/);
     await unsafe.waitForLine(/autoCommit: false/);
   });
 });

@@ -21,11 +21,3 @@ export function isClassNamed(type: unknown, name: string): boolean {
 function isOrExtends(type: unknown, name: string): boolean {
   return typeof type === 'function' && (isClassNamed(type, name) || isOrExtends(Object.getPrototypeOf(type), name));
 }
-
-/**
- * Whether a bundler may have renamed the object's class.
- * The application's own class can have such a name too, so a problem with the object must not fail startup.
- */
-export function isOfRenamedClass({ constructor: { name } }: object): boolean {
-  return declaredName(name) !== name;
-}

@@ -1,12 +1,9 @@
-import { Logger } from '@nestjs/common';
+import { isDeepStrictEqual } from 'node:util';
 import type { ModulesContainer } from '@nestjs/core';
 import type { GolevelupHandler, HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
-import { quoteTypes } from '../../../core/inbox/discovery/lost-declarations.js';
-import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
-import { isClassNamed, isOfRenamedClass } from '../../../core/support/class-name.js';
+import { isClassNamed } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
-import { groupBy } from '../../../core/support/group-by.js';
 import type { ConsumingConnection } from './subscription-watch.js';
 
 /** The members of golevelup's `AmqpConnection` that are used here. */
@@ -24,36 +21,14 @@ interface AmqpConnection extends ConsumingConnection {
 }
 
 /**
- * Refuses `@RabbitSubscribe` handlers whose settings would lose messages, or deliver one without end. If a bundler has
- * renamed the class of their connection, the problem is logged instead.
+ * Refuses `@RabbitSubscribe` handlers whose settings would lose messages, or deliver one without end.
  *
  * @throws ConfigurationError
  */
 export function refuseUnsafeSubscribers(modules: ModulesContainer, handlers: InboxHandlers): void {
   if (handlers.all.every(({ method }) => method.golevelup === undefined)) return;
-  const connections = connectionsOf(modules);
-  for (const problem of problemsOf(handlers, connections.filter(isOfRenamedClass))) new Logger('Inbox').error(problem);
-  const problems = problemsOf(
-    handlers,
-    connections.filter((connection) => !isOfRenamedClass(connection)),
-  );
+  const problems = problemsOf(handlers, connectionsOf(modules));
   if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
-  for (const connection of connections) warnAboutRivals(handlers, connection);
-}
-
-/** A shared queue is not refused if the types of one handler are not known, because it may have only those of the other. */
-function warnAboutRivals(handlers: InboxHandlers, connection: AmqpConnection): void {
-  for (const { method, handler } of handlers.all) {
-    const mayDiffer = (other: HandlerMethod): boolean =>
-      !other.isGuarded || (handler.types === undefined && handlers.require(other).types !== undefined);
-    for (const queue of queuesOf(method, connection)) {
-      const rival = handlers.methods.find((other) => queuesOf(other, connection).includes(queue) && mayDiffer(other));
-      if (rival === undefined) continue;
-      new Logger('Inbox').warn(
-        `${method.where} gets only a part of the messages in the queue "${queue}", because RabbitMQ gives the others to ${rival.where}, whatever their routing keys. Give each method its own queue.`,
-      );
-    }
-  }
 }
 
 function problemsOf(handlers: InboxHandlers, connections: readonly AmqpConnection[]): string[] {
@@ -69,23 +44,17 @@ function problemsOf(handlers: InboxHandlers, connections: readonly AmqpConnectio
   return [...new Set([...problems, ...connections.flatMap((connection) => findSharedQueues(handlers, connection))])];
 }
 
-/** RabbitMQ gives each message to one of a queue's consumers, whatever their routing keys. */
+/** RabbitMQ gives each message to one of a queue's consumers, so only inbox handlers of the same types may share one. */
 function findSharedQueues(handlers: InboxHandlers, connection: AmqpConnection): string[] {
-  const consumers = handlers.guardedMethods.flatMap((method) =>
-    queuesOf(method, connection).map((queue) => ({ queue, handler: handlers.require(method) })),
+  return handlers.all.flatMap(({ method, handler }) =>
+    queuesOf(method, connection).flatMap((queue) => {
+      const rival = handlers.methods
+        .filter((other) => queuesOf(other, connection).includes(queue))
+        .find((other) => !other.isGuarded || !isDeepStrictEqual(handlers.require(other).types, handler.types));
+      if (rival === undefined) return [];
+      return `${[method.where, rival.where].sort().join(' and ')} share the queue "${queue}", and RabbitMQ gives each message to only one of them, whatever their routing keys. Give each method its own queue.`;
+    }),
   );
-  return [...groupBy(consumers, ({ queue }) => queue)].flatMap(([queue, sharing]) =>
-    sharing
-      .flatMap((one) => sharing.flatMap((other) => describeLoss(queue, one.handler, other.handler) ?? []))
-      .slice(0, 1),
-  );
-}
-
-function describeLoss(queue: string, { where, types }: GuardedHandler, other: GuardedHandler): string | undefined {
-  if (types === undefined) return undefined;
-  const ignored = [...(other.types ?? [])].filter((type) => !types.has(type));
-  if (ignored.length === 0) return undefined;
-  return `${where} and ${other.where} share the queue "${queue}". RabbitMQ gives each message to only one of them, so ${other.where} would lose a part of ${quoteTypes(ignored)}. Handle all types of the queue in one method, or give each method its own queue.`;
 }
 
 /** The named queues that golevelup consumes for a method. Streams are omitted, because each consumer reads all of a stream. */

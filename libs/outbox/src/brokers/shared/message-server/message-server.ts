@@ -6,7 +6,7 @@ import { runDetached } from '../../../core/support/background.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { untilAborted, waitFor, withDeadline } from '../../../core/support/timing.js';
+import { untilAborted, withDeadline } from '../../../core/support/timing.js';
 import { declaredType } from '../../../formats/declared-type.js';
 import type { NestHandler } from '../nest-servers/message-handler-group.js';
 import { type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
@@ -21,7 +21,6 @@ import { WildcardHandlers } from './wildcard-handlers.js';
 const REDELIVERY_MS = 5000;
 /** This delay is longer, because only a deployment or an operator can make the message readable. */
 const UNREADABLE_REDELIVERY_MS = 60_000;
-const HANDLER_POLL_MS = 250;
 const CLOSE_TIMEOUT_MS = 30_000;
 /** Leaves time to repeat a renewal that failed. */
 const RENEWALS_PER_TIMEOUT = 3;
@@ -57,7 +56,7 @@ export interface MessageServerHealth {
 /**
  * A NestJS microservice server for a broker with acknowledgements. A message is acknowledged only when its handlers
  * succeeded, or when it has an event type that no handler subscribes to. While it runs or waits for its turn it is renewed,
- * so the broker does not redeliver it. A server without any handler receives nothing.
+ * so the broker does not redeliver it. A server without any handler does not start.
  */
 export abstract class MessageServer extends Server implements CustomTransportStrategy {
   /** Without this flag, Nest would report a handler's error and swallow it. */
@@ -179,7 +178,6 @@ export abstract class MessageServer extends Server implements CustomTransportStr
 
   /** Waits until more messages may be received, and returns how many. Rejects when the server starts closing. */
   protected async capacity(): Promise<number> {
-    while (this.messageHandlers.size === 0 && !this.closing.aborted) await waitFor(HANDLER_POLL_MS, this.closing);
     const capacity = await untilAborted(this.workload.capacity(), this.closing, () => 0);
     this.closing.throwIfAborted();
     return capacity;
@@ -215,8 +213,16 @@ export abstract class MessageServer extends Server implements CustomTransportStr
   }
 
   private async startReceiving(): Promise<void> {
+    if (this.messageHandlers.size === 0) {
+      throw new ConfigurationError(
+        `${this.constructor.name} has no handler. List each class that has an @EventPattern in the "controllers" of a module that the application imports.`,
+      );
+    }
     const receivers = await this.open();
-    if (this.messageHandlers.size === 0) this.reportNoHandler();
+    await this.inboxSupervisor?.verifyPatterns().catch(async (error: unknown) => {
+      await this.disconnect();
+      throw error;
+    });
     this.receiving = Promise.all(receivers.map((receiver) => this.activities.repeat(receiver, this.closing)));
     const renewal: Activity = {
       name: 'renewing received messages',
@@ -226,23 +232,18 @@ export abstract class MessageServer extends Server implements CustomTransportStr
     void this.activities.repeat(renewal, this.stopped.signal);
   }
 
-  private reportNoHandler(): void {
-    const sentences = [
-      `${this.constructor.name} has no handler, so it leaves all messages in the broker.`,
-      ...(this.inboxSupervisor?.describeProviders() ?? []),
-      'List each class that has an @EventPattern in the "controllers" of a module that the application imports.',
-    ];
-    this.logger.error(sentences.join(' '));
-  }
-
   /** Calls the handlers of the first exact pattern or, without one, those of `unreadable` and of all matching wildcards. */
   private startHandlers({ patterns, place, data }: ReadMessage, context: MessageContext): unknown[] {
     const shared = this.wildcardHandlers.patterns;
     const exact = patterns.find((pattern) => this.messageHandlers.has(pattern) && !shared.includes(pattern));
-    // Nest calls the other handlers of a pattern along with the first.
-    if (exact !== undefined) return [this.messageHandlers.get(exact)?.(data, context)];
+    const ofPlace = shared.filter((one) => this.wildcardSyntax?.matches(one, place));
+    if (exact !== undefined) {
+      this.inboxSupervisor?.noteBypassed([place, ...ofPlace], context);
+      // Nest calls the other handlers of a pattern along with the first.
+      return [this.messageHandlers.get(exact)?.(data, context)];
+    }
     const matching = shared
-      .filter((one) => patterns.includes(one) || this.wildcardSyntax?.matches(one, place))
+      .filter((one) => patterns.includes(one) || ofPlace.includes(one))
       .filter((one) => !this.inboxSupervisor?.isLeftToNest(one));
     const supervised = this.inboxSupervisor?.receive(matching, data, context);
     if (supervised !== undefined) return [supervised];

@@ -1,8 +1,6 @@
-import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
 import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
-import { isOfRenamedClass } from '../../../core/support/class-name.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
 import type { BrokerAdapter } from '../broker-message.js';
 import { microserviceServers } from './server-registry.js';
@@ -12,8 +10,8 @@ interface Server {
 }
 
 /**
- * Rejects servers that acknowledge a message before it is processed, because a crash would lose it. For a server that
- * is connected after startup, or whose class a bundler has renamed, the problem is logged instead.
+ * Rejects servers that acknowledge a message before it is processed, because a crash would lose it. A server that
+ * is connected after startup is rejected when it listens.
  *
  * @throws ConfigurationError
  */
@@ -25,17 +23,19 @@ export async function refuseUnsafeServers(
   if (handlers.all.every(({ method }) => method.subscription === undefined)) return;
   const servers = await microserviceServers<Server>(modules);
   const problems: string[] = [];
-  let isStarting = true;
-  servers.subscribe((server) => {
-    if (!handlers.all.some(({ method }) => isHandlerOf(server, method))) return;
-    for (const setting of adapters.flatMap((adapter) => adapter.findUnsafeSetting?.(server) ?? [])) {
-      const problem = [setting, ...adviceForOtherHandlers(server, handlers, adapters)].join(' ');
-      if (isStarting && !isOfRenamedClass(server)) problems.push(problem);
-      else new Logger('Inbox').error(problem);
-    }
-  });
-  isStarting = false;
+  servers.subscribe((server) => problems.push(...findUnsafeSettings(server, handlers, adapters))).unsubscribe();
   if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
+}
+
+export function findUnsafeSettings(
+  server: Server,
+  handlers: InboxHandlers,
+  adapters: readonly BrokerAdapter[],
+): string[] {
+  if (!handlers.guardedMethods.some((method) => isHandlerOf(server, method))) return [];
+  return adapters
+    .flatMap((adapter) => adapter.findUnsafeSetting?.(server) ?? [])
+    .map((setting) => [setting, ...adviceForOtherHandlers(server, handlers, adapters)].join(' '));
 }
 
 /** Names the handlers that must settle their own messages, if the server has any. Whether they do is not known. */

@@ -13,20 +13,22 @@ import { quoteTypes } from '../../../core/inbox/discovery/lost-declarations.js';
 import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { runDetached, runIsolated } from '../../../core/support/background.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
 import type { BrokerAdapter, BrokerMessage, GuardedServer } from '../broker-message.js';
 import { AggregateQueues } from '../retry-loop.js';
 import { joinHandlers, type Routing, type Supervisor, UNREADABLE } from '../routing/routing.js';
 import { type RoutedServer, RoutingCheck, type Subscription } from '../routing/routing-check.js';
+import { SkippedTypes } from '../routing/skipped-types.js';
 import { MessageHandlerGroup, type NestHandler } from './message-handler-group.js';
 import { microserviceServers } from './server-registry.js';
-import { adviceForOtherHandlers } from './server-settings.js';
+import { adviceForOtherHandlers, findUnsafeSettings } from './server-settings.js';
 
 /** The members of Nest's `Server` that are used here, and the optional ones of the library's servers. */
 interface MicroserviceServer {
   readonly transportId?: unknown;
   addHandler(pattern: unknown, handler: NestHandler, ...rest: [isEventHandler?: boolean, extras?: unknown]): unknown;
-  listen(...args: unknown[]): unknown;
-  handleEvent?(pattern: unknown, packet: unknown, context: unknown): unknown;
+  listen(callback: (error?: unknown) => void, ...rest: unknown[]): unknown;
+  handleEvent?(pattern: string, packet: { readonly data?: unknown }, context: unknown): unknown;
   /** Only in the TCP server. */
   dispatchMessage?(socket: unknown, packet: { readonly id?: unknown }, pattern: unknown, context: unknown): unknown;
   getHandlers(): ReadonlyMap<unknown, unknown>;
@@ -75,7 +77,6 @@ export async function superviseServers(
     one.attach();
     if (!hasBrokerHandlers) return;
     SUPERVISED.add(server);
-    if (supervised.length === 1) reportProviders(handlers, server);
     one.wrapHandlers();
   });
 }
@@ -87,16 +88,9 @@ function describeProviders({ guardedMethods, methods }: InboxHandlers): string[]
     .filter(({ method }) => !methods.some((other) => other.isOfController && other.method === method))
     .filter((method) => !isInjectedController(method, methods))
     .map(
-      (method) => `${method.where} will not get ${quoteTypes(handledTypesOf(method))}, because it is in a provider.`,
+      (method) =>
+        `${method.where} will not get ${quoteTypes(handledTypesOf(method))}, because it is in a provider. List its class in "controllers".`,
     );
-}
-
-function reportProviders(handlers: InboxHandlers, server: MicroserviceServer): void {
-  const hasHandler = handlers.methods.some(({ isOfController, subscription }) => isOfController && subscription);
-  // The library's servers name the providers when they report that they have no handler.
-  if (server.attachSupervisor !== undefined && !hasHandler) return;
-  for (const problem of describeProviders(handlers))
-    new Logger('Inbox').error(`${problem} List its class in "controllers".`);
 }
 
 /**
@@ -107,12 +101,18 @@ function reportProviders(handlers: InboxHandlers, server: MicroserviceServer): v
 class SupervisedServer implements RoutedServer {
   subscriptions: Registration[] = [];
   routing: Routing | undefined;
+  readonly routesByType: boolean;
   private readonly patterns = new Set<unknown>();
   private readonly eventPatterns = new Set<unknown>();
   private readonly inboxes = new Set<InboxServices>();
   private readonly queues = new AggregateQueues();
   private readonly healthChecks = new Map<string, () => ServerState>();
   private readonly check: RoutingCheck;
+  private readonly skipped = new SkippedTypes();
+  /** Describes the inbox handlers that another handler has replaced. */
+  private readonly replacements: string[] = [];
+  /** By the context of a message: the patterns of its place. */
+  private readonly bypassed = new WeakMap<object, readonly string[]>();
   /** For messages that match several patterns, by those patterns. */
   private readonly joinedGroups = new Map<string, MessageHandlerGroup>();
   /** The contexts of the messages that Nest has dispatched as events. Needed only for `@MessagePattern` handlers. */
@@ -124,6 +124,7 @@ class SupervisedServer implements RoutedServer {
     private readonly adapters: readonly BrokerAdapter[],
     private readonly allServers: readonly SupervisedServer[],
   ) {
+    this.routesByType = server.attachSupervisor !== undefined;
     this.check = new RoutingCheck(this, allServers, handlers);
   }
 
@@ -132,12 +133,14 @@ class SupervisedServer implements RoutedServer {
     this.routing = this.server.attachSupervisor?.({
       isLeftToNest: (pattern) => this.isServedByNest(pattern) && !this.patterns.has(pattern),
       receive: (patterns, data, context) => this.receiveJoined(patterns, data, context),
-      noteSkip: (type, source) => this.check.noteSkip(type, source),
-      describeProviders: () => describeProviders(this.handlers),
+      noteSkip: (type, source) => this.skipped.note(type, source),
+      noteBypassed: (patterns, context) => void this.bypassed.set(context, patterns),
+      verifyPatterns: () => this.check.verify(),
     });
   }
 
   wrapHandlers(): void {
+    this.refuseUnsafeStart();
     wrapRequiredMethod(this.server, 'addHandler', (addHandler) => (pattern, handler, ...rest) => {
       const [isEventHandler, extras] = rest;
       const isEvent = isEventHandler === true;
@@ -162,13 +165,25 @@ class SupervisedServer implements RoutedServer {
     });
   }
 
+  private refuseUnsafeStart(): void {
+    wrapRequiredMethod(this.server, 'listen', (listen) => (...args) => {
+      const unsafe = this.inboxes.size > 0 ? findUnsafeSettings(this.server, this.handlers, this.adapters) : [];
+      const problems = [...unsafe, ...describeProviders(this.handlers), ...this.replacements];
+      if (problems.length > 0) throw new ConfigurationError(problems.join(' '));
+      // The library's servers verify the patterns when they have connected.
+      if (this.routing === undefined || this.routesByType) return listen(...args);
+      const [callback] = args;
+      return this.check.verify().then(() => listen(...args), callback);
+    });
+  }
+
   /** In Nest, a `@MessagePattern` handler replaces the earlier handlers of its pattern. */
   private forgetReplaced(pattern: unknown, successors: readonly HandlerMethod[]): void {
     if (pattern instanceof RegExp) return; // Kafka's server keeps each of them.
     const replaced = this.subscriptions.filter((one) => isDeepStrictEqual(one.pattern, pattern));
     this.subscriptions = this.subscriptions.filter((one) => !replaced.includes(one));
     for (const { where } of replaced.flatMap(({ methods }) => methods).filter((one) => !successors.includes(one))) {
-      new Logger('Inbox').error(
+      this.replacements.push(
         `${where} will not get ${JSON.stringify(pattern)}, because a @MessagePattern handler with the same pattern has replaced it. Use @EventPattern on both.`,
       );
     }
@@ -206,20 +221,21 @@ class SupervisedServer implements RoutedServer {
     wrapRequiredMethod(this.server, 'listen', (listen) => (...args) => {
       for (const advice of adviceForOtherHandlers(this.server, this.handlers, this.adapters))
         new Logger('Inbox').log(advice);
-      const listening = runDetached(() => listen(...args));
-      // The check fails only for an invalid handler, which the startup reports.
-      const warn = (): Promise<void> => this.check.reportHiddenHandlers().catch(() => undefined);
-      return this.routing && listening instanceof Promise ? listening.finally(() => void warn()) : listening;
+      return runDetached(() => listen(...args));
     });
     const guarded: GuardedServer = {
       patterns: this.patterns,
       eventPatterns: this.eventPatterns,
+      hasOtherHandler: (pattern) =>
+        this.subscriptions.some(
+          (one) => one.pattern === pattern && one.members.some(({ methods }) => methods.length === 0),
+        ),
       inboxes: this.inboxes,
       firstHandler: () => this.handlers.require(first),
       handlersFor: (name) => this.handlersFor(name),
       countSkip: (type, source) => {
         this.handlers.inboxOf(first).inbox.health.countIgnored();
-        this.check.noteSkip(type, source);
+        this.skipped.note(type, source);
       },
       describeRouting: (routing) => {
         this.routing = routing;
@@ -227,6 +243,16 @@ class SupervisedServer implements RoutedServer {
       reportHealth: (name, read) => this.healthChecks.set(name, read),
     };
     for (const adapter of this.adapters) adapter.attach(this.server, guarded);
+    if (this.routing !== undefined && 'setupChannel' in this.server) this.parkUnselected();
+  }
+
+  /** Nest's RabbitMQ server discards a message whose pattern has no handler. */
+  private parkUnselected(): void {
+    wrapRequiredMethod(this.server, 'handleEvent', (handleEvent) => (...args) => {
+      const [pattern, packet, context] = args;
+      const broker = this.server.getHandlerByPattern(pattern) ? undefined : this.brokerMessageOf(context, packet.data);
+      return (broker && this.check.parkIfMissed(broker, [])) ?? handleEvent(...args);
+    });
   }
 
   /** A message keeps the async context in which its client delivers it, because tracing libraries put its span there. */
@@ -240,19 +266,42 @@ class SupervisedServer implements RoutedServer {
     registration.group ??= this.groupOf(registration.members);
     const { group } = registration;
     const isEvent = registration.isEvent || this.hasNoCaller(broker, context);
-    return isEvent ? Promise.resolve(group.receiveEvent(broker, args)) : group.reply(broker, handler, args);
+    if (!isEvent) return group.reply(broker, handler, args);
+    const patterns = this.bypassed.get(Object(context)) ?? [];
+    const bypassed = this.registrationsOf(patterns)
+      .flatMap(({ methods }) => methods)
+      .filter((method) => !registration.methods.includes(method));
+    const parking = this.parkIfMissed(broker, registration.members);
+    return parking ?? Promise.resolve(group.receiveEvent(this.check.withParkingFor(broker, bypassed), args));
+  }
+
+  private registrationsOf(patterns: readonly string[]): Registration[] {
+    return this.subscriptions.filter(({ pattern }) => patterns.some((one) => one === pattern));
+  }
+
+  /** A message that a handler without the inbox gets is not skipped. */
+  private parkIfMissed(broker: BrokerMessage, members: readonly Member[]): Promise<void> | undefined {
+    if (members.some(({ methods }) => methods.length === 0)) return undefined;
+    return this.check.parkIfMissed(
+      broker,
+      members.flatMap(({ methods }) => methods),
+    );
   }
 
   private hasNoCaller(broker: BrokerMessage, context: unknown): boolean {
-    const neverReplies = this.server.attachSupervisor !== undefined;
-    return neverReplies || Boolean(broker.hasNoCaller || this.eventContexts?.has(Object(context)));
+    // The library's servers never reply.
+    return this.routesByType || Boolean(broker.hasNoCaller || this.eventContexts?.has(Object(context)));
   }
 
   private receiveJoined(patterns: readonly string[], data: unknown, context: object): unknown {
-    const registrations = this.subscriptions.filter(({ pattern }) => patterns.some((one) => one === pattern));
-    const isGuarded = registrations.some(({ methods }) => methods.length > 0);
-    const broker = isGuarded ? this.brokerMessageOf(context, data) : undefined;
+    const registrations = this.registrationsOf(patterns);
+    const broker = this.brokerMessageOf(context, data);
     if (broker === undefined) return undefined;
+    const parking = this.parkIfMissed(
+      broker,
+      registrations.flatMap(({ members }) => members),
+    );
+    if (parking !== undefined || registrations.every(({ methods }) => methods.length === 0)) return parking;
     const key = JSON.stringify(patterns);
     const membersOf = ({ pattern, members }: Registration): Member[] =>
       members.filter(({ methods }) => methods.length > 0 || !this.isServedByNest(pattern));
@@ -275,7 +324,7 @@ class SupervisedServer implements RoutedServer {
       isEvent,
       guarded: methods.map((method) => this.handlers.require(method)),
     }));
-    return new MessageHandlerGroup(resolved, this.queues, (type, source) => this.check.noteSkip(type, source));
+    return new MessageHandlerGroup(resolved, this.queues, (type, source) => this.skipped.note(type, source));
   }
 
   private handlersFor(name: string | undefined): GuardedHandler[] {

@@ -1,3 +1,4 @@
+import type { ReceivedEvent } from '../../../core/event/envelope.js';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { declaredType } from '../../../formats/declared-type.js';
@@ -20,16 +21,25 @@ export async function parkUndecoded(
   const raw = broker.raw();
   const type = declaredType(raw.headers, undefined);
   const takers = candidates.filter((handler) => mayTake(handler, type));
-  const [first, ...others] = takers.filter(
-    (one) => one === takers.find(({ consumer, inbox }) => consumer === one.consumer && inbox === one.inbox),
-  );
-  if (first === undefined) {
-    guarded.countSkip(String(type), raw.source);
-    return trySettle(broker, () => broker.accept?.());
-  }
   const event = takers.some(({ source }) => source) ? undefined : peekMessage({ ...raw, body: STAND_IN_BODY });
   const error = new InboxRefusedError(`${reason} A redrive decodes the message without that limit.`, 413);
-  await new RetryLoop(broker, [first, ...others], new AggregateQueues()).park(error, event);
+  const parking = parkFor(broker, takers, error, event);
+  if (parking !== undefined) return parking;
+  guarded.countSkip(String(type), raw.source);
+  return trySettle(broker, () => broker.accept?.());
+}
+
+/** Parks and settles a message, once for each consumer among the handlers. Returns undefined if there is none. */
+export function parkFor(
+  broker: BrokerMessage,
+  handlers: readonly GuardedHandler[],
+  error: InboxRefusedError,
+  event: ReceivedEvent | undefined,
+): Promise<void> | undefined {
+  const [first, ...others] = handlers.filter(
+    (one) => one === handlers.find(({ consumer, inbox }) => consumer === one.consumer && inbox === one.inbox),
+  );
+  return first && new RetryLoop(broker, [first, ...others], new AggregateQueues()).park(error, event);
 }
 
 /** Whether the handler may take a message with this type in its headers. A source may find another type and id in the body. */

@@ -1,16 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Logger } from '@nestjs/common';
 import type { HandlerMethod } from '../../../core/inbox/discovery/handler-method.js';
 import type { InboxHandlers } from '../../../core/inbox/discovery/inbox-handlers.js';
 import { quoteTypes } from '../../../core/inbox/discovery/lost-declarations.js';
+import { ConfigurationError, InboxRefusedError } from '../../../core/support/errors.js';
+import { declaredType } from '../../../formats/declared-type.js';
+import type { RawMessage } from '../../../formats/message.js';
+import { peekMessage } from '../../../formats/read-message.js';
+import type { BrokerMessage } from '../broker-message.js';
+import { mayTake, parkFor } from '../parking/park-undecoded.js';
 import { type Routing, UNREADABLE } from './routing.js';
-import { SkippedTypes } from './skipped-types.js';
 
 /** The transports' default place is this prefix and the aggregate type. */
 const DEFAULT_PLACE = /^outbox\.event\.([^*>]+)$/;
-
-const LEVELS = ['warn', 'log'] as const;
-type Level = (typeof LEVELS)[number];
 
 /** One pattern of a server. */
 export interface Subscription {
@@ -25,14 +26,19 @@ export interface RoutedServer {
   readonly subscriptions: readonly Subscription[];
   /** Undefined if the meaning of the server's patterns is not known. */
   readonly routing: Routing | undefined;
+  /** True for the library's servers, on which a pattern is a type or a place. On others, a sender can choose any pattern. */
+  readonly routesByType: boolean;
 }
 
-/** Logs the events that a server does not give to an inbox handler. It never changes where a message goes. */
+/**
+ * Keeps a server's patterns from hiding events from an inbox handler. The start fails where that is certain, and a
+ * message is parked where it shows only on arrival.
+ */
 export class RoutingCheck {
-  private readonly logger = new Logger('Inbox');
-  private readonly skipped = new SkippedTypes();
-  /** The skipped types that a handler names. They are examined once, whatever the limit of `skipped`. */
-  private readonly examined = new Set<string>();
+  /** The handlers that name their types and subscribe to no place. A handler for one place may be meant to miss another. */
+  private typeHandlers: readonly HandlerMethod[] = [];
+  /** Whether one of them names a type that is no pattern of the server. */
+  private hasUnroutedType = false;
 
   /** @param servers all servers of the application. Nest gives a handler to each, although its pattern is meant for one. */
   constructor(
@@ -41,65 +47,93 @@ export class RoutingCheck {
     private readonly handlers: InboxHandlers,
   ) {}
 
-  /** Logs the first skip of a type: as an error if a handler waits for it in vain, and otherwise as information. */
-  noteSkip(type: string, source: string): void {
-    if (this.examined.has(type) || this.skipped.isLogged(type)) return;
-    // Only an invalid handler makes this fail, and the startup reports that.
-    this.examineSkip(type, source).catch(() => this.skipped.note(type, source));
+  /** Call it before the server receives. @throws ConfigurationError naming a handler that would miss events. */
+  async verify(): Promise<void> {
+    const { subscriptions, routing } = this.server;
+    if (routing === undefined) return;
+    const subscribesToPlace = await Promise.all(this.methods.map((method) => this.maySubscribeToPlace(method)));
+    // The pattern of a request need not be its type.
+    this.typeHandlers = this.methods.filter(
+      (method, index) =>
+        !subscribesToPlace[index] && !method.subscription?.isRequest && this.typesOf(method).length > 0,
+    );
+    this.hasUnroutedType = this.typeHandlers
+      .flatMap((method) => this.typesOf(method))
+      .some((type) => !subscriptions.some(({ pattern }) => pattern === type));
+
+    const problems: string[] = [];
+    for (const method of this.methods) {
+      const isHiding = await Promise.all(subscriptions.map((other) => this.hides(other, method, routing)));
+      const hidden = subscriptions.filter((_, index) => isHiding[index]).map(({ pattern }) => String(pattern));
+      // A mistyped pattern is the cause of what it seems to hide, so those problems come first.
+      problems.unshift(...describeMissed(method, await this.unsubscribedTypes(method, routing)));
+      problems.push(...describeMissed(method, hidden));
+    }
+    if (problems[0] !== undefined) throw new ConfigurationError(problems[0]);
   }
 
-  /** Reports the handlers whose messages go to other handlers, and so are never logged as skipped. */
-  async reportHiddenHandlers(): Promise<void> {
-    const mistyped = await this.reportMistypedPatterns();
-    const others = this.server.subscriptions.filter(({ pattern }) => !mistyped.includes(pattern));
-    for (const method of this.methods) {
-      const hiding: Record<Level, string[]> = { warn: [], log: [] };
-      for (const other of others) {
-        const level = await this.hides(other, method);
-        if (level !== undefined) hiding[level].push(String(other.pattern));
-      }
-      const own = quoteTypes(patternsOf(method, this.server).map(String));
-      for (const level of LEVELS.filter((one) => hiding[one].length > 0)) {
-        const hidden = quoteTypes(hiding[level]);
-        this.logger[level](
-          `${method.where} subscribes to ${own}, but any messages for ${hidden} go only to the handlers with those patterns. If it should get them too, add ${hidden} to the list in its @EventPattern.`,
-        );
-      }
-    }
+  /**
+   * Parks a message that would be skipped although a handler names its type. Returns undefined for any other message.
+   *
+   * @param receivers the handlers that the server has selected for the message.
+   */
+  parkIfMissed(broker: BrokerMessage, receivers: readonly HandlerMethod[]): Promise<void> | undefined {
+    if (receivers.length > 0 ? !this.hasUnroutedType : this.typeHandlers.length === 0) return undefined;
+    const type = typeOf(broker.raw());
+    if (type === undefined || receivers.some((method) => mayTake(this.handlers.require(method), type)))
+      return undefined;
+    const takers = this.typeHandlers.filter((method) => this.typesOf(method).includes(type));
+    return this.park(broker, takers, type);
+  }
+
+  /**
+   * Returns the message in a form that is also parked, when its handlers have accepted it, for those that it has bypassed.
+   *
+   * @param bypassed the handlers that subscribe to the message's place, where the server has preferred another pattern.
+   */
+  withParkingFor(broker: BrokerMessage, bypassed: readonly HandlerMethod[]): BrokerMessage {
+    const type = bypassed.length > 0 ? typeOf(broker.raw()) : undefined;
+    if (type === undefined) return broker;
+    const takers = bypassed.filter((method) => this.handlers.require(method).types?.has(type) ?? true);
+    const accept = (): void | Promise<void> => this.park(broker, takers, type) ?? broker.accept?.();
+    return Object.create(broker, { accept: { value: accept } });
+  }
+
+  private park(broker: BrokerMessage, methods: readonly HandlerMethod[], type: string): Promise<void> | undefined {
+    if (methods.length === 0) return undefined;
+    const handlers = methods.map((method) => this.handlers.require(method));
+    const error = new InboxRefusedError(
+      `no pattern of the handler selects this message. Add "${type}" to the list in its @EventPattern, and redrive.`,
+      422,
+    );
+    return parkFor(
+      broker,
+      handlers,
+      error,
+      handlers.some(({ source }) => source) ? undefined : peekMessage(broker.raw()),
+    );
   }
 
   private get methods(): HandlerMethod[] {
     return [...new Set(this.server.subscriptions.flatMap(({ methods }) => methods))];
   }
 
-  /** Reports the handlers that leave one of their types to a handler for a whole place. Returns their useless patterns. */
-  private async reportMistypedPatterns(): Promise<unknown[]> {
-    const { subscriptions, routing } = this.server;
-    const mistyped: unknown[] = [];
-    // Another server or a source can deliver a type under any pattern.
-    for (const method of this.servers.length === 1 ? this.methods : []) {
-      const { types, source } = this.handlers.require(method);
-      const patterns = patternsOf(method, this.server).map(String);
-      const useless = patterns.filter((pattern) => !types?.has(pattern));
-      if (useless.length === 0 && this.dividesTypes(method)) continue;
-      const covered = useless.length > 0 ? patterns : subscriptions.map(({ pattern }) => pattern);
-      const uncovered = [...(types ?? [])].filter((type) => !covered.includes(type));
-      if (uncovered.length === 0 || source || (await this.maySubscribeToPlace(method))) continue;
-      const isPlace = await Promise.all(subscriptions.map(({ pattern }) => routing?.isPlace(pattern)));
-      const places = subscriptions.filter((_, index) => isPlace[index]);
-      // A type that no handler takes is reported when it is skipped.
-      const missed = uncovered.filter((type) => places.some((place) => useless.length > 0 || this.takes(place, type)));
-      if (missed.length === 0 || patterns.length === 0) continue;
-      mistyped.push(...useless);
-      this.logger.error(
-        `${method.where} takes ${quoteTypes(missed)}, but subscribes only to ${quoteTypes(patterns)}, so those events go only to other handlers. Add ${quoteTypes(missed)} to its @EventPattern if it should get them.`,
-      );
-    }
-    return mistyped;
+  private typesOf(method: HandlerMethod): string[] {
+    return [...(this.handlers.require(method).types ?? [])];
   }
 
-  private takes({ methods }: Subscription, type: string): boolean {
-    return methods.length === 0 || methods.some((method) => this.handlers.require(method).types?.has(type) ?? true);
+  /** The types that the handler names, and that no message can bring to it. */
+  private async unsubscribedTypes(method: HandlerMethod, routing: Routing): Promise<string[]> {
+    const { subscriptions, routesByType } = this.server;
+    // Another server or a source can deliver a type under any pattern.
+    const isCertain = routesByType && this.servers.length === 1 && !this.handlers.require(method).source;
+    if (!isCertain || !this.typeHandlers.includes(method)) return [];
+    const types = this.typesOf(method);
+    const patterns = patternsOf(method, this.server);
+    if (patterns.every((pattern) => types.includes(String(pattern))) && this.dividesTypes(method)) return [];
+    const isPlace = await Promise.all(subscriptions.map(({ pattern }) => routing.isPlace(pattern)));
+    const isFallback = subscriptions.some(({ pattern, methods }) => pattern === UNREADABLE && methods.includes(method));
+    return isFallback && !isPlace.includes(true) ? [] : types.filter((type) => !patterns.includes(type));
   }
 
   /** Handlers can share a list of types, and subscribe to a different part of it each. */
@@ -111,74 +145,62 @@ export class RoutingCheck {
       .some((other) => !isDeepStrictEqual(subscribed(other), subscribed(method)));
   }
 
-  private async examineSkip(type: string, source: string): Promise<void> {
-    // The pattern of a request need not be its type.
-    const takers = this.methods.filter(
-      (method) => !method.subscription?.isRequest && this.handlers.require(method).types?.has(type),
-    );
-    if (takers.length > 0) this.examined.add(type);
-    for (const method of takers) {
-      if (await this.maySubscribeToPlace(method)) continue;
-      const patterns = quoteTypes(patternsOf(method, this.server).map(String));
-      this.logger.error(
-        `${method.where} takes "${type}", but such events are being skipped, because it subscribes only to ${patterns}. Add "${type}" to its @EventPattern if it should get them, and replay the skipped events from the sender's outbox. The first one came from ${source}.`,
-      );
-      return;
-    }
-    this.skipped.note(type, source);
-  }
-
-  /** A handler for one place may be meant to miss the same type in another. */
   private async maySubscribeToPlace(method: HandlerMethod): Promise<boolean> {
     const answers = this.servers.flatMap((server) =>
       patternsOf(method, server).map(
-        (pattern) => DEFAULT_PLACE.test(String(pattern)) || server.routing?.isPlace(pattern),
+        (pattern) => DEFAULT_PLACE.test(String(pattern)) || (server.routing?.isPlace(pattern) ?? false),
       ),
     );
     return (await Promise.all(answers)).some((isPlace) => isPlace !== false);
   }
 
-  /** `warn` if the other pattern takes messages from the method, and `log` if its type may arrive in another place. */
-  private async hides(other: Subscription, method: HandlerMethod): Promise<Level | undefined> {
-    const { routing } = this.server;
+  /** Whether the other pattern certainly takes messages that the method subscribes to and would handle. */
+  private async hides(other: Subscription, method: HandlerMethod, routing: Routing): Promise<boolean> {
     const name = other.pattern;
-    if (routing === undefined || typeof name !== 'string' || name === UNREADABLE) return undefined;
     const patterns = patternsOf(method, this.server);
     // An ordinary handler may be meant for requests, or for a server such as Nest's TCP server.
     const mayBeUnrelated = other.methods.length === 0 && (!other.isEvent || this.servers.some((one) => !one.routing));
-    if (mayBeUnrelated || patterns.includes(name)) return undefined;
-    const takesType = this.handlers.require(method).types?.has(name) ?? true;
-    let level: Level | undefined;
+    if (typeof name !== 'string' || name === UNREADABLE || mayBeUnrelated || patterns.includes(name)) return false;
+    const { routesByType } = this.server;
+    // On Nest's servers, a wildcard without types is the only way to handle what no other pattern selects.
+    const isTaken = (type: string): boolean =>
+      type === name ||
+      (routing.yieldsTo(name, type) && patterns.some((one) => routing.yieldsTo(one, type)) && !patterns.includes(type));
+    if (!(this.handlers.require(method).types ? this.typesOf(method).some(isTaken) : routesByType)) return false;
+    if (patterns.some((pattern) => routing.yieldsTo(pattern, name))) return true;
+    if (!routesByType || (await this.isAnyPlace(name))) return false;
     for (const pattern of patterns) {
-      if (routing.yieldsTo(pattern, name) && (takesType || !(await this.isType(other)))) return 'warn';
-      if (!takesType || !(await routing.isPlace(pattern)) || (await this.isAnyPlace(name))) continue;
-      const arrives = await this.arrivesIn(String(pattern), other);
-      if (arrives) return 'warn';
-      if (arrives === undefined) level = 'log';
+      if ((await routing.isPlace(pattern)) && (await this.arrivesIn(String(pattern), other))) return true;
     }
-    return level;
+    return false;
   }
 
-  private async isType({ pattern, methods }: Subscription): Promise<boolean> {
-    if ((await this.server.routing?.isPlace(pattern)) === false) return true;
-    return methods.some((method) => this.handlers.require(method).types?.has(String(pattern)));
-  }
-
-  /** Whether the pattern's type arrives in this place. Undefined if there are other places, and its name does not tell. */
-  private async arrivesIn(place: string, { pattern, methods }: Subscription): Promise<boolean | undefined> {
+  /** Whether the pattern's type is known to arrive in this place. */
+  private async arrivesIn(place: string, { pattern, methods }: Subscription): Promise<boolean> {
     const [, aggregateType] = DEFAULT_PLACE.exec(place) ?? [];
     const classes = methods.flatMap((method) => this.handlers.require(method).knownClasses ?? []);
     const event = classes.find(({ type }) => type === pattern);
     if (aggregateType !== undefined && event !== undefined) return event.aggregateType === aggregateType;
-    if (String(pattern).startsWith(`${place.split('.').at(-1)}.`)) return true;
     const isOnlyServer = this.servers.every((server) => server === this.server || !server.routing);
-    return (isOnlyServer && (await this.server.routing?.isOnlyPlace?.(place))) || undefined;
+    return isOnlyServer && (await this.server.routing?.isOnlyPlace?.(place)) === true;
   }
 
   private async isAnyPlace(pattern: string): Promise<boolean> {
     if (DEFAULT_PLACE.test(pattern)) return true;
     return (await Promise.all(this.servers.map(({ routing }) => routing?.isPlace(pattern)))).includes(true);
   }
+}
+
+function typeOf(raw: RawMessage): string | undefined {
+  return declaredType(raw.headers, undefined) ?? peekMessage(raw)?.type;
+}
+
+function describeMissed({ where }: HandlerMethod, patterns: readonly string[]): string[] {
+  if (patterns.length === 0) return [];
+  const missed = quoteTypes(patterns);
+  return [
+    `${where} would miss ${missed}, because its patterns do not select those messages. Add ${missed} to the list in its @EventPattern, unless it should not get them: then list in "events" only what it takes.`,
+  ];
 }
 
 function patternsOf(method: HandlerMethod, { subscriptions }: RoutedServer): unknown[] {

@@ -15,11 +15,13 @@ export interface Routing {
 export interface Supervisor {
   /** Whether all handlers of this pattern get its messages from Nest's NATS server instead. */
   isLeftToNest(pattern: string): boolean;
-  /** Takes a message through the handlers of several patterns. Returns undefined if none of them uses the inbox. */
+  /** Takes a message through the handlers of several patterns, or parks it. Returns undefined if it is not for the inbox. */
   receive(patterns: readonly string[], data: unknown, context: object): unknown;
+  /** Call it before the handlers of a message run: these patterns match its place too, but their handlers do not get it. */
+  noteBypassed(patterns: readonly string[], context: object): void;
   noteSkip(type: string, source: string): void;
-  /** Describes the inbox handlers that Nest gives to no server, because their classes are not controllers. */
-  describeProviders(): string[];
+  /** Call it when the server knows its places, before it receives. @throws ConfigurationError if a handler would miss events. */
+  verifyPatterns(): Promise<void>;
 }
 
 /**

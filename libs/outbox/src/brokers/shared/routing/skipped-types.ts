@@ -10,10 +10,6 @@ export class SkippedTypes {
   private readonly logger = new Logger('Inbox');
   private readonly logged = new Set<string>();
 
-  isLogged(type: string): boolean {
-    return this.logged.has(type);
-  }
-
   note(fullType: string, source: string): void {
     const type = fullType.slice(0, MAX_TYPE_CHARACTERS);
     if (this.logged.has(type) || this.logged.size >= MAX_TYPES) return;
