@@ -16,7 +16,7 @@ import { loadExample } from '../../docs/load-example.js';
 import { type KafkaCluster, mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
 import { expectAdoption } from '../settlement/adoption.js';
 import { describeApplicationCode } from '../settlement/application-code.js';
-import { inboxController, on, publish, type Queue, startConsumer } from '../settlement/consumer.js';
+import { inboxController, publish, type Queue, startConsumer } from '../settlement/consumer.js';
 import { describeSettlementRule } from '../settlement/rule.js';
 import { describeInboxOver } from '../shared/inbox-over-brokers.js';
 import { startPlainConsumer } from '../shared/plain-nest.js';
@@ -197,12 +197,5 @@ describe.skipIf(mayLackKafka)('on Kafka', () => {
     shipping.work.mockReset();
     const { committed } = await startConsumer(queue.consumer({ subscribe: {} }), [shipping]);
     await expect.poll(committed).toContain('shipping');
-  });
-
-  it('a handler whose regular expression yields to a topic gets a warning', async () => {
-    const { consumer, place } = await openTopic();
-    const controllers = [inboxController('audit', on(new RegExp(place))), inboxController('shipping', on(place))];
-    const { logged } = await startConsumer(consumer(), controllers);
-    await expect.poll(() => logged(/^warn/)).toEqual([expect.stringContaining(`add "${place}" to`)]);
   });
 });

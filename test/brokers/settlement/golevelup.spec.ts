@@ -11,20 +11,20 @@ describe.skipIf(rabbitmq.mayLack)('two golevelup handlers', () => {
     const { consumer, subscribe, place } = await openGolevelup();
     const controllers = [inboxController('shipping', subscribe()), inboxController('billing', subscribe(), PAID)];
     await expect(startConsumer(consumer(), controllers)).rejects.toThrow(
-      new RegExp(`share the queue "${place}".* billing.handle would lose a part of "order.paid"`),
+      `billing.handle and shipping.handle share the queue "${place}"`,
     );
   });
 
   it.each([
     ['has the inbox', controller],
     ['names its types', inboxController],
-  ])('get a warning on one queue if only one %s', async (_, create) => {
+  ])('are refused on one queue if only one %s', async (_, create) => {
     const { consumer, subscribe } = await openGolevelup();
-    const { logged } = await startConsumer(consumer(), [
+    const starting = startConsumer(consumer(), [
       inboxController('shipping', subscribe(), {}),
       create('Metrics', subscribe()),
     ]);
-    expect(logged(/^warn/)).toEqual([expect.stringMatching(/shipping.handle gets only a part .* Metrics.handle/)]);
+    await expect(starting).rejects.toThrow('Metrics.handle and shipping.handle share the queue');
   });
 
   const unnamed = { queue: undefined, queueOptions: { exclusive: true } };

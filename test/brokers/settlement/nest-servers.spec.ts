@@ -52,23 +52,6 @@ describe.skipIf(rabbitmq.mayLack)("Nest's RabbitMQ server with wildcards", () =>
     await expect.poll(health).toMatchObject({ ignored: 1 });
     expect(await parked.list()).toEqual([]);
   });
-
-  it('warns about wildcards that overlap in part', async () => {
-    const controllers = [inboxController('shipping', on('order.*'), {}), inboxController('audit', on('*.placed'), {})];
-    const { logged } = await startConsumer((await openRabbitmq()).consumer(WILDCARDS), controllers);
-    await expect.poll(() => logged(/^warn/)).toEqual([expect.stringMatching(/^warn: audit.handle/)]);
-  });
-
-  it('warns about a handler whose wildcard yields to another pattern', async () => {
-    const { logged } = await startConsumer((await openRabbitmq()).consumer(WILDCARDS), [
-      inboxController('billing', on('payment.*'), {}),
-      inboxController('shipping', on('order.placed')),
-      inboxController('audit', on('#'), {}),
-    ]);
-    await expect
-      .poll(() => logged(/^warn/))
-      .toEqual([expect.stringMatching(/^warn: audit.handle .* add "payment.\*", "order.placed" to/)]);
-  });
 });
 
 describe.skipIf(rabbitmq.mayLack)("an ordinary handler on Nest's RabbitMQ server", () => {

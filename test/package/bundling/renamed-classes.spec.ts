@@ -7,22 +7,20 @@ import { refuseUnsafeSubscribers } from '../../../libs/outbox/src/brokers/rabbit
 import type { GuardedServer } from '../../../libs/outbox/src/brokers/shared/broker-message.js';
 import { type HandlerMethod, throwIfNack } from '../../../libs/outbox/src/core/inbox/discovery/handler-method.js';
 import { connectNestjsCls } from '../../../libs/outbox/src/core/transaction/libraries/nestjs-cls.js';
-import { captureLog } from '../../support/capture-log.js';
 
 function modulesWith(provider: object): ModulesContainer {
   // Only the providers are read.
   return new Map([['module', { providers: new Map([['provider', provider]]) }]]) as unknown as ModulesContainer;
 }
 
-it("an unsafe setting of golevelup's renamed connection is logged, and does not fail startup", () => {
-  const errors = captureLog('error');
+it("an unsafe setting of golevelup's renamed connection is refused", () => {
   class _AmqpConnection {
     readonly configuration = { defaultHandler: '', defaultSubscribeErrorBehavior: 'ACK' };
   }
   const handler = { where: 'Orders.on', golevelup: {} } as HandlerMethod; // Only these members are read.
   const handlers = { all: [{ method: handler }], guardedMethods: [handler] };
-  refuseUnsafeSubscribers(modulesWith({ instance: new _AmqpConnection() }), handlers as never);
-  expect(errors).toEqual([expect.stringContaining('Orders.on would lose events')]);
+  const modules = modulesWith({ instance: new _AmqpConnection() });
+  expect(() => refuseUnsafeSubscribers(modules, handlers as never)).toThrow('Orders.on would lose events');
 });
 
 it("automatic acknowledgements are reported for Nest's renamed RabbitMQ server", () => {

@@ -112,6 +112,8 @@ export interface GuardedServer {
   readonly patterns: ReadonlySet<unknown>;
   /** The patterns of the server's guarded event handlers. */
   readonly eventPatterns: ReadonlySet<unknown>;
+  /** Whether a handler without the inbox has this pattern. */
+  hasOtherHandler(pattern: unknown): boolean;
   readonly inboxes: ReadonlySet<InboxServices>;
   /** The handler under whose name a message is parked or counted when no handler has its pattern. */
   firstHandler(): GuardedHandler;

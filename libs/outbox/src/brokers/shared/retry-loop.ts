@@ -347,7 +347,8 @@ export class RetryLoop implements Sender {
 function peekOrderedEvent(raw: RawMessage): ReceivedEvent | undefined {
   // A text search avoids parsing unordered messages twice.
   const mayBeOrdered =
-    Object.keys(raw.headers).some((name) => name.includes(SEQUENCE_HINT)) || raw.body.includes(SEQUENCE_HINT);
+    Object.keys(raw.headers).some((name) => name.includes(SEQUENCE_HINT) || name === 'event') ||
+    raw.body.includes(SEQUENCE_HINT);
   return mayBeOrdered ? peekMessage(raw) : undefined;
 }
 

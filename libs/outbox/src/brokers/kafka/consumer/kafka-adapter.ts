@@ -142,7 +142,7 @@ const TOPIC_CREATION_DELAYS_MS = [100, 400, 1500, 4000];
  */
 class KafkaSubscription {
   private readonly fromBeginning: boolean | undefined;
-  private readonly committedPartitions = new Set<string>();
+  private readonly startedPartitions = new Set<string>();
 
   /** @param guarded has the inbox's topics. Other topics keep the default, because nothing deduplicates them. */
   constructor(
@@ -150,10 +150,6 @@ class KafkaSubscription {
     private readonly guarded: GuardedServer,
   ) {
     this.fromBeginning = server.options.subscribe?.fromBeginning;
-    if (this.fromBeginning !== false) return;
-    new Logger('Inbox').warn(
-      `Kafka group "${server.groupId}" has "fromBeginning: false". Until it has received a first message from a partition, it skips events that arrive there while it is not running. Remove the option to receive every event.`,
-    );
   }
 
   /** Replaces `consumer.subscribe` while `bindEvents` runs. */
@@ -182,18 +178,32 @@ class KafkaSubscription {
   ): Promise<void> {
     const result = await untilTopicsExist(() => subscribe(...args));
     const [subscription] = args;
-    const topics = (subscription.topics ?? [subscription.topic]).filter((one) => this.guarded.eventPatterns.has(one));
-    if (this.fromBeginning === undefined && topics.length > 0) await subscribe({ topics, fromBeginning: true });
+    const all = subscription.topics ?? [subscription.topic];
+    const topics = all.filter((one) => this.patternsFromBeginning.has(one));
+    if (this.fromBeginning !== undefined || topics.length === 0) return result;
+    await subscribe({ topics, fromBeginning: true });
+    // An inbox handler's regular expression can match the topic of another handler. The last subscription counts.
+    const others = all.filter(
+      (one) => typeof one === 'string' && !topics.includes(one) && hasTopic(new Set(topics), one),
+    );
+    if (others.length > 0) await subscribe({ topics: others, fromBeginning: false });
     return result;
+  }
+
+  /** A `@MessagePattern` handler's topic is left out if a handler without the inbox would get its history too. */
+  private get patternsFromBeginning(): ReadonlySet<unknown> {
+    const { patterns, eventPatterns } = this.guarded;
+    return new Set([...patterns].filter((one) => eventPatterns.has(one) || !this.guarded.hasOtherHandler(one)));
   }
 
   /** For a topic that is read from its end, commits a partition's position before its first message is handled. */
   async commitStartOffset({ topic, partition, message }: KafkaDelivery): Promise<void> {
     const name = `${topic} ${partition}`;
-    const isFromBeginning = this.fromBeginning ?? hasTopic(this.guarded.eventPatterns, topic);
-    if (isFromBeginning || this.committedPartitions.has(name) || !hasTopic(this.guarded.patterns, topic)) return;
-    if (this.server.consumer) await commitOffset(this.server.consumer, { topic, partition, offset: message.offset });
-    this.committedPartitions.add(name);
+    if (this.startedPartitions.has(name) || !hasTopic(this.guarded.patterns, topic)) return;
+    const isFromBeginning = this.fromBeginning ?? hasTopic(this.patternsFromBeginning, topic);
+    const { consumer } = this.server;
+    if (!isFromBeginning && consumer) await commitOffset(consumer, { topic, partition, offset: message.offset });
+    this.startedPartitions.add(name);
   }
 }
 
