@@ -76,7 +76,13 @@ it('an application whose providers are all proxies emits in its transactions and
       TypeOrmModule.forFeature([Order]),
       OutboxModule.forRoot({
         destinations: {
-          shipping: { transport: new HttpTransport({ url: `http://127.0.0.1:${port}/events`, secret: SECRET }) },
+          shipping: {
+            transport: new HttpTransport({
+              url: `http://127.0.0.1:${port}/events`,
+              secret: SECRET,
+              requireInbox: false,
+            }),
+          },
           local: { transport: new InProcessTransport() },
         },
         routes: [{ events: [OrderNoted], to: ['shipping', 'local'] }],

@@ -39,7 +39,7 @@ describe('text in a boolean option', () => {
     ['requireSignature', 'false', (requireSignature) => inbox({ secret, requireSignature })],
     ['requireSignature', '', (requireSignature) => inbox({ secret, requireSignature })],
     ['requireSignature', 'true', (requireSignature) => inbox({ allowUnsigned: true, requireSignature })],
-    ['svixHeaders', 'true', (svixHeaders) => new HttpTransport({ url, svixHeaders })],
+    ['svixHeaders', 'true', (svixHeaders) => new HttpTransport({ url, svixHeaders, requireInbox: false })],
     ['allowHttp', 'true', (allowHttp) => webhooks({ allowHttp })],
     ['batch', 'true', (batch) => webhooks({ batch })],
     ['keepResult', 'false', (keepResult) => Inbox('mail', { keepResult })],
@@ -77,11 +77,15 @@ describe('text in a boolean option', () => {
   });
 
   it.each(['false', 'true', '', 0, {}])('ssrfGuard: %j is refused by its name', (value) => {
-    expect(() => new HttpTransport({ url, ssrfGuard: untyped(value) })).toThrow('"ssrfGuard" must be true, false or');
+    expect(() => new HttpTransport({ url, ssrfGuard: untyped(value), requireInbox: false })).toThrow(
+      '"ssrfGuard" must be true, false or',
+    );
   });
 
   it('ssrfGuard still takes a Set of addresses', () => {
-    expect(() => new HttpTransport({ url, ssrfGuard: { allow: untyped(new Set(['127.0.0.1'])) } })).not.toThrow();
+    expect(
+      () => new HttpTransport({ url, ssrfGuard: { allow: untyped(new Set(['127.0.0.1'])) }, requireInbox: false }),
+    ).not.toThrow();
   });
 });
 
@@ -90,7 +94,7 @@ it.each<[message: string, create: () => unknown]>([
   ['"retention" must be an object', () => inbox({ retention: false })],
   ['"dispatcher.enabled" must be true or false', () => outbox({ dispatcher: { enabled: null } })],
   ['"dedupeWindowMs" is null', () => inbox({ dedupeWindowMs: null })],
-  ['"timeoutMs" is null', () => new HttpTransport({ url, timeoutMs: untyped(null) })],
+  ['"timeoutMs" is null', () => new HttpTransport({ url, timeoutMs: untyped(null), requireInbox: false })],
   [
     '"destinations.mail" must be a function',
     () =>

@@ -140,14 +140,32 @@ describe('other unknown options', () => {
   };
 
   it.each<[owner: string, wrong: string, right: string, create: (options: never) => unknown, others?: object]>([
-    ['HttpTransport', 'timeout', 'timeoutMs', (options) => new HttpTransport(options), { url: queueUrl }],
+    [
+      'HttpTransport',
+      'timeout',
+      'timeoutMs',
+      (options) => new HttpTransport(options),
+      { url: queueUrl, requireInbox: false },
+    ],
     ['KafkaTransport', 'topics', 'topic', (options) => new KafkaTransport(options), { kafka: { brokers: [] } }],
     ['NatsTransport', 'subjects', 'subject', (options) => new NatsTransport(options), { nats }],
-    ['RabbitmqTransport', 'exchang', 'exchange', (options) => new RabbitmqTransport(options), { url: 'amqp://' }],
+    [
+      'RabbitmqTransport',
+      'exchang',
+      'exchange',
+      (options) => new RabbitmqTransport(options),
+      { url: 'amqp://', format: 'nest' },
+    ],
     ['RedisStreamsTransport', 'maxLen', 'maxLength', (options) => new RedisStreamsTransport(options), { redis }],
     ['BullmqTransport', 'jobname', 'jobName', (options) => new BullmqTransport(options), { redis, queue: 'mail' }],
     ['SqsTransport', 'group', 'groupId', (options) => new SqsTransport(options), { queueUrl }],
-    ['ClientProxyTransport', 'patern', 'pattern', (options) => new ClientProxyTransport(options), { client }],
+    [
+      'ClientProxyTransport',
+      'patern',
+      'pattern',
+      (options) => new ClientProxyTransport(options),
+      { client, method: 'emit' },
+    ],
     ['InProcessTransport', 'sorce', 'source', (options) => new InProcessTransport(options)],
     ['MemoryTransport', 'responds', 'respond', (options) => new MemoryTransport(options)],
     ['SqsServer', 'waitSecond', 'waitSeconds', (options) => new SqsServer(options), { queueUrl }],

@@ -141,7 +141,7 @@ describe('error classes', () => {
 
   it('a relative URL causes a TargetRefusedError, whose message HttpTransport reports', () => {
     expect(() => parseTarget('/events', undefined)).toThrow(TargetRefusedError);
-    expect(() => new HttpTransport({ url: '/events' })).toThrow('it is not an absolute URL');
+    expect(() => new HttpTransport({ url: '/events', requireInbox: false })).toThrow('it is not an absolute URL');
   });
 
   it('a connection timeout is a retryable ConnectionError', async () => {

@@ -18,6 +18,7 @@ import { exampleOf, importExample, loadExample, sectionOf } from './load-example
 
 const EVERYTHING = /^/;
 const ACTIVE = 'activeConsumer: true,';
+const COMPETING = 'activeConsumer: false,';
 
 let certificate: Certificate;
 let proxy: TcpProxy;
@@ -42,7 +43,9 @@ function logIn(user: string): void {
 
 /** Loads an example with the connection of "TLS and login", and with further options. */
 function loadWithTls<Exports>(page: string, heading: string, options = ''): Promise<Exports> {
-  const code = exampleOf(page, heading).replace(/(nats|redis): process.*/, `$1, ${options}`);
+  const code = exampleOf(page, heading)
+    .replace(ACTIVE, '')
+    .replace(/(nats|redis): process.*/, `$1, ${options}`);
   return importExample(exampleOf(page, 'TLS and login') + code);
 }
 
@@ -90,7 +93,7 @@ describe.skipIf(mayLackNatsServer)('the NATS page', () => {
   });
   afterAll(() => broker.stop());
 
-  it.each(['', `${ACTIVE} filterSubject: 'outbox.event.order',`])(
+  it.each([COMPETING, `${ACTIVE} filterSubject: 'outbox.event.order',`])(
     'delivers with TLS and its permissions, despite outages: {%s}',
     async (options) => {
       const admin = closedAfterTest(
@@ -137,7 +140,7 @@ describe.skipIf(mayLackRedisServer)('the Redis pages', () => {
       .map((entry) => entry[entry.indexOf('object') + 1])
       .filter((name) => !name?.startsWith('client|'));
 
-  it.each(['', ACTIVE])(
+  it.each([COMPETING, ACTIVE])(
     'Redis Streams delivers with TLS and its permissions, despite outages: {%s}',
     async (options) => {
       const page = 'transports/redis-streams.md';

@@ -31,8 +31,10 @@ async function startReleasedConsumer(databaseUrl: string): Promise<string> {
 it('the last release accepts "sequenced" in both modes, and its records make the events duplicates here', async () => {
   const current = closedAfterTest(await startInboxApp({ controllers: [route('events', {})] }));
   const url = await startReleasedConsumer(current.database.url);
-  const toReleased = closedAfterTest(new HttpTransport({ url, secret: SECRET }));
-  const toCurrent = closedAfterTest(new HttpTransport({ url: `${current.url}/events`, secret: SECRET }));
+  const toReleased = closedAfterTest(new HttpTransport({ url, secret: SECRET, requireInbox: false }));
+  const toCurrent = closedAfterTest(
+    new HttpTransport({ url: `${current.url}/events`, secret: SECRET, requireInbox: false }),
+  );
   for (const order of [{ isOrdered: true }, { isOrdered: false, sequence: 1n }]) {
     const [structured, binary] = [outgoingEvent(order), outgoingEvent(order)];
     expect(await publishOne(toReleased, structured)).toEqual({ kind: 'delivered' });

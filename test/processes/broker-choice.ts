@@ -22,7 +22,7 @@ export function transportOf({ kind, url, place }: BrokerChoice): Transport {
     case 'redis-streams':
       return new RedisStreamsTransport({ redis: url, stream: () => place });
     case 'rabbitmq':
-      return new RabbitmqTransport({ url, exchange: place });
+      return new RabbitmqTransport({ url, exchange: place, format: 'cloudevents' });
     case 'kafka': {
       // As long as a publish may take; a producer that is given up stays connected until its request is over.
       const client = new Kafka({ ...kafkaThrough(url), requestTimeout: 1500 });

@@ -17,7 +17,7 @@ class OrderStep {
   imports: [
     TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE, retryAttempts: 0 }),
     OutboxModule.forRoot({
-      destinations: { memory: { transport: new HttpTransport({ url: 'http://127.0.0.1:9' }) } },
+      destinations: { memory: { transport: new HttpTransport({ url: 'http://127.0.0.1:9', requireInbox: false }) } },
       routes: [{ events: [OrderStep], to: ['memory'] }],
       dispatcher: { enabled: false },
     }),

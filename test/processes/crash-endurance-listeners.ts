@@ -77,7 +77,12 @@ class Listeners {
   }
 }
 
-const http = new HttpTransport({ url: `http://127.0.0.1:${PORT}/events`, source: '/orders', secret: SECRET });
+const http = new HttpTransport({
+  url: `http://127.0.0.1:${PORT}/events`,
+  source: '/orders',
+  secret: SECRET,
+  requireInbox: false,
+});
 
 @Module({
   imports: [

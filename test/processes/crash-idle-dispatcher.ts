@@ -21,7 +21,9 @@ process.on('uncaughtExceptionMonitor', (error, origin) => process.stdout.write(`
       applicationName: 'dispatcher',
     }),
     OutboxModule.forRoot({
-      destinations: { memory: { transport: new HttpTransport({ url: process.env.RECEIVER ?? '' }) } },
+      destinations: {
+        memory: { transport: new HttpTransport({ url: process.env.RECEIVER ?? '', requireInbox: false }) },
+      },
       routes: [{ events: ['order.noted'], to: ['memory'] }],
       dispatcher: { pollIntervalMs: HOUR_MS },
     }),

@@ -20,7 +20,7 @@ const DAY_MS = 86_400_000;
   imports: [
     TypeOrmModule.forRoot({ type: 'postgres', url: process.env.DATABASE, applicationName: 'doomed', retryAttempts: 0 }),
     OutboxModule.forRoot({
-      destinations: { memory: { transport: new HttpTransport({ url: 'http://127.0.0.1:9' }) } },
+      destinations: { memory: { transport: new HttpTransport({ url: 'http://127.0.0.1:9', requireInbox: false }) } },
       routes: [],
       dispatcher: { enabled: false },
     }),

@@ -48,7 +48,7 @@ class OrdersService {
     }),
     TypeOrmModule.forFeature([Order]),
     OutboxModule.forRoot({
-      destinations: { memory: { transport: new HttpTransport({ url: 'http://127.0.0.1:9' }) } },
+      destinations: { memory: { transport: new HttpTransport({ url: 'http://127.0.0.1:9', requireInbox: false }) } },
       routes: [{ events: [OrderNoted], to: ['memory'] }],
       dispatcher: { enabled: false },
     }),

@@ -25,7 +25,7 @@ process.on('uncaughtExceptionMonitor', (error, origin) => say(`${origin} ${Strin
 const TAKES_BATCHES = process.env.TAKES_BATCHES === 'true';
 
 class TellingTransport implements Transport {
-  private readonly http = new HttpTransport({ url: process.env.RECEIVER ?? '' });
+  private readonly http = new HttpTransport({ url: process.env.RECEIVER ?? '', requireInbox: false });
   readonly capabilities = { batch: TAKES_BATCHES, keepsOrderPerKey: TAKES_BATCHES, deduplicates: false };
   private started = 0;
 

@@ -2,8 +2,12 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 
 const PAGES = ['kafka', 'nats', 'rabbitmq', 'redis-streams', 'sqs'];
+const ACTIVE = 'activeConsumer: true,';
 
-/** Writes the first code block of "Publishing" and of "Consuming" of each transport page to a file. Returns the paths. */
+/**
+ * Writes the first code block of "Publishing" and of "Consuming" of each transport page to a file. Returns the paths. Redis and
+ * JetStream consumers compete, except in the setup `redis-ordered`.
+ */
 export async function extractDocumentedSetups() {
   const folder = fileURLToPath(new URL('dist/documented/', import.meta.url));
   await mkdir(folder, { recursive: true });
@@ -18,17 +22,18 @@ export async function extractDocumentedSetups() {
     for (const section of ['Publishing', 'Consuming']) {
       const code = /^```ts.*\n([\s\S]*?)^```$/m.exec(text.split(`\n## ${section}\n`)[1] ?? '')?.[1];
       if (code === undefined) throw new Error(`docs/transports/${page}.md has no code block under "${section}".`);
-      await write(`${page}-${section.toLowerCase()}`, code);
-      if (page === 'redis-streams') await write(`redis-cluster-${section.toLowerCase()}`, withCluster(code));
-      if (page === 'redis-streams') await write(`redis-ordered-${section.toLowerCase()}`, withActiveConsumer(code));
+      const competing = code.replace(ACTIVE, 'activeConsumer: false,');
+      await write(`${page}-${section.toLowerCase()}`, competing);
+      if (page === 'redis-streams') await write(`redis-cluster-${section.toLowerCase()}`, withCluster(competing));
+      if (page === 'redis-streams') await write(`redis-ordered-${section.toLowerCase()}`, withConcurrency(code));
     }
   }
   return files;
 }
 
-/** Applies the changes that the page's section on the active consumer asks for. */
-function withActiveConsumer(code) {
-  return code.replace('group:', 'activeConsumer: true, concurrency: 64, group:');
+/** An active consumer needs a higher `concurrency` for the same throughput. */
+function withConcurrency(code) {
+  return code.replace(ACTIVE, `${ACTIVE} concurrency: 64,`);
 }
 
 /** Applies the one change that the page's section on Redis Cluster asks for. */

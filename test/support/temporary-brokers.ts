@@ -22,7 +22,7 @@ export async function temporaryRabbitmqQueue(): Promise<Broker> {
   await queue.channel.bindQueue(queue.name, queue.name, '#');
   const options = { urls: [rabbitmq.url], queue: queue.name, noAck: false, deserializer: new CloudEventDeserializer() };
   return {
-    transport: new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name }),
+    transport: new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' }),
     server: { transport: NestTransport.RMQ, options },
   };
 }

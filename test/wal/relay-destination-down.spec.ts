@@ -23,7 +23,7 @@ describe('a destination that is down, while events are read from the WAL', () =>
       outbox: {
         destinations: {
           down: {
-            transport: new HttpTransport({ url: receiver.url }),
+            transport: new HttpTransport({ url: receiver.url, requireInbox: false }),
             maxAttempts: 1000,
             retryBaseMs: 20,
             retryCapMs: 100,

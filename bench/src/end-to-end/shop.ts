@@ -61,7 +61,7 @@ export function withShop<T>(
         const url = String(await consumer.next());
         const transport =
           broker === undefined
-            ? new HttpTransport({ url, secret: SECRET })
+            ? new HttpTransport({ url, secret: SECRET, requireInbox: false })
             : new KafkaTransport({ kafka: { brokers: [broker] } });
         const { app, close } = await startLibrary(orders, {
           destination: { transport },

@@ -173,7 +173,14 @@ export const INBOX_CASES: readonly CallbackCase[] = [
       const createClient = probe.background('RedisStreamsServerOptions.redis', () => new Redis(redis.url));
       return {
         transport: new RedisStreamsTransport({ redis: redis.url, stream: () => stream }),
-        server: { strategy: new RedisStreamsServer({ redis: createClient, streams: [stream], group: 'group' }) },
+        server: {
+          strategy: new RedisStreamsServer({
+            activeConsumer: false,
+            redis: createClient,
+            streams: [stream],
+            group: 'group',
+          }),
+        },
       };
     },
   ),
@@ -186,7 +193,9 @@ export const INBOX_CASES: readonly CallbackCase[] = [
       const createConnection = probe.background('JetStreamServerOptions.nats', () => connect({ servers: nats.url }));
       return {
         transport: new NatsTransport({ nats: nats.url, subject: () => stream }),
-        server: { strategy: new JetStreamServer({ nats: createConnection, stream, durable: 'durable' }) },
+        server: {
+          strategy: new JetStreamServer({ activeConsumer: false, nats: createConnection, stream, durable: 'durable' }),
+        },
       };
     },
   ),

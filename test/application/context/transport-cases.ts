@@ -175,6 +175,7 @@ export const TRANSPORT_CASES: readonly CallbackCase[] = [
         client: { connect: async () => undefined, emit: () => of(true), send: () => of(true) },
         pattern: watch('pattern', () => 'pattern'),
         encode: watch('encode', ({ envelope }) => ({ id: envelope.id })),
+        method: 'emit',
       }),
   ),
 

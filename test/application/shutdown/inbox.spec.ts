@@ -32,7 +32,9 @@ async function openRedisStream(): Promise<Broker> {
   const stream = temporaryRedisName();
   return {
     transport: new RedisStreamsTransport({ redis: redis.url, stream: () => stream }),
-    server: { strategy: new RedisStreamsServer({ redis: redis.url, streams: [stream], group: 'mail' }) },
+    server: {
+      strategy: new RedisStreamsServer({ activeConsumer: false, redis: redis.url, streams: [stream], group: 'mail' }),
+    },
   };
 }
 
@@ -137,7 +139,7 @@ it('an HTTP handler that fails during shutdown costs its sender no attempt', asy
     }
   }
   const inbox = await startInboxApp({ controllers: [Consumer], imports: [mailModule(mail)] });
-  const transport = new HttpTransport({ url: `${inbox.url}/events`, secret: SECRET });
+  const transport = new HttpTransport({ url: `${inbox.url}/events`, secret: SECRET, requireInbox: false });
   await inbox.close();
   expect(mail.rejected).toBe(1);
   expect(outcomes).toEqual(['defer']);

@@ -67,14 +67,14 @@ describe('ClientProxyTransport', () => {
 
   itKeepsTheContract(
     {
-      open: () => new ClientProxyTransport({ client: tcp(port) }),
-      openUnreachable: () => new ClientProxyTransport({ client: tcp(1) }),
+      open: () => new ClientProxyTransport({ client: tcp(port), method: 'emit' }),
+      openUnreachable: () => new ClientProxyTransport({ client: tcp(1), method: 'emit' }),
     },
     (count) => arrivals.take(count),
   );
 
   it('sends the events of an aggregate in order by default, also when the first publish fails', async () => {
-    await sendSteps(new ClientProxyTransport({ client: tcp(port) }));
+    await sendSteps(new ClientProxyTransport({ client: tcp(port), method: 'emit' }));
     expect(await arrivals.take(STEPS.length)).toMatchObject(STEPS.map((step) => ({ payload: { step } })));
   });
 
@@ -95,7 +95,7 @@ describe('ClientProxyTransport', () => {
   it('sends the result of encode only if it contains the event id', async () => {
     const event = outgoingEvent({ type: 'custom' });
     const value = { eventId: event.envelope.id };
-    const transport = new ClientProxyTransport({ client: tcp(port), encode: () => value });
+    const transport = new ClientProxyTransport({ client: tcp(port), encode: () => value, method: 'emit' });
     expect(await publishOne(transport, outgoingEvent({ type: 'custom' }))).toMatchObject({ kind: 'dead' });
     expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
     expect(await custom.take(1)).toEqual([value]);
@@ -136,7 +136,7 @@ describe('ClientProxyTransport', () => {
   });
 
   async function expectProvesNothing(options: ClientOptions): Promise<void> {
-    const transport = new ClientProxyTransport({ client: clientTo(options) });
+    const transport = new ClientProxyTransport({ client: clientTo(options), method: 'emit' });
     expect(await publishOne(transport, outgoingEvent({ type: `nobody-${randomUUID()}` }))).toEqual({
       kind: 'delivered',
     });

@@ -23,7 +23,9 @@ describeInboxOver(
       manager = await jetstreamManager(connection);
       await manager.streams.add({ name, subjects: [`${name}.>`], storage: 'memory' });
       transport = new NatsTransport({ nats: nats.url, subject: () => `${name}.order` });
-      return { strategy: new JetStreamServer({ nats: nats.url, stream: name, durable: 'shipping' }) };
+      return {
+        strategy: new JetStreamServer({ activeConsumer: false, nats: nats.url, stream: name, durable: 'shipping' }),
+      };
     },
     async publish(event) {
       const outcome = await publishOne(transport, event);
@@ -47,7 +49,12 @@ describeInboxOver(
 
 describe.skipIf(nats.mayLack)('JetStreamServer', () => {
   it('startup fails if the stream does not exist', async () => {
-    const strategy = new JetStreamServer({ nats: nats.url, stream: 'nowhere', durable: 'shipping' });
+    const strategy = new JetStreamServer({
+      activeConsumer: false,
+      nats: nats.url,
+      stream: 'nowhere',
+      durable: 'shipping',
+    });
     await expect(startInboxMicroservice({ strategy })).rejects.toThrow(/stream not found/);
   });
 
@@ -55,6 +62,6 @@ describe.skipIf(nats.mayLack)('JetStreamServer', () => {
     [{ stream: '', durable: 'd' }, /must be non-empty strings/],
     [{ stream: 's', durable: 'd', ackWaitMs: 1 }, /"ackWaitMs" is 1/],
   ])('the constructor rejects %j', (options, message) => {
-    expect(() => new JetStreamServer({ nats: nats.url, ...options })).toThrow(message);
+    expect(() => new JetStreamServer({ activeConsumer: false, nats: nats.url, ...options })).toThrow(message);
   });
 });

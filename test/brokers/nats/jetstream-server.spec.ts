@@ -35,7 +35,7 @@ describe.skipIf(mayLackNatsServer)('JetStreamServer', () => {
   });
 
   const create = (options: Partial<JetStreamServerOptions> = {}): JetStreamServer =>
-    new JetStreamServer({ nats: broker.url, stream, durable, ...options });
+    new JetStreamServer({ activeConsumer: false, nats: broker.url, stream, durable, ...options });
   const addDurable = (config: Partial<ConsumerConfig>) =>
     manager.consumers.add(stream, { durable_name: durable, ack_policy: 'explicit', ...config });
   const info = () => manager.consumers.info(stream, durable);

@@ -18,7 +18,7 @@ it.skipIf(mayLackNatsServer)(
     const nats = { servers: broker.url, user: 'shop', pass: 'shop' };
     const { streams } = await jetstreamManager(closedAfterTest(await connect(nats)));
     await streams.add({ name: 'orders', subjects: ['outbox.event.>'] });
-    const strategy = new JetStreamServer({ nats, stream: 'orders', durable: 'shipping' });
+    const strategy = new JetStreamServer({ activeConsumer: false, nats, stream: 'orders', durable: 'shipping' });
     const shipping = inboxController('shipping', on('order.placed'), { events: ['order.placed', 'order.paid'] });
     const { committed, logged, health } = await startConsumer({ strategy }, [shipping]);
     const transport = closedAfterTest(new NatsTransport({ nats }));

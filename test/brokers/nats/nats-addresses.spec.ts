@@ -58,7 +58,8 @@ describe.skipIf(mayLackNatsServer)('the addresses of NatsTransport and JetStream
       (_, host = '127.0.0.1:', name) => host + ports[name],
     );
   const formsOf = (text: string): Nats[] => [text, [text], { servers: text }, { servers: [text] }];
-  const start = (nats: Nats) => consume(new JetStreamServer({ nats, stream: 'orders', durable: randomUUID() }));
+  const start = (nats: Nats) =>
+    consume(new JetStreamServer({ activeConsumer: false, nats, stream: 'orders', durable: randomUUID() }));
   const expectToWork = async (nats: Nats): Promise<void> => {
     await publishAll(closedAfterTest(new NatsTransport({ nats })), [1]);
     await start(nats);

@@ -15,7 +15,7 @@ describeInboxOver(
     redelivers: true,
     async open() {
       queue = await openRabbitmqQueue();
-      transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name });
+      transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' });
       return {
         transport: Transport.RMQ,
         options: {

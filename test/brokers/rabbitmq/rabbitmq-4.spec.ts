@@ -175,7 +175,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
     const queue = await openQueue();
     const { hostname, port } = new URL(server.url);
     const url = form === 'fields' ? { hostname, port: Number(port) } : server.url;
-    const transport = new (await loadTransportWithOldAmqplib())({ url, exchange: queue.name });
+    const transport = new (await loadTransportWithOldAmqplib())({ url, exchange: queue.name, format: 'cloudevents' });
     onTestFinished(() => transport.close());
     expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
   });
@@ -183,7 +183,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
   it('with amqplib 0.10.5, a message that cannot be encoded becomes a dead letter, and the next message is confirmed', async () => {
     const queue = await openQueue();
     const url = `${server.url}?frameMax=131072`;
-    const transport = new (await loadTransportWithOldAmqplib())({ url, exchange: queue.name });
+    const transport = new (await loadTransportWithOldAmqplib())({ url, exchange: queue.name, format: 'cloudevents' });
     onTestFinished(() => transport.close());
     const batch = [outgoingEvent({ headers: { large: 'x'.repeat(70_000) } }), outgoingEvent()];
     const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
@@ -192,7 +192,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
 
   it('with amqplib 0.10.5, a type too long for the AMQP property is delivered in the header', async () => {
     const options = { url: server.url, exchange: (await openQueue()).name, routingKey: () => 'order.any' };
-    const transport = new (await loadTransportWithOldAmqplib())(options);
+    const transport = new (await loadTransportWithOldAmqplib())({ format: 'cloudevents', ...options });
     onTestFinished(() => transport.close());
     const batch = [outgoingEvent({ type: '€'.repeat(100) }), outgoingEvent()];
     const outcomes = await transport.publish(batch, AbortSignal.timeout(10_000));
@@ -203,7 +203,7 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
     await server.ctl('add_user', 'reader', 'secret');
     await server.ctl('set_permissions', 'reader', '.*', '^$', '.*');
     const url = server.url.replace('//', '//reader:secret@');
-    const transport = new RabbitmqTransport({ url, exchange: (await openQueue()).name });
+    const transport = new RabbitmqTransport({ url, exchange: (await openQueue()).name, format: 'cloudevents' });
     onTestFinished(() => transport.close());
     expect(await publishOne(transport)).toEqual({ kind: 'unreachable', error: expect.stringContaining('ACCESS') });
   });
@@ -212,7 +212,12 @@ describe.skipIf(rabbitmq4.mayLack)('RabbitMQ 4 with a quorum queue', { timeout: 
     const { name } = await openQueue();
     const proxy = await startTcpProxy(server.url);
     const url = proxy.through(server.url);
-    const transport = new RabbitmqTransport({ url, exchange: name, socketOptions: { timeout: 1000 } });
+    const transport = new RabbitmqTransport({
+      url,
+      exchange: name,
+      socketOptions: { timeout: 1000 },
+      format: 'cloudevents',
+    });
     onTestFinished(() => proxy.close().then(() => transport.close()));
     proxy.holdBack(new RegExp(name));
     const publish = () => transport.publish([outgoingEvent()], AbortSignal.timeout(2000));

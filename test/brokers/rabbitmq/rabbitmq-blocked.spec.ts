@@ -25,6 +25,7 @@ describe.skipIf(mayLackRabbitmqServer)('RabbitmqTransport while RabbitMQ has an 
         await channel.assertQueue('shipping');
         await channel.bindQueue('shipping', 'orders', '');
       },
+      format: 'cloudevents',
     });
 
   it('reports "unreachable" with the reason from the first event on, and resumes when the alarm clears', async () => {

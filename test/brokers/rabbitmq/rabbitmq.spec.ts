@@ -15,7 +15,7 @@ const NOWHERE = 'amqp://guest:guest@127.0.0.1:1';
 
 describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
   const exchange = `test-${randomUUID()}`;
-  const options: RabbitmqTransportOptions = { url: rabbitmq.url, exchange };
+  const options: RabbitmqTransportOptions = { url: rabbitmq.url, exchange, format: 'cloudevents' };
   const arrivals = new Arrivals<HeldEvent>();
   let connection: ChannelModel;
   let channel: Channel;
@@ -35,7 +35,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
   itKeepsTheContract(
     {
       open: () => new RabbitmqTransport(options),
-      openUnreachable: () => new RabbitmqTransport({ url: NOWHERE }),
+      openUnreachable: () => new RabbitmqTransport({ url: NOWHERE, format: 'cloudevents' }),
       openRouted: (route) => new RabbitmqTransport({ ...options, routingKey: (event) => route(event, 'order.placed') }),
       withSilenceable: throughSilenceableProxy(
         () => rabbitmq.url,
@@ -53,7 +53,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
     async open(encode) {
       const { queue } = await channel.assertQueue(`${exchange}.custom`, { exclusive: true });
       await channel.bindQueue(queue, exchange, 'custom');
-      return new RabbitmqTransport({ ...options, routingKey: () => 'custom', encode });
+      return new RabbitmqTransport({ ...options, routingKey: () => 'custom', encode, format: undefined });
     },
     async read(eventId) {
       const message = await channel.get(`${exchange}.custom`, { noAck: true });
@@ -98,6 +98,7 @@ describe.skipIf(rabbitmq.mayLack)('RabbitmqTransport', () => {
         exchange: name,
         routingKey: ({ destination }) => routingKeyOf(destination),
         encode: ({ destination }) => ({ body: '{}', contentType: 'application/json', headers: { destination } }),
+        format: undefined,
       }),
     );
     const events = Array.from({ length: 500 }, () => outgoingEvent());
@@ -245,7 +246,7 @@ describe('the options of RabbitmqTransport', () => {
     [{ url: undefined }, /"url" must be/],
     [{ url: NOWHERE, exchange: '' }, /"exchange" is "".*"routingKey"/],
     [{ url: NOWHERE, unroutable: 'delivered' }, /"unroutable" is "delivered"/],
-    [{ url: NOWHERE, maxMessageBytes: 0.5 }, /"maxMessageBytes" is 0.5/],
+    [{ url: NOWHERE, format: 'nest', maxMessageBytes: 0.5 }, /"maxMessageBytes" is 0.5/],
   ])('the constructor rejects %j', (options, message) => {
     expect(() => new RabbitmqTransport(options as never)).toThrow(message);
   });

@@ -30,7 +30,13 @@ function openPlace(): Place {
     stream,
     transport,
     server: (options = {}) => ({
-      strategy: new RedisStreamsServer({ redis: redis.url, streams: [stream], group: GROUP, ...options }),
+      strategy: new RedisStreamsServer({
+        activeConsumer: false,
+        redis: redis.url,
+        streams: [stream],
+        group: GROUP,
+        ...options,
+      }),
     }),
     async unaccepted() {
       const groups = (await client.call('XINFO', 'GROUPS', stream)) as (string | number)[][];
@@ -110,11 +116,18 @@ describe.skipIf(redis.mayLack)('RedisStreamsServer', () => {
     [{ streams: ['a'], group: 'g', startAt: '5' }, /"startAt" is "5"/],
     [{ streams: ['a'], group: 'g', concurrency: 0 }, /"concurrency" is 0/],
   ])('the constructor rejects %j', (options, message) => {
-    expect(() => new RedisStreamsServer({ redis: redis.url, ...options } as never)).toThrow(message);
+    expect(() => new RedisStreamsServer({ activeConsumer: false, redis: redis.url, ...options } as never)).toThrow(
+      message,
+    );
   });
 
   it('startup fails if Redis is unreachable', async () => {
-    const strategy = new RedisStreamsServer({ redis: 'redis://127.0.0.1:1', streams: ['a'], group: 'g' });
+    const strategy = new RedisStreamsServer({
+      activeConsumer: false,
+      redis: 'redis://127.0.0.1:1',
+      streams: ['a'],
+      group: 'g',
+    });
     await expect(startInboxMicroservice({ strategy })).rejects.toThrow(/ECONNREFUSED/);
   });
 });

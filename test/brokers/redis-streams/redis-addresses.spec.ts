@@ -52,7 +52,8 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
     [new RedisStreamsTransport({ redis, stream: () => name }), new BullmqTransport({ redis, queue: name })].map(
       closedAfterTest,
     );
-  const start = (redis: Connection) => consume(new RedisStreamsServer({ redis, streams: [name], group: 'shipping' }));
+  const start = (redis: Connection) =>
+    consume(new RedisStreamsServer({ activeConsumer: false, redis, streams: [name], group: 'shipping' }));
   const expectToUse = async (redis: Connection, database: number) => {
     const senders = transports(redis);
     for (const transport of senders) await publishAll(transport, [1]);
@@ -144,7 +145,7 @@ describe.skipIf(mayLackRedisServer)('the addresses of the Redis transports and R
     for (const create of [
       () => new BullmqTransport({ redis, queue: name }),
       () => new RedisStreamsTransport({ redis }),
-      () => new RedisStreamsServer({ redis, streams: [name], group: name }),
+      () => new RedisStreamsServer({ activeConsumer: false, redis, streams: [name], group: name }),
     ]) {
       expect(create).toThrow(/^(?!.*hunter).*Give one address/);
     }

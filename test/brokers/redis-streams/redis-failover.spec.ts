@@ -49,7 +49,7 @@ for (const flavour of REDIS_FLAVOURS) {
       let address = primary.url; // stands for a DNS name
       const redis = (): Redis => new Redis(address);
       const transport = closedAfterTest(new RedisStreamsTransport({ redis, minReplicas: 0 }));
-      const calls = await consume(new RedisStreamsServer({ redis, ...GROUP }));
+      const calls = await consume(new RedisStreamsServer({ activeConsumer: false, redis, ...GROUP }));
       await publishAll(transport, [1]);
 
       await primary.client.call('FAILOVER');

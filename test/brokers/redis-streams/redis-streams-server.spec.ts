@@ -33,7 +33,7 @@ for (const flavour of REDIS_FLAVOURS) {
     });
 
     const create = (options: Partial<RedisStreamsServerOptions> = {}): RedisStreamsServer =>
-      new RedisStreamsServer({ redis: broker.url, streams: [stream], group, ...options });
+      new RedisStreamsServer({ activeConsumer: false, redis: broker.url, streams: [stream], group, ...options });
     const unacknowledged = async (): Promise<number> => {
       const [info = []] = (await client.xinfo('GROUPS', stream)) as unknown[][];
       const field = (name: string): unknown => info[info.indexOf(name) + 1];
@@ -124,7 +124,13 @@ it.skipIf(mayLackRedis('redis'))(
     const transport = closedAfterTest(new RedisStreamsTransport({ redis }));
     const types = ['parcel', 'invoice', 'refund', 'customer'];
     const streams = types.map((type) => `outbox.event.${type}`);
-    const server = new RedisStreamsServer({ redis, streams, group, takeOverAfterMs: REDELIVERY_TIMEOUT_MS });
+    const server = new RedisStreamsServer({
+      activeConsumer: false,
+      redis,
+      streams,
+      group,
+      takeOverAfterMs: REDELIVERY_TIMEOUT_MS,
+    });
     const calls = await consume(server);
     for (const aggregateType of types) await publishAll(transport, [aggregateType], { aggregateType });
     await expect.poll(() => new Set(calls), PATIENT).toEqual(new Set(types));

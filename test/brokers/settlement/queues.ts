@@ -31,7 +31,15 @@ export async function openRabbitmq(routingKey?: () => string, encode?: EventEnco
   await channel.bindQueue(name, name, '#');
   return {
     channel,
-    transport: closedAfterTest(new RabbitmqTransport({ url: rabbitmq.url, exchange: name, routingKey, encode })),
+    transport: closedAfterTest(
+      new RabbitmqTransport({
+        url: rabbitmq.url,
+        exchange: name,
+        routingKey,
+        encode,
+        format: encode ? undefined : 'cloudevents',
+      }),
+    ),
     place: name,
     pattern: 'order.placed',
     consumer: (options = {}): MicroserviceOptions => ({
@@ -83,7 +91,13 @@ export async function openJetStream(encode?: EventEncoder): Promise<Queue & { re
     place,
     pattern: 'order.placed',
     consumer: (options) => ({
-      strategy: new JetStreamServer({ nats: nats.url, stream: name, durable: 'shipping', ...options }),
+      strategy: new JetStreamServer({
+        activeConsumer: false,
+        nats: nats.url,
+        stream: name,
+        durable: 'shipping',
+        ...options,
+      }),
     }),
     publishRaw: (body) => manager.jetstream().publish(place, body),
     async remaining() {
@@ -102,7 +116,13 @@ export async function openRedis(encode?: EventEncoder): Promise<Queue> {
     place,
     pattern: 'order.placed',
     consumer: (options) => ({
-      strategy: new RedisStreamsServer({ redis: redis.url, streams: [place], group: 'shipping', ...options }),
+      strategy: new RedisStreamsServer({
+        activeConsumer: false,
+        redis: redis.url,
+        streams: [place],
+        group: 'shipping',
+        ...options,
+      }),
     }),
     publishRaw: (body) => client.xadd(place, '*', 'data', body),
     async remaining() {

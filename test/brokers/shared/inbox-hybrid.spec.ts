@@ -76,7 +76,7 @@ describe.skipIf(rabbitmq.mayLack).each(CASES)(
     let transport: RabbitmqTransport;
     beforeAll(async () => {
       queue = await openRabbitmqQueue();
-      transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name });
+      transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' });
       inbox = await startInboxApp({
         platform,
         controllers: [HybridController],

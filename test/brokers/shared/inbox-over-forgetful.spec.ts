@@ -40,7 +40,7 @@ function forgetful(optionsOf: () => Promise<MicroserviceOptions>): BrokerUnderTe
     async open() {
       options = await optionsOf();
       client = ClientProxyFactory.create(options as Parameters<typeof ClientProxyFactory.create>[0]);
-      transport = new ClientProxyTransport({ client });
+      transport = new ClientProxyTransport({ client, method: 'emit' });
       return options;
     },
     async publish(event) {

@@ -38,7 +38,12 @@ describe.skipIf(redis.mayLack)('a database error in a broker handler', () => {
 
   beforeEach(async () => {
     stream = `test-${randomUUID()}`;
-    const strategy = new RedisStreamsServer({ redis: redis.url, streams: [stream], group: 'shipping' });
+    const strategy = new RedisStreamsServer({
+      activeConsumer: false,
+      redis: redis.url,
+      streams: [stream],
+      group: 'shipping',
+    });
     service = await startInboxMicroservice({ strategy }, { parkAfter: 1 }, [Handlers]);
   });
 

@@ -50,14 +50,15 @@ const CALLBACKS: readonly Callback[] = [
   { name: 'pattern', open: (pattern) => new ClientProxyTransport({ client: kafkaClient(), pattern }) },
   {
     name: 'the serializer of a client',
-    open: (fail) => new ClientProxyTransport({ client: { connect: idle, emit: fail, send: fail } }),
+    open: (fail) => new ClientProxyTransport({ client: { connect: idle, emit: fail, send: fail }, method: 'emit' }),
   },
   { name: 'groupId', open: (groupId) => new SqsTransport({ ...SQS, groupId }) },
   { name: 'subject', mayLack: nats.mayLack, open: (subject) => new NatsTransport({ nats: nats.url, subject }) },
   {
     name: 'routingKey',
     mayLack: rabbitmq.mayLack,
-    open: (routingKey) => new RabbitmqTransport({ url: rabbitmq.url, exchange: 'amq.topic', routingKey }),
+    open: (routingKey) =>
+      new RabbitmqTransport({ url: rabbitmq.url, exchange: 'amq.topic', routingKey, format: 'cloudevents' }),
   },
   { name: 'stream', mayLack: redis.mayLack, open: (stream) => new RedisStreamsTransport({ redis: redis.url, stream }) },
   {

@@ -67,7 +67,7 @@ it('an outage and its recovery call onCircuitOpened, onCircuitClosed and onDeliv
   const gone = await startRecordingServer();
   await gone.close();
   const queue = await start(
-    { transport: new HttpTransport({ url: gone.url }), pauseBaseMs: 20, pauseCapMs: 20 },
+    { transport: new HttpTransport({ url: gone.url, requireInbox: false }), pauseBaseMs: 20, pauseCapMs: 20 },
     hooks,
   );
   const [eventId] = await queue.emitUnordered(1);

@@ -40,7 +40,7 @@ describe('three events of each of 300 orders', () => {
             destinations: {
               // A retry by itself is far off, whatever the jitter.
               receiver: {
-                transport: new HttpTransport({ url: receiver.url }),
+                transport: new HttpTransport({ url: receiver.url, requireInbox: false }),
                 batchSize: 20,
                 concurrency: 4,
                 retryBaseMs: 3_600_000,

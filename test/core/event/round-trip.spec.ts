@@ -57,7 +57,7 @@ describe('an emitted payload', { timeout: 120_000 }, () => {
       providers: [Listener],
       outbox: {
         destinations: {
-          http: { transport: new HttpTransport({ url: `${receiver.url}/http`, secret: SECRET }) },
+          http: { transport: new HttpTransport({ url: `${receiver.url}/http`, secret: SECRET, requireInbox: false }) },
           local: { transport: new InProcessTransport() },
         },
         routes: [

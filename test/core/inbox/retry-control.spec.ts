@@ -40,7 +40,7 @@ function controllerWith(...decorators: MethodDecorator[]): Type {
 async function overHttp(platform: Platform): Promise<Transport> {
   const controllers = [controllerWith(Post(), Inbox('shipping'))];
   const { url } = closedAfterTest(await startInboxApp({ platform, controllers }));
-  return closedAfterTest(new HttpTransport({ url, secret: SECRET }));
+  return closedAfterTest(new HttpTransport({ url, secret: SECRET, requireInbox: false }));
 }
 
 async function inProcess(): Promise<Transport> {

@@ -52,6 +52,7 @@ export async function openHttpReceiver(): Promise<HttpReceiver> {
     secret: SECRET,
     source: '/orders',
     ssrfGuard: { allow: ['127.0.0.1'] },
+    requireInbox: false,
   });
   return { app, transport, close: () => app.close() };
 }
@@ -75,7 +76,7 @@ export async function openRabbitmqReceiver(): Promise<Receiver & { readonly data
     },
   });
   return {
-    transport: new RabbitmqTransport({ url: rabbitmq.url, exchange: name }),
+    transport: new RabbitmqTransport({ url: rabbitmq.url, exchange: name, format: 'cloudevents' }),
     database: service.database,
     async close() {
       await service.close();

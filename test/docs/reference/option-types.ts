@@ -99,13 +99,19 @@ export const OPTION_TYPES: readonly OptionType[] = [
     where: 'new RedisStreamsServer(options)',
     resolve: (written) =>
       settingsOf(
-        new RedisStreamsServer({ redis: 'redis://127.0.0.1', streams: ['a'], group: 'a', ...written } as never),
+        new RedisStreamsServer({
+          activeConsumer: false,
+          redis: 'redis://127.0.0.1',
+          streams: ['a'],
+          group: 'a',
+          ...written,
+        } as never),
       ),
   },
   {
     name: 'RabbitmqTransportOptions',
     where: 'new RabbitmqTransport(options)',
-    resolve: (written) => resolveRabbitmqOptions({ url: 'amqp://127.0.0.1', ...written } as never),
+    resolve: (written) => resolveRabbitmqOptions({ url: 'amqp://127.0.0.1', format: 'nest', ...written } as never),
   },
   {
     name: 'KafkaTransportOptions',
@@ -121,7 +127,15 @@ export const OPTION_TYPES: readonly OptionType[] = [
     name: 'JetStreamServerOptions',
     where: 'new JetStreamServer(options)',
     resolve: (written) =>
-      settingsOf(new JetStreamServer({ nats: '127.0.0.1', stream: 'a', durable: 'a', ...written } as never)),
+      settingsOf(
+        new JetStreamServer({
+          activeConsumer: false,
+          nats: '127.0.0.1',
+          stream: 'a',
+          durable: 'a',
+          ...written,
+        } as never),
+      ),
   },
   {
     name: 'SqsTransportOptions',
@@ -141,7 +155,7 @@ export const OPTION_TYPES: readonly OptionType[] = [
   {
     name: 'ClientProxyTransportOptions',
     where: 'new ClientProxyTransport(options)',
-    resolve: (written) => new ClientProxyTransport({ client, ...written } as never),
+    resolve: (written) => new ClientProxyTransport({ client, method: 'emit', ...written } as never),
   },
   { name: 'InProcessTransportOptions', where: 'new InProcessTransport(options)', resolve: () => ({}) },
   { name: 'MemoryTransportOptions', where: 'new MemoryTransport(options)', resolve: () => ({}) },

@@ -227,7 +227,12 @@ describe.each(PLATFORMS)('A signature, on %s', (platform) => {
   });
 
   it('is accepted from HttpTransport, which also recognizes the response to a duplicate', async () => {
-    const transport = new HttpTransport({ url: `${app.url}/events`, secret: SECRET, source: '/orders' });
+    const transport = new HttpTransport({
+      url: `${app.url}/events`,
+      secret: SECRET,
+      source: '/orders',
+      requireInbox: false,
+    });
     try {
       const event = outgoingEvent({ aggregateId: 'order-1' });
       expect(await transport.publish([event], AbortSignal.timeout(5000))).toEqual([{ kind: 'delivered' }]);

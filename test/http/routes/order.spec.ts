@@ -26,7 +26,7 @@ describe.each([
 ])('%s', (_, options) => {
   it('gets events in order by default when the first fails at the sender and in the handler', async () => {
     const { app, done, url } = await startReceiver('a1', options);
-    await sendSteps(new HttpTransport({ url, secret: SECRET }));
+    await sendSteps(new HttpTransport({ url, secret: SECRET, requireInbox: false }));
     await drain(app.app, { retries: 'now' });
     expect(done).toEqual(STEPS);
   });
@@ -34,7 +34,7 @@ describe.each([
 
 it.each(OPT_OUTS)('with %j, later events pass a failing one at a background route', async (options) => {
   const { app, done, url } = await startReceiver('a2', { background: { backoff: () => 60_000 } });
-  await sendSteps(new HttpTransport({ url, secret: SECRET }), options);
+  await sendSteps(new HttpTransport({ url, secret: SECRET, requireInbox: false }), options);
   await app.drain();
   expect(done.sort()).toEqual(['a1', 'a3', 'a4']);
 });

@@ -19,7 +19,7 @@ const UNCONFIRMED = {
 
 /** Returns a function that publishes the same event each time. */
 function senderTo(url: string, options: Partial<HttpTransportOptions> = { requireInbox: true }, payload = {}) {
-  const transport = new HttpTransport({ url: `${url}/events`, secret: SECRET, ...options });
+  const transport = new HttpTransport({ url: `${url}/events`, secret: SECRET, requireInbox: false, ...options });
   onTestFinished(() => transport.close());
   const { id, type } = orderPlaced();
   const envelope = {

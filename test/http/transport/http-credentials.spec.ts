@@ -23,7 +23,7 @@ beforeEach(async () => {
 });
 
 function open(options: Partial<HttpTransportOptions>): HttpTransport {
-  const transport = new HttpTransport({ url: server.url, ssrfGuard: false, ...options });
+  const transport = new HttpTransport({ url: server.url, ssrfGuard: false, requireInbox: false, ...options });
   onTestFinished(() => transport.close());
   return transport;
 }

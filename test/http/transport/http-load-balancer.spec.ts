@@ -11,6 +11,7 @@ it('a load balancer without backends spends no attempt if its response is classi
   const transport = new HttpTransport({
     url: receiver.url,
     classify: ({ status }) => (status === 503 ? { kind: 'unreachable', error: 'nobody is behind it' } : undefined),
+    requireInbox: false,
   });
   const app = await startOutboxApp({
     outbox: {

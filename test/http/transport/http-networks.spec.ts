@@ -39,7 +39,8 @@ function startReceiver(options: ServerOptions = {}, status = 204, type = 'text/h
 }
 
 function open(options: HttpTransportOptions | HttpTransport): HttpTransport {
-  const transport = options instanceof HttpTransport ? options : new HttpTransport({ lookup, tls, ...options });
+  const transport =
+    options instanceof HttpTransport ? options : new HttpTransport({ lookup, tls, requireInbox: false, ...options });
   onTestFinished(() => transport.close());
   return transport;
 }

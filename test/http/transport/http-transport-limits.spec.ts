@@ -37,7 +37,7 @@ describe('HttpTransport against a receiver that never finishes, trickles or floo
   });
 
   function createTransport(options: Partial<HttpTransportOptions> = {}): HttpTransport {
-    const transport = new HttpTransport({ url, timeoutMs: TIMEOUT_MS, ...options });
+    const transport = new HttpTransport({ url, timeoutMs: TIMEOUT_MS, requireInbox: false, ...options });
     transports.push(transport);
     return transport;
   }

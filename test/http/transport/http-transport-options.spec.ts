@@ -20,7 +20,7 @@ describe('HttpTransport options', () => {
     ['source', { source: '' }],
     ['source', { source: 'not a reference' }],
   ])('an out-of-range %s is rejected at startup, and the error names the option', (name, options) => {
-    const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', ...options });
+    const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', requireInbox: false, ...options });
     expect(create).toThrow(ConfigurationError);
     expect(create).toThrow(`"${name}"`);
   });
@@ -28,7 +28,8 @@ describe('HttpTransport options', () => {
   it.each(['content-type', 'Content-Length', 'HOST', 'webhook-id', 'Webhook-Signature', 'webhook-timestamp', 'expect'])(
     'the header %s, which the transport sets itself, is rejected at startup',
     (name) => {
-      const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', headers: { [name]: SECRET } });
+      const create = (): HttpTransport =>
+        new HttpTransport({ url: 'http://a.example', headers: { [name]: SECRET }, requireInbox: false });
       expect(create).toThrow(ConfigurationError);
       expect(create).not.toThrow(SECRET);
     },
@@ -39,7 +40,7 @@ describe('HttpTransport options', () => {
     ['an invalid name', { 'a b': SECRET }],
     ['two spellings of one name', { 'X-Key': SECRET, 'x-key': SECRET }],
   ])('headers with %s are rejected at startup, and the error omits the value', (_, headers) => {
-    const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', headers });
+    const create = (): HttpTransport => new HttpTransport({ url: 'http://a.example', headers, requireInbox: false });
     expect(create).toThrow(ConfigurationError);
     expect(create).not.toThrow(SECRET);
   });
@@ -47,7 +48,7 @@ describe('HttpTransport options', () => {
   it.each([`http://user:${SECRET}@a.example/`, `ftp://a.example/${SECRET}`, `//${SECRET}`])(
     'a fixed url that cannot be used is rejected at startup, without being shown',
     (url) => {
-      const create = (): HttpTransport => new HttpTransport({ url });
+      const create = (): HttpTransport => new HttpTransport({ url, requireInbox: false });
       expect(create).toThrow(ConfigurationError);
       expect(create).not.toThrow(SECRET);
     },
@@ -57,7 +58,7 @@ describe('HttpTransport options', () => {
     const url = (): string => {
       throw new TypeError('no such tenant');
     };
-    await expect(publishOne(new HttpTransport({ url }))).rejects.toThrow('no such tenant');
+    await expect(publishOne(new HttpTransport({ url, requireInbox: false }))).rejects.toThrow('no such tenant');
   });
 });
 
@@ -117,7 +118,7 @@ describe('secrets of HttpTransport', () => {
 
   it('do not appear in errors that the constructor throws', () => {
     try {
-      new HttpTransport({ url: server.url, secret: SECRET, headers: { host: SECRET } });
+      new HttpTransport({ url: server.url, secret: SECRET, headers: { host: SECRET }, requireInbox: false });
     } catch (error) {
       expect(describeError(error)).not.toContain('hunter2');
       return;

@@ -21,7 +21,7 @@ describe('HttpTransport with a Standard Webhooks secret', () => {
 
   /** A transport of its own per event, as after a restart. */
   async function requestOf(options: Partial<HttpTransportOptions>, event = outgoingEvent()): Promise<RecordedRequest> {
-    const transport = new HttpTransport({ url: server.url, ...options });
+    const transport = new HttpTransport({ url: server.url, requireInbox: false, ...options });
     try {
       expect(await publishOne(transport, event)).toEqual({ kind: 'delivered' });
     } finally {
@@ -108,7 +108,7 @@ describe('HttpTransport with a Standard Webhooks secret', () => {
     ['an asymmetric key', OLD_SECRET.replace('whsec_', 'whsk_')],
     ['a list with a valid and an empty entry', [OLD_SECRET, '']],
   ])('a secret that is %s is rejected at startup, without being shown', (_, secret) => {
-    const create = (): HttpTransport => new HttpTransport({ url: server.url, secret });
+    const create = (): HttpTransport => new HttpTransport({ url: server.url, secret, requireInbox: false });
     expect(create).toThrow(ConfigurationError);
     expect(create).not.toThrow(/[A-Za-z0-9+/!]{30}/);
   });

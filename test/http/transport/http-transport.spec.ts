@@ -19,7 +19,7 @@ describe('HttpTransport', () => {
   });
 
   function createTransport(options: Partial<HttpTransportOptions> = {}): HttpTransport {
-    const transport = new HttpTransport({ url: `${server.url}/events`, ...options });
+    const transport = new HttpTransport({ url: `${server.url}/events`, requireInbox: false, ...options });
     transports.push(transport);
     return transport;
   }

@@ -22,13 +22,14 @@ describe('HttpTransport', () => {
 
   itKeepsTheContract(
     {
-      open: () => new HttpTransport({ url: server === undefined ? NOWHERE : `${server.url}/events` }),
-      openUnreachable: () => new HttpTransport({ url: NOWHERE }),
+      open: () =>
+        new HttpTransport({ url: server === undefined ? NOWHERE : `${server.url}/events`, requireInbox: false }),
+      openUnreachable: () => new HttpTransport({ url: NOWHERE, requireInbox: false }),
       openRouted: (route) =>
         new HttpTransport({ url: (event) => route(event, server.url), ssrfGuard: { allow: ['127.0.0.1'] } }),
       withSilenceable: throughSilenceableProxy(
         () => server.url,
-        (url) => new HttpTransport({ url, connections: 1 }),
+        (url) => new HttpTransport({ url, connections: 1, requireInbox: false }),
       ),
       spoil: (event) => ({ ...event, envelope: { ...event.envelope, type: 'refused' } }),
     },

@@ -24,7 +24,11 @@ describe('the headers of an event, from emit to the handler of another applicati
     inbox = await startInboxApp({ controllers: [Receiving] });
     app = await startOutboxApp({
       outbox: {
-        destinations: { shipping: { transport: new HttpTransport({ url: `${inbox.url}/events`, secret: SECRET }) } },
+        destinations: {
+          shipping: {
+            transport: new HttpTransport({ url: `${inbox.url}/events`, secret: SECRET, requireInbox: false }),
+          },
+        },
         routes: [{ events: [OrderPlaced, OrderNoted], to: ['shipping'] }],
       },
     });

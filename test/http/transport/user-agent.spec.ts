@@ -11,7 +11,9 @@ it.each([
   [{ 'User-Agent': 'Shop/1' }, 'Shop/1'],
 ])('a request with the headers %o has the User-Agent %s', async (headers, expected) => {
   const { url, requests } = await startReceiver();
-  const app = await start({ outbox: routedTo(['crm'], { transport: new HttpTransport({ url, headers }) }) });
+  const app = await start({
+    outbox: routedTo(['crm'], { transport: new HttpTransport({ url, headers, requireInbox: false }) }),
+  });
   await sell(app);
   await drain(app);
   expect(requests.map((request) => request.headers['user-agent'])).toEqual([expected]);

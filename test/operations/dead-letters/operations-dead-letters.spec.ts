@@ -24,6 +24,7 @@ describe('a receiver that fails', () => {
               // By default, several events that all get a 500 are an outage.
               classify: ({ status }) =>
                 status === 500 ? { kind: 'retry', error: `${receiver.url} responded 500.` } : undefined,
+              requireInbox: false,
             }),
             maxAttempts: 4,
             retryBaseMs: 1,

@@ -34,7 +34,7 @@ it.skipIf(redis.mayLack)('the search shows what a consumer behind a broker proce
     controllers: [Stock],
   }).compile();
   const consumer = module.createNestMicroservice({
-    strategy: new RedisStreamsServer({ redis: redis.url, streams: [stream], group: 'stock' }),
+    strategy: new RedisStreamsServer({ activeConsumer: false, redis: redis.url, streams: [stream], group: 'stock' }),
     logger: false,
   });
   const client = new Redis(redis.url);

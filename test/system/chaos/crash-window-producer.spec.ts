@@ -92,7 +92,7 @@ describe('an application that is killed while it places an order', { timeout: 60
     const dispatching = await startOutboxApp({
       database,
       outbox: {
-        destinations: { memory: { transport: new HttpTransport({ url: scene.receiver.url }) } },
+        destinations: { memory: { transport: new HttpTransport({ url: scene.receiver.url, requireInbox: false }) } },
         dispatcher: { schedule: 'loop', pollIntervalMs: 50 },
       },
     });

@@ -39,7 +39,7 @@ export type HandedOn = { readonly status: number; readonly headers: Readonly<Rec
 
 export async function startCrashScene(): Promise<CrashScene> {
   const receiver = await startRecordingServer();
-  const transport = new HttpTransport({ url: receiver.url });
+  const transport = new HttpTransport({ url: receiver.url, requireInbox: false });
   // Long waits: nothing is tried again before passTime().
   const patient = {
     transport,

@@ -25,7 +25,7 @@ describe.skipIf(rabbitmq.mayLack)('the inbox on a @RabbitSubscribe handler of go
     await installNest11();
     database = await createTestDatabase();
     queue = await openRabbitmqQueue();
-    transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name });
+    transport = new RabbitmqTransport({ url: rabbitmq.url, exchange: queue.name, format: 'cloudevents' });
     consumer = await consume();
   }, 900_000);
 

@@ -97,7 +97,7 @@ describe('a message that kills the process', { timeout: 180_000 }, () => {
       const { name } = closedAfterTest(await openRabbitmqQueue(queueOptions, server.url));
       return {
         broker: 'rabbitmq',
-        transport: new RabbitmqTransport({ url: server.url, exchange: name }),
+        transport: new RabbitmqTransport({ url: server.url, exchange: name, format: 'cloudevents' }),
         options: { urls: [server.url], queue: name, queueOptions, noAck: false, prefetchCount: EVENTS },
       };
     }
@@ -132,7 +132,7 @@ describe('a message that kills the process', { timeout: 180_000 }, () => {
       await expectOnlyTheCulpritIsParked({
         broker: 'jetstream',
         transport: new NatsTransport({ nats: nats.url, subject: () => stream }),
-        options: { nats: nats.url, stream, durable: 'shipping', concurrency: EVENTS },
+        options: { nats: nats.url, stream, durable: 'shipping', concurrency: EVENTS, activeConsumer: false },
       });
     },
   );

@@ -18,5 +18,6 @@ export function transportTo(destination: Destination, environment: Environment):
       await channel.bindQueue(queue, exchange, queue);
     },
     source: SOURCE,
+    format: 'cloudevents',
   });
 }

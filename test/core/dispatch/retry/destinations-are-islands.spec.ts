@@ -63,14 +63,14 @@ describe.each(SCHEDULES)('a healthy destination (%s)', (schedule) => {
 
   it('receives all events while another responds slowly', async () => {
     bad.answerWith(() => ({ status: 204, delayMs: 5000 }));
-    const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url }) });
+    const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url, requireInbox: false }) });
     expect(await undelivered(started)).toBe(EVENTS);
   });
 
   it('receives all events while another fails every event with a retryable error', async () => {
     bad.answerWith(() => ({ status: 503 }));
     const started = await deliverBeside({
-      transport: new HttpTransport({ url: bad.url }),
+      transport: new HttpTransport({ url: bad.url, requireInbox: false }),
       retryBaseMs: 1,
       retryCapMs: 2,
     });
@@ -80,13 +80,15 @@ describe.each(SCHEDULES)('a healthy destination (%s)', (schedule) => {
   it('receives all events while another sends oversized responses', async () => {
     const flood = Buffer.alloc(4_000_000);
     bad.answerWith(() => ({ status: 503, body: flood }));
-    const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url, maxResponseBytes: 1024 }) });
+    const started = await deliverBeside({
+      transport: new HttpTransport({ url: bad.url, maxResponseBytes: 1024, requireInbox: false }),
+    });
     expect(await undelivered(started)).toBe(EVENTS);
   });
 
   it('receives all events while another asks for a delay, which spends no attempt', async () => {
     bad.answerWith(() => ({ status: 429, headers: { 'retry-after': '3600' } }));
-    const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url }) });
+    const started = await deliverBeside({ transport: new HttpTransport({ url: bad.url, requireInbox: false }) });
     expect(await undelivered(started)).toBe(EVENTS);
     expect(
       await started.database.query(

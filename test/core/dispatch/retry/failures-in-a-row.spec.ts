@@ -11,7 +11,7 @@ it('bad events after delivered ones are logged as failures in a row, and not as 
   const server = await startRecordingServer(({ body }) => ({ status: body.includes('"amountCents":13') ? 500 : 204 }));
   onTestFinished(() => server.close());
   const app = await startOutboxApp({
-    outbox: { destinations: { memory: { transport: new HttpTransport({ url: server.url }) } } },
+    outbox: { destinations: { memory: { transport: new HttpTransport({ url: server.url, requireInbox: false }) } } },
   });
   onTestFinished(() => app.close());
   const send = async (count: number, amountCents: number) => {

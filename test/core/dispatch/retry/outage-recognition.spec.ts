@@ -24,7 +24,7 @@ describe('an HTTP receiver', { timeout: 90_000 }, () => {
   });
 
   const start = async (http: Partial<HttpTransportOptions> = {}, options: Partial<DestinationOptions> = {}) => {
-    const transport = new HttpTransport({ url: receiver.url, ...http });
+    const transport = new HttpTransport({ url: receiver.url, requireInbox: false, ...http });
     const memory = { transport, maxAttempts: 3, retryBaseMs: 20, retryCapMs: 40, pauseBaseMs: 10, ...options };
     const dispatcher = { schedule: 'loop', pollIntervalMs: 50, shutdownGraceMs: 0 };
     apps.push(await startOutboxApp({ database: queue.database, outbox: { destinations: { memory }, dispatcher } }));

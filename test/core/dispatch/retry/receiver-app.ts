@@ -35,7 +35,7 @@ export async function openSender() {
       destination: Partial<DestinationOptions> = {},
       outbox: OutboxRootOptions = {},
     ) {
-      const transport = new HttpTransport({ ssrfGuard: false, ...http });
+      const transport = new HttpTransport({ ssrfGuard: false, requireInbox: false, ...http });
       const destinations = { memory: { transport, ...destination } };
       const app = await startOutboxApp({ database: queue.database, outbox: { destinations, ...outbox } });
       apps.add(app);

@@ -69,7 +69,7 @@ export const RABBITMQ: Broker = {
     const options = { queue: name, queueOptions, noAck: false, prefetchCount: 20 };
     return {
       url: rabbitmq.url,
-      transport: closedAfterTest(new RabbitmqTransport({ url: rabbitmq.url, exchange: name })),
+      transport: closedAfterTest(new RabbitmqTransport({ url: rabbitmq.url, exchange: name, format: 'cloudevents' })),
       consumer: ({ url = rabbitmq.url } = {}) => ({
         transport: NestTransport.RMQ,
         options: { ...options, urls: [url], deserializer: new CloudEventDeserializer() },

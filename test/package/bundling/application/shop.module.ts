@@ -32,7 +32,7 @@ const database: DynamicModule = {
       relay: 'wal',
       dispatcher: { schedule: '* * * * * *' },
       destinations: {
-        http: { transport: new HttpTransport({ url: RECEIVER, source: '/shop', secret }) },
+        http: { transport: new HttpTransport({ url: RECEIVER, source: '/shop', secret, requireInbox: false }) },
         kafka: { transport: new KafkaTransport({ kafka: { brokers, clientId: 'bundled-shop' }, source: '/shop' }) },
       },
       routes: [{ events: ['order.placed'], to: ['http', 'kafka'] }],

@@ -117,11 +117,13 @@ claimed as materialized (update "public"."outbox_delivery" d
   where d.id = any ((select ids from taken)::bigint[])
   returning d.id, d.event_id, d.status, d.ordering_key, d.attempts, d.redrives, d.created_at, d.payload_bytes, d.expiries,
     d.expiries > 0 and d.id in (select id from heads where is_suspect) as is_isolated,
-    d.failed_at, d.redriven_at, d.receiver,
+    d.failed_at, d.redriven_at, d.receiver, d.allows_out_of_order,
     jsonb_array_length(jsonb_path_query_array(d.history, '$[*].error ? (@ like_regex "^(retries exhausted after [0-9]+: )?no response within")')) as timeouts)
 
 select c.id, c.event_id, c.status, c.ordering_key, c.attempts, c.redrives, date_part('epoch', now() - c.created_at) * 1000 as age_ms,
-  e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload, e.headers, e.version, e.sequence,
+  e.id as logged_id, e.type, e.aggregatetype, e.aggregateid, e.payload,
+  case when c.allows_out_of_order then e.headers || jsonb_build_object('allow-out-of-order', e.id) else e.headers end as headers,
+  e.version, e.sequence,
   date_part('epoch', e.created_at) * 1000 as created_ms, c.payload_bytes, c.expiries, c.is_isolated,
   (extract(epoch from c.failed_at) * 1000)::float8 as failed_at_ms, (extract(epoch from now() - c.redriven_at) * 1000)::float8 as redrive_age_ms, c.receiver,
   c.timeouts,
