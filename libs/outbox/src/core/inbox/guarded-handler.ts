@@ -4,10 +4,10 @@ import type { ReceivedEvent } from '../event/envelope.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
 import type { ConsumerHealth } from './consumer-health.js';
 import type { InboxService } from './inbox.service.js';
+import type { StalePolicy } from './inbox-message.js';
 import type { ResolvedInboxOptions } from './inbox-options.js';
 import type { InboxShutdown } from './inbox-shutdown.js';
 import type { InboxSource } from './inbox-source.js';
-import type { StalePolicy } from './stale-events.js';
 
 export interface InboxServices {
   readonly options: ResolvedInboxOptions;

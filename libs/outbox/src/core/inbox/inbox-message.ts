@@ -1,8 +1,13 @@
 import { createHash, type Hash, hash } from 'node:crypto';
 import { isPlaceholderId, type ReceivedEvent } from '../event/envelope.js';
 import { InboxRefusedError, UnexpectedStateError } from '../support/errors.js';
-import type { StalePolicy } from './stale-events.js';
 import type { ProcessedEntry } from './store/inbox-store.js';
+
+/**
+ * What to do with a numbered event that is older than one that the consumer has applied: `'skip'` drops it, `'apply'` runs
+ * the handler, and `'park'` keeps it for an operator. The default parks it too, but applies a restored producer's new events.
+ */
+export type StalePolicy = 'skip' | 'park' | 'apply';
 
 /** An event for one consumer. */
 export interface InboxMessage {

@@ -16,12 +16,6 @@ const PARKING_REASONS: Readonly<Record<Exclude<EventAge, 'next'>, string>> = {
   unknown: 'may be stale, or its producer was restored',
 };
 
-/**
- * What to do with a numbered event that is older than one that the consumer has applied: `'skip'` drops it, `'apply'` runs
- * the handler, and `'park'` keeps it for an operator. The default parks it too, but applies a restored producer's new events.
- */
-export type StalePolicy = 'skip' | 'park' | 'apply';
-
 export function requireStalePolicy(consumer: string, onStale: unknown): void {
   if (onStale === undefined || onStale === 'skip' || onStale === 'park' || onStale === 'apply') return;
   throw new ConfigurationError(

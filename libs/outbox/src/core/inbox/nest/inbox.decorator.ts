@@ -5,9 +5,9 @@ import { adviceFor } from '../../config/option-names.js';
 import type { EventClass } from '../../event/definition.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { checkOptions, type OptionNames, wholeNumber } from '../../support/options.js';
-import { MAX_CONSUMER_CHARACTERS } from '../inbox-message.js';
+import { MAX_CONSUMER_CHARACTERS, type StalePolicy } from '../inbox-message.js';
 import type { InboxSource, InboxSourceFactory } from '../inbox-source.js';
-import { requireStalePolicy, type StalePolicy } from '../stale-events.js';
+import { requireStalePolicy } from '../stale-events.js';
 import { InboxGuard } from './inbox.guard.js';
 import { BACKGROUND_OPTION_NAMES, type BackgroundOptions, toListenerForm } from './listener-options.js';
 

@@ -5,7 +5,7 @@ import { isDestinationSetting, SETTING_NAMES } from '../../config/option-names.j
 import { isObject } from '../../event/json.js';
 import { ConfigurationError } from '../../support/errors.js';
 import { type OptionNames, wholeNumber } from '../../support/options.js';
-import type { StalePolicy } from '../stale-events.js';
+import type { StalePolicy } from '../inbox-message.js';
 
 /** How the dispatcher calls a method, and the settings of its destination. */
 export interface BackgroundOptions extends DestinationSettings {
