@@ -17,7 +17,15 @@ import { clearOutbox } from 'nestjs-transactional-outbox/testing';
 import { describe, expect, it } from 'vitest';
 import { closedAfterTest } from '../../../brokers/shared/server-harness.js';
 import { outboxHere } from '../../../cli/outbox-cli.js';
-import { OrderNoted, type OutboxApp, SkippableStep, skippable, startOutboxApp } from '../../../support/outbox-app.js';
+import {
+  OrderNoted,
+  OrderStep,
+  type OutboxApp,
+  SkippableStep,
+  skippable,
+  startOutboxApp,
+  step,
+} from '../../../support/outbox-app.js';
 import { SECRET, startInboxApp } from '../inbox-app.js';
 
 const OPERATOR = { by: 'support', reason: 'test' };
@@ -27,7 +35,7 @@ const ALLOW = '--allow-out-of-order';
 function openLedger() {
   const applied: number[] = [];
   let hasFailed = false;
-  const apply = ({ step }: SkippableStep): void => {
+  const apply = ({ step }: OrderStep | SkippableStep): void => {
     const fails = step === 1 && !hasFailed;
     hasFailed ||= fails;
     if (fails) throw new NonRetryableError('no address');
@@ -51,14 +59,14 @@ async function withListener(options: OnOutboxEventOptions = {}, database?: Outbo
   const { applied, apply } = openLedger();
   @Injectable()
   class Ledger {
-    @OnOutboxEvent('ledger', SkippableStep, options)
-    async book(event: SkippableStep): Promise<void> {
+    @OnOutboxEvent('ledger', OrderStep, SkippableStep, options)
+    async book(event: OrderStep | SkippableStep): Promise<void> {
       apply(event);
     }
   }
   const setup = { imports: [InboxModule.forRoot({ migrate: 'auto' })], providers: [Ledger], database };
   const sender = closedAfterTest(await startOutboxApp({ ...setup, outbox: { listeners: true } }));
-  return { applied, sender };
+  return { applied, sender, receiver: sender };
 }
 
 async function startRoute(options: InboxConsumerOptions = {}) {
@@ -67,7 +75,7 @@ async function startRoute(options: InboxConsumerOptions = {}) {
   class Ledger {
     @Post('events')
     @Inbox('ledger', options)
-    async book(@InboxEvent(SkippableStep) event: SkippableStep): Promise<void> {
+    async book(@InboxEvent(OrderStep, SkippableStep) event: OrderStep | SkippableStep): Promise<void> {
       apply(event);
     }
   }
@@ -77,7 +85,7 @@ async function startRoute(options: InboxConsumerOptions = {}) {
   const transport = new HttpTransport({ url: `${receiver.url}/events`, secret: SECRET, requireInbox: true });
   const routing = {
     destinations: { ledger: { transport } },
-    routes: [{ events: [SkippableStep, OrderNoted], to: ['ledger'] }],
+    routes: [{ events: [OrderStep, SkippableStep, OrderNoted], to: ['ledger'] }],
   };
   return { applied, receiver, sender: closedAfterTest(await startOutboxApp({ outbox: routing })) };
 }
@@ -108,6 +116,21 @@ describe.each([
     await run(sender, 'dead-letters', 'discard', '--all');
     await run(sender, ...replay, ALLOW);
     expect(applied).toEqual([2, 1]);
+  });
+
+  it('holds back no new event, and one redrive applies all stale events in order', async () => {
+    const { applied, sender, receiver } = await start();
+    const emit = async (number: number): Promise<void> => {
+      await sender.outbox.transaction(() => sender.outbox.emit(step('a', number)));
+      await sender.dispatcher.drain();
+    };
+    for (const number of [2, 3, 4, 5]) await emit(number);
+    await receiver.database.query('delete from processed_events'); // as retention does
+    await run(sender, 'replay', '--destination', 'ledger');
+    await emit(6);
+    expect(applied.splice(0)).toEqual([2, 3, 4, 5, 5, 6]);
+    await run(sender, 'dead-letters', 'redrive', '--all', ALLOW);
+    expect(applied).toEqual([2, 3, 4]);
   });
 });
 
@@ -147,6 +170,15 @@ it.each([{ ordered: false }, { onStale: 'apply' }, { onStale: 'apply', transacti
     expect(applied).toEqual([2, 1]);
   },
 );
+
+it("a restored producer's event that is kept for an operator holds back the later ones", async () => {
+  const { applied, sender } = await withListener({ onStale: 'park' });
+  await emitSteps(sender, 2, 3);
+  await sender.database.query('delete from outbox_aggregate');
+  await sender.outbox.transaction(() => sender.outbox.emit([step('a', 4), step('a', 5), step('a', 6)]));
+  await sender.dispatcher.drain();
+  expect(applied).toEqual([2, 3]);
+});
 
 it('clearOutbox() lets the next test number an aggregate from 1 again', async () => {
   const { applied, sender } = await withListener({ onStale: 'park' });

@@ -6,9 +6,11 @@ import type { ReceivedEvent } from './envelope.js';
  */
 export const OUT_OF_ORDER_HEADER = 'allow-out-of-order';
 
+/** Ends the error of an event that is certainly stale, from a listener and from a route. */
+export const STALE_STEP = 'Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
+
 /** The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. */
-export const STALE_PROBLEM =
-  'the event is stale, or may be. Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
+export const STALE_PROBLEM = `the event is stale. ${STALE_STEP}`;
 
 export function allowsOutOfOrder({
   id,

@@ -1,6 +1,7 @@
 import type { DeliveryReport, FailureReport } from '../../config/module-options.js';
 import type { OnDeadRule } from '../../config/order.js';
 import { hasDefaultSchedule, type ResolvedDestination, retryScheduleMs } from '../../config/resolve-destination.js';
+import { STALE_STEP } from '../../event/out-of-order.js';
 import { runIsolated } from '../../support/background.js';
 import { DeliveryError, NonRetryableError } from '../../support/errors.js';
 import { describeError, storableText } from '../../support/log-text.js';
@@ -92,7 +93,9 @@ export function settleOutcomes(results: readonly Published[], rules: SettlementR
     }
     const error = storableText(endpoint === undefined ? settlement.error : `endpoint ${endpoint}: ${settlement.error}`);
     if (settlement.kind === 'dead') {
-      dead.push({ id, error, endpoint, blocksKey: rules.onDead(delivery.envelope) === 'block' });
+      // A later event has passed a stale one, so there is no order left to keep.
+      const blocksKey = rules.onDead(delivery.envelope) === 'block' && !error.includes(STALE_STEP);
+      dead.push({ id, error, endpoint, blocksKey });
       continue;
     }
     rescheduled.push({
