@@ -1,14 +1,15 @@
 import type { Type } from '@nestjs/common';
-import { createEvent, OutboxService } from 'nestjs-transactional-outbox';
+import { createEvent, OutboxService, ReplayService } from 'nestjs-transactional-outbox';
 import { InProcessTransport } from 'nestjs-transactional-outbox/in-process';
 import { drain } from 'nestjs-transactional-outbox/testing';
-import { webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
+import { webhook, webhookSchemaSql } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { useApplications } from '../core/listeners/listener-app.js';
 import { blockOf, loadExample } from '../docs/load-example.js';
+import { OrderStep, step as orderStep } from '../support/outbox-app.js';
 import { KEY, useWebhookApps } from './webhook-app.js';
 
 const { start } = useApplications();
@@ -51,5 +52,19 @@ describe('an event that has reached no endpoint', () => {
 
     for (const _ of ['first', 'repeated']) await query(step('sql')).then(replay);
     expect(requests.map(({ body }) => JSON.parse(String(body)).data.invoiceId)).toEqual(['sent', 'missed']);
+  });
+
+  it.each([false, true])('is also sent after a later event with a sequence, with batch: %s', async (batch) => {
+    const events = [webhook('order.step', OrderStep, (event) => ({ tenant: 'acme', data: event.step }))];
+    const { app, acme, outbox, dispatch, query } = await startApp({ batch, events });
+    const { url, requests } = await startReceiver(() => ({ status: 204 }));
+    const emit = (number: number) => outbox.transaction(() => outbox.emit(orderStep('a', number))).then(dispatch);
+    await emit(1);
+    await acme.create({ url });
+    await emit(2);
+    await query(step('sql'));
+    await app.get(ReplayService).replay({ destination: 'customer-webhooks-fan-out' }, { by: 'ada', reason: 'missed' });
+    await dispatch();
+    expect(requests.map(({ body }) => JSON.parse(String(body)).data)).toEqual([2, 1]);
   });
 });

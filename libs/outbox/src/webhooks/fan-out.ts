@@ -54,7 +54,8 @@ function singleFanOut(webhooks: readonly Webhook[], classes: EventClasses): Type
       return this.store.visibility.check();
     }
 
-    @OnOutboxEvent(FAN_OUT, ...classes)
+    // As in the batch form, a late event is still sent.
+    @OnOutboxEvent(FAN_OUT, ...classes, { onStale: 'apply' })
     async onEvent(event: object, @InboxEnvelope() envelope: ReceivedEvent): Promise<void> {
       for await (const { tenant, source } of mapEvent(webhooks, event, envelope)) {
         for (const endpoint of await this.store.ofTenants([tenant])) {
