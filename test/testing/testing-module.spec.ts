@@ -96,6 +96,17 @@ describe('OutboxTestingModule', () => {
     expect(outbox.events).toMatchObject([{ payload: { seats: 1 } }]);
   });
 
+  it('delivers instances and recorded events in any order, although each has its own numbering', async () => {
+    const { module, bookings, outbox } = await compile();
+    for (const seats of [1, 2]) await bookings.book(seats);
+    const [first, second] = outbox.events;
+    // The instance is numbered 1, and must be newer than the recorded events.
+    await expect.poll(() => Date.now()).toBeGreaterThan(Number(second?.createdAt));
+    for (const event of [first, booked(3), second]) {
+      expect(await module.get(TestListeners).deliver(Object(event))).toEqual({ upgrades: 'processed' });
+    }
+  });
+
   it('calls listeners directly or in a transaction, once per event id', async () => {
     const { module, outbox } = await compile();
     const listeners = module.get(TestListeners);

@@ -11,6 +11,8 @@ import type { InboxSource } from './inbox-source.js';
 
 export interface InboxServices {
   readonly options: ResolvedInboxOptions;
+  /** Set in OutboxTestingModule, where the events of a listener share no numbering, and so cannot be stale by default. */
+  readonly isInMemory?: boolean;
   readonly service: InboxService;
   readonly health: ConsumerHealth;
   readonly shutdown: InboxShutdown;

@@ -198,6 +198,7 @@ function memoryInboxProviders(
 function servicesOf(service: InboxService, telemetry: InboxTelemetry, options: ResolvedInboxOptions): InboxServices {
   return {
     options,
+    isInMemory: true,
     service,
     telemetry,
     health: new ConsumerHealth(options.stalledAfterMs),

@@ -55,7 +55,7 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
     method: handler.method,
     where: handler.where,
     consumer: declaration.consumer,
-    onStale: declaration.onStale ?? (isUnordered ? 'apply' : undefined),
+    onStale: declaration.onStale ?? (isUnordered || (handler.isInProcess && inbox.isInMemory) ? 'apply' : undefined),
     ordered: declaration.ordered,
     keepResult: declaration.keepResult ?? false,
     form: handler.isInProcess || handler.isRoute ? declaration.form : undefined,
