@@ -1,7 +1,8 @@
+import { Redis } from 'ioredis';
 import { InboxHealthService, RetryLaterError } from 'nestjs-transactional-outbox';
 import { JetStreamServer } from 'nestjs-transactional-outbox/nats/server';
 import { RedisStreamsServer } from 'nestjs-transactional-outbox/redis-streams/server';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { closedAfterTest, PATIENT } from '../../../brokers/shared/server-harness.js';
 import { gate } from '../../../support/gate.js';
 import { startTcpProxy } from '../../../support/tcp-proxy.js';
@@ -105,6 +106,22 @@ describe.skipIf(REDIS.mayLack)('Redis Streams: the active consumer', () => {
     expect(active).not.toHaveBeenCalled();
     resume.open();
     await expect.poll(ledger.effects, PATIENT).toEqual(['a:1', 'a:2']);
+  });
+
+  it('takes over the deferred entry of a predecessor that has lost the lease and still runs', async () => {
+    const [queue, ledger] = [await REDIS.open(), await openLedger()];
+    await ledger.start(queue.consumer({ activeConsumer: true }), {
+      work: (step) => step === 'a:1' && Promise.reject(new RetryLaterError('not here', 3_600_000)),
+    });
+    await publish(queue, 'a:1', 'b:1');
+    await expect.poll(ledger.effects, PATIENT).toEqual(['b:1']);
+    await ledger.start(queue.consumer({ activeConsumer: true, consumer: 'successor' }));
+    // As after an eviction or a failover.
+    const client = new Redis(queue.url);
+    onTestFinished(() => client.disconnect());
+    await client.set(`${queue.name}:active:ledger`, 'successor', 'PX', 60_000);
+    await publish(queue, 'a:2');
+    await expect.poll(ledger.effects, PATIENT).toEqual(['b:1', 'a:1', 'a:2']);
   });
 
   it('does not wait for the entries of a predecessor that has closed', async () => {

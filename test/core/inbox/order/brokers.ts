@@ -24,6 +24,8 @@ import { mayLackElasticmq, startElasticmq } from '../../../support/sqs-emulators
 /** A queue, stream or topic that exists until the test ends. */
 export interface Queue {
   readonly url: string;
+  /** Set on Redis. */
+  readonly name?: string;
   readonly transport: Transport;
   consumer(options?: {
     url?: string;
@@ -31,6 +33,7 @@ export interface Queue {
     activeConsumer?: boolean;
     stalledAfterMs?: number;
     takeOverAfterMs?: number;
+    consumer?: string;
   }): MicroserviceOptions;
 }
 
@@ -91,6 +94,7 @@ export const REDIS: Broker = {
     const settings = { streams: [stream], group: 'ledger', takeOverAfterMs: 2000, activeConsumer: false };
     return {
       url: redis.url,
+      name: stream,
       transport: closedAfterTest(new RedisStreamsTransport({ redis: redis.url, stream: () => stream })),
       consumer: ({ url = redis.url, ...options } = {}) => ({
         strategy: new RedisStreamsServer({ redis: url, ...settings, ...options }),

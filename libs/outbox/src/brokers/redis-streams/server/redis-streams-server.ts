@@ -69,7 +69,10 @@ export class RedisStreamsServer extends MessageServer {
   }
 
   protected async renew(): Promise<void> {
-    const renewals = [...groupBy([...this.unsettled.values()], ({ stream }) => stream)].map(([stream, entries]) => {
+    // After losing a lease, let the entries become idle: the active reader waits for them.
+    const lost = this.elections.filter(({ isOnStandby }) => isOnStandby).map(({ source }) => source);
+    const own = [...this.unsettled.values()].filter(({ stream }) => !lost.includes(stream));
+    const renewals = [...groupBy(own, ({ stream }) => stream)].map(([stream, entries]) => {
       const ids = entries.map(({ id }) => id);
       return this.commands.renew(stream, ids);
     });

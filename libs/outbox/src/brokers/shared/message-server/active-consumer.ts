@@ -28,10 +28,14 @@ export class ActiveConsumer {
   private isActive: boolean | undefined;
 
   constructor(
-    private readonly source: string,
+    readonly source: string,
     private readonly lease: ConsumerLease,
     private readonly logger: LoggerService,
   ) {}
+
+  get isOnStandby(): boolean {
+    return this.isActive === false;
+  }
 
   /** Whether this process may receive. In standby it resolves with false after a pause. */
   async elect(signal: AbortSignal): Promise<boolean> {
