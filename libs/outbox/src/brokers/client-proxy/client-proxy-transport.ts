@@ -44,7 +44,7 @@ export interface ClientProxyTransportOptions {
   readonly pattern?: (event: OutgoingEvent) => unknown;
   /**
    * `send` completes when a `@MessagePattern` handler has processed the event and responded. `emit` completes when the client
-   * has sent it, even if nothing receives it. Required, except for a Kafka client and a RabbitMQ client that sends to a
+   * has sent it, even if nothing receives it. Required, except for a Kafka client and a RabbitMQ client that declares its
    * queue: these use `emit`, and wait until the broker has stored the event.
    */
   readonly method?: 'emit' | 'send';
@@ -206,6 +206,8 @@ interface ClientOptions {
   readonly persistent?: boolean;
   readonly wildcards?: boolean;
   readonly exchangeType?: string;
+  readonly noAssert?: boolean;
+  readonly queueOptions?: { readonly noAssert?: boolean };
 }
 
 /** The used members of Nest's `ClientKafka` and `ClientRMQ`. */
@@ -232,9 +234,10 @@ function optionsOf(client: object): ClientOptions {
 
 /** @throws ConfigurationError if the client's `emit` can complete for an event that no broker keeps. */
 function requireAcknowledgingClient(client: object): void {
-  const { wildcards, exchangeType } = optionsOf(client);
-  // ClientRMQ does not notice that an exchange has dropped a message for which no queue is bound.
-  const sendsToQueue = 'setupChannel' in client && !wildcards && exchangeType !== 'fanout';
+  const { wildcards, exchangeType, noAssert, queueOptions } = optionsOf(client);
+  // ClientRMQ does not notice that a message has reached no queue, so it must have declared the queue itself.
+  const declaresQueue = 'setupChannel' in client && !(noAssert ?? queueOptions?.noAssert);
+  const sendsToQueue = declaresQueue && !wildcards && exchangeType !== 'fanout';
   if (sendsToQueue || 'subscribeToResponseOf' in client) return;
   throw new ConfigurationError(
     `ClientProxyTransport: this client cannot tell whether anything has received an emitted event. Set "method": 'send' to wait for a @MessagePattern handler, or 'emit' to accept that events can be lost.`,
