@@ -261,14 +261,14 @@ describe('HttpTransport with the SSRF guard', () => {
 
   describe('the ssrfGuard option', () => {
     it('is off by default for a fixed url, which the operator chose', async () => {
-      const transport = createTransport('', { url: `http://127.0.0.1:${port}/` });
+      const transport = createTransport('', { url: `http://127.0.0.1:${port}/`, requireInbox: false });
       expect(await publishOne(transport)).toEqual({ kind: 'delivered' });
     });
 
     it('can be switched on for a fixed url, and then an internal address is rejected at startup', () => {
-      expect(() => createTransport('', { url: `http://127.0.0.1:${port}/`, ssrfGuard: true })).toThrow(
-        ConfigurationError,
-      );
+      expect(() =>
+        createTransport('', { url: `http://127.0.0.1:${port}/`, requireInbox: false, ssrfGuard: true }),
+      ).toThrow(ConfigurationError);
     });
 
     it('can be switched off for a url function', async () => {
