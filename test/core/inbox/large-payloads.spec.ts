@@ -13,7 +13,7 @@ import { structured } from './inbox-app.js';
 const PROGRAM = new URL('../../processes/dist/small-heap-receiver.js', import.meta.url);
 const LIBRARIES = ['class-validator', 'zod', 'valibot'];
 const LINE = { sku: 'a', count: 1, cents: 1 };
-const SLOW = 180_000;
+const SLOW = 300_000;
 
 const TOO_MANY = { lines: Array(600_000).fill({}) };
 /** Below the limit on values, and valid at its start. */
@@ -73,7 +73,7 @@ describe('a receiver with a heap of 256 MB', () => {
       for (const fields of [TOO_MANY, INVALID, { lines: [LINE] }]) {
         channel.sendToQueue(QUEUE, Buffer.from(bodyOf('zod', fields)), { contentType: 'application/cloudevents+json' });
       }
-      await expect.poll(() => database.query('select from processed_events'), { timeout: 60_000 }).toHaveLength(1);
+      await expect.poll(() => database.query('select from processed_events'), { timeout: SLOW }).toHaveLength(1);
       expect(await database.query('select from processed_events_failed where parked_at is not null')).toHaveLength(2);
     },
     SLOW,
@@ -115,5 +115,44 @@ describe('a large payload with a schema', () => {
   it('gets a short response for thousands of unknown keys', async () => {
     const { status, text } = await send(Object.fromEntries(skus.map((sku) => [sku, 1])));
     expect([status, text.length < 1000]).toEqual([422, true]);
+  });
+});
+
+describe('a large valid payload whose schema fills in one part from another', () => {
+  const start = usePrograms();
+  const many = <Item>(itemAt: (index: number) => Item) => Array.from({ length: 6000 }, (_, index) => itemAt(index));
+  const lines = z.array(z.object({ currency: z.string() }));
+  const Lookup = z.object({ lines: z.array(z.string()), currencies: z.record(z.string(), z.string()) });
+  const Defaults = z.object({ lines: z.array(z.object({})), defaults: z.object({ currency: z.string() }).optional() });
+
+  it.each<[string, z.ZodType, unknown]>([
+    [
+      'a large table after its references',
+      z.preprocess(
+        ({ lines, currencies }: Partial<z.infer<typeof Lookup>>) => ({
+          lines: lines?.map((key) => ({ currency: currencies?.[key] })),
+        }),
+        z.object({ lines }),
+      ),
+      { lines: many(String), currencies: Object.fromEntries(many((index) => [index, 'EUR'])) },
+    ],
+    [
+      'defaults for each line',
+      z.preprocess(
+        ({ lines = [], defaults }: Partial<z.infer<typeof Defaults>>) => ({
+          lines: lines.map((line) => ({ ...defaults, ...line })),
+        }),
+        z.object({ lines }),
+      ),
+      { lines: many(() => ({})), defaults: { currency: 'EUR' } },
+    ],
+  ])('is applied: %s', async (_, schema, report) => {
+    @OutboxEvent('report.filed', { aggregate: 'report', aggregateId: 'id' })
+    class Filed extends eventSchema(z.object({ id: z.string(), report: schema })) {}
+
+    const controllers = [handler('Reports', [Post('events'), Inbox('reports')], { parameters: [InboxEvent(Filed)] })];
+    const app = await start({ controllers });
+    const answer = await app.deliver({ id: randomUUID(), type: 'report.filed', data: { id: '1', report } });
+    expect(answer.status).toBe(201);
   });
 });

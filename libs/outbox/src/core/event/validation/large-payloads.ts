@@ -1,4 +1,4 @@
-import { pathOf, type SchemaIssue, type StandardSchema } from '../event-schema.js';
+import type { SchemaIssue, StandardSchema } from '../event-schema.js';
 import { copyJson, isComposite } from '../json.js';
 import { validateWithDates, withDeclaredDates } from './schema-dates.js';
 
@@ -14,11 +14,14 @@ type Entry = [key: string | number, member: unknown];
 /** A payload that is cut down to some members of one of its lists or objects. */
 interface Part {
   readonly json: unknown;
-  /** The keys that the outermost members have in the whole payload. */
+  readonly container: object;
+  /** Whether the container is a list or a dictionary, whose members are alike. */
+  readonly isCollection: boolean;
   readonly keys: readonly Entry[0][];
-  /** Set if the only member is cut down too. */
-  readonly inner?: Part;
 }
+
+/** The members to leave out of each list or object. */
+type Omissions = Map<object, Set<Entry[0]>>;
 
 /** Counts objects, lists, and everything in them. */
 export function countValues(json: unknown): number {
@@ -31,33 +34,44 @@ export function countValues(json: unknown): number {
 /**
  * Validates a large payload in parts, because a Standard Schema cannot stop early, and all of its issues may not fit in memory.
  *
- * @returns the issues of the first part that has very many. Undefined if the whole payload must decide.
+ * A part lacks its context, so it only raises a suspicion. The payload without the later suspect parts must confirm it.
+ *
+ * @returns very many issues of the payload. Undefined if the whole payload must decide.
  */
 export async function findManyIssues(schema: StandardSchema, payload: object): Promise<SchemaIssue[] | undefined> {
   if (countValues(payload) <= VALUES_PER_PART) return undefined;
-  const validate = async (json: unknown) => {
-    const result = schema['~standard'].validate(copyJson(json));
+  const omissions: Omissions = new Map();
+  for (const { json, container, isCollection, keys } of partsOf(payload)) {
+    const omitted = omissions.get(container) ?? new Set();
+    const followsSuspect = isCollection && omissions.has(container);
+    if (!followsSuspect && (await manyIssuesOf(schema, json)) === undefined) continue;
+    if (omissions.size > 0) for (const key of keys) omitted.add(key);
+    omissions.set(container, omitted);
+  }
+  return omissions.size === 0 ? undefined : manyIssuesOf(schema, without(omissions, payload));
+}
+
+async function manyIssuesOf(schema: StandardSchema, json: unknown): Promise<SchemaIssue[] | undefined> {
+  const validate = async (input: unknown) => {
+    const result = schema['~standard'].validate(copyJson(input));
     return { ...(await result), isAsync: 'then' in result };
   };
-  for (const part of partsOf(payload)) {
-    // A transform can throw because it lacks the rest of the payload.
-    const run = await validateWithDates(withDeclaredDates(schema, part.json, 'input'), validate).catch(() => undefined);
-    const issues = (run?.issues ?? []).flatMap((issue) => {
-      const path = isOfCustomRule(issue) ? undefined : locate(part, pathOf(issue));
-      return path === undefined ? [] : { message: issue.message, path };
-    });
-    if (issues.length > CONCLUSIVE_ISSUES) return issues;
-  }
-  return undefined;
+  // A transform can throw because it lacks the rest of the payload.
+  const run = await validateWithDates(withDeclaredDates(schema, json, 'input'), validate).catch(() => undefined);
+  const issues = run?.issues?.filter((issue) => !isOfCustomRule(issue)) ?? [];
+  return issues.length > CONCLUSIVE_ISSUES ? issues : undefined;
 }
 
 function* partsOf(container: object): Generator<Part> {
   const isList = Array.isArray(container);
   const entries: Entry[] = isList ? [] : Object.entries(container);
+  const isCollection = isList || entries.length > MOST_FIELDS;
   // A union can need these fields to choose its branch.
-  const fields = entries.length > MOST_FIELDS ? [] : entries.filter(([, member]) => !isComposite(member));
+  const fields = isCollection ? [] : entries.filter(([, member]) => !isComposite(member));
   const partOf = (group: readonly Entry[]): Part => ({
     json: isList ? group.map(([, item]) => item) : Object.fromEntries([...fields, ...group]),
+    container,
+    isCollection,
     keys: group.map(([key]) => key),
   });
   let group: Entry[] = [];
@@ -65,7 +79,7 @@ function* partsOf(container: object): Generator<Part> {
   for (const [key, member] of isList ? container.entries() : entries) {
     const count = countValues(member);
     if (count > VALUES_PER_PART) {
-      for (const inner of partsOf(member)) yield { ...partOf([[key, inner.json]]), inner };
+      for (const inner of partsOf(member)) yield { ...inner, json: partOf([[key, inner.json]]).json };
       continue;
     }
     group.push([key, member]);
@@ -77,11 +91,13 @@ function* partsOf(container: object): Generator<Part> {
   if (group.length > 0) yield partOf(group);
 }
 
-/** The path in the whole payload. Undefined for an issue about something that the part leaves out. */
-function locate({ json, keys, inner }: Part, [step, ...rest]: readonly PropertyKey[]): PropertyKey[] | undefined {
-  const key = Array.isArray(json) ? keys[Number(step)] : keys.find((one) => one === step);
-  const tail = inner === undefined ? rest : locate(inner, rest);
-  return key === undefined || tail === undefined ? undefined : [key, ...tail];
+function without(omissions: Omissions, json: unknown): unknown {
+  if (!isComposite(json)) return json;
+  const omitted = omissions.get(json);
+  if (Array.isArray(json))
+    return json.filter((_, index) => !omitted?.has(index)).map((item) => without(omissions, item));
+  const kept = Object.entries(json).filter(([key]) => !omitted?.has(key));
+  return Object.fromEntries(kept.map(([key, member]) => [key, without(omissions, member)]));
 }
 
 /** A rule of the application may compare values of different parts. zod marks it with `code`, and valibot with `type`. */
