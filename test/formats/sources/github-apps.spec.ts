@@ -9,7 +9,7 @@ const deliveryTo = (installation: number) => ({
 });
 
 describe.each(PLATFORMS)('one GitHub delivery id on %s', (platform) => {
-  async function start(background: boolean) {
+  async function start(background: boolean | { transaction: false }) {
     const handle = vi.fn();
     const app = await startBackgroundApp({
       platform,
@@ -51,4 +51,14 @@ describe.each(PLATFORMS)('one GitHub delivery id on %s', (platform) => {
       expect(await app.database.query('select from outbox_delivery')).toEqual([]);
     },
   );
+
+  it('stays a duplicate of a key without the installation on a background route without a transaction', async () => {
+    const app = await start({ transaction: false });
+    const content = createHash('sha256').update('{"payload":["opened",7],"type":"issues"}').digest();
+    const key = createHash('sha256').update('["github","delivery-1"]').update(content).digest('hex');
+    await app.database.query(`insert into outbox_event_dedupe (digest, event_ids, expires_at)
+      values ('\\x${key}', array[gen_random_uuid()], now() + interval '1 day')`);
+    expect(outcomeOf(await app.github(deliveryTo(1)))).toBe('duplicate');
+    expect(outcomeOf(await app.github({ ...deliveryTo(1), id: 'delivery-2' }))).toBe(201);
+  });
 });

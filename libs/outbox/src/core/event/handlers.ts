@@ -82,8 +82,8 @@ export interface QueuedEvent {
   readonly payload: string;
   /** Where `payload` has sensitive values. */
   readonly sensitivePaths?: readonly FieldPath[];
-  /** Another event with this digest is not stored within `windowMs`. */
-  readonly dedupe: { readonly digest: Buffer; readonly windowMs: number };
+  /** The event is not stored if one with either digest was. Only `digest` is recorded, for `windowMs`. */
+  readonly dedupe: { readonly digest: Buffer; readonly formerDigest?: Buffer | undefined; readonly windowMs: number };
 }
 
 /** The inbox's access to an outbox of the same application. */

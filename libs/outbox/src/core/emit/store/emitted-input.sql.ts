@@ -36,16 +36,18 @@ export const ALL_EMITTED: EmittedInput = {
  *
  * A key is in use until it expires, and after that for as long as one of its events is still scheduled.
  *
- * @param dueAt the due time of scheduled events. Their key does not expire earlier.
+ * @param options.dueAt the due time of scheduled events. Their key does not expire earlier.
+ * @param options.formerDigest a key that also makes the events duplicates, but is not claimed.
  */
-export function unlessDuplicate(names: OutboxNames, dueAt = 'null'): EmittedInput {
+export function unlessDuplicate(names: OutboxNames, { dueAt = 'null', formerDigest = 'null' }): EmittedInput {
   const isLive = `(d.expires_at > statement_timestamp()
     or exists (select from ${names.scheduled} s where s.id = any (d.event_ids)))`;
   return {
     where: (condition) => `offered as materialized (
   ${EMITTED} and ${condition}
 ), known as materialized (
-  select d.event_ids from ${names.dedupe} d where d.digest = $3::bytea and ${isLive} and exists (select from offered)
+  select d.event_ids from ${names.dedupe} d
+  where d.digest in ($3::bytea, ${formerDigest}) and ${isLive} and exists (select from offered) limit 1
 ), claimed as (
   insert into ${names.dedupe} as d (digest, event_ids, expires_at)
   select $3, array_agg(id order by place), greatest(statement_timestamp() + $4::float8 * interval '1 millisecond', ${dueAt})

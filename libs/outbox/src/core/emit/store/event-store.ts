@@ -28,7 +28,7 @@ export interface Schedule {
 
 export interface StoreOptions {
   readonly schedule?: Schedule;
-  readonly dedupe?: { readonly digest: Buffer; readonly windowMs: number };
+  readonly dedupe?: { readonly digest: Buffer; readonly formerDigest?: Buffer | undefined; readonly windowMs: number };
 }
 
 /** The scheduled events to cancel: the one with this id, or all with this `cancelKey`. */

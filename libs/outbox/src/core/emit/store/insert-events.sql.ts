@@ -144,7 +144,7 @@ ${SELECT_RESULT}${emitted.columns} from input`;
  */
 export function scheduleEventsSql(names: OutboxNames): string {
   const dueAt = `coalesce($5::timestamptz, statement_timestamp() + $6::float8 * interval '1 millisecond')`;
-  const emitted = unlessDuplicate(names, dueAt);
+  const emitted = unlessDuplicate(names, { dueAt });
   return `with ${emitted.where('true')}, counters as (
   insert into ${names.aggregate} (aggregatetype, aggregateid, sequence)
   select i.aggregatetype, i.aggregateid, 0 from input i

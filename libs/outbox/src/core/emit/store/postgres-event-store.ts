@@ -44,7 +44,7 @@ export class PostgresEventStore implements EventStore {
       numbered: statement(sql.insertNumberedEventsSql(names, emitted)),
     });
     this.plain = statements(ALL_EMITTED);
-    this.deduplicating = statements(unlessDuplicate(names));
+    this.deduplicating = statements(unlessDuplicate(names, { formerDigest: '$5::bytea' }));
     this.single = statement(sql.insertOneEventSql(names));
     this.scheduling = statement(sql.scheduleEventsSql(names));
   }
@@ -121,7 +121,7 @@ function valuesOfOne(event: StorableEvent, transactionId: string | null): unknow
 function valuesOf({ dedupe, schedule }: StoreOptions): unknown[] {
   const key = [dedupe && byteaText(dedupe.digest), dedupe?.windowMs];
   if (schedule !== undefined) return [...key, schedule.deliverAt?.toISOString(), schedule.delayMs, schedule.cancelKey];
-  return dedupe === undefined ? [] : key;
+  return dedupe === undefined ? [] : [...key, dedupe.formerDigest && byteaText(dedupe.formerDigest)];
 }
 
 /** With these, an emit writes the deliveries itself. The statement for scheduled events reports none. */

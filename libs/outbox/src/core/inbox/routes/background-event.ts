@@ -80,13 +80,14 @@ export function fromStoredPayload({ stablePath, ...stored }: StoredPayload): Rec
 
 /** @throws InboxRefusedError (400) for an event that could never be recorded. */
 function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number): QueuedEvent {
-  const { contentDigest } = toProcessedEntry({ consumer, event });
+  const { contentDigest, formerDigest } = toProcessedEntry({ consumer, event });
   const aggregate = orderedAggregateOf(event);
   // With the content in the digest, a reused id is stored, and becomes a dead letter instead of vanishing as a duplicate.
-  const digest = createHash('sha256')
-    .update(JSON.stringify([consumer, event.id]))
-    .update(contentDigest)
-    .digest();
+  const keyOf = (content: Buffer): Buffer =>
+    createHash('sha256')
+      .update(JSON.stringify([consumer, event.id]))
+      .update(content)
+      .digest();
   const stablePath = event.stableContent == null ? undefined : pathTo(event.stableContent, event.payload);
   const reference = stablePath && { stablePath, stableContent: placeholderOf(contentDigest) };
   return {
@@ -96,7 +97,7 @@ function toQueuedEvent(consumer: string, event: ReceivedEvent, windowMs: number)
     aggregateId: fit(aggregate ?? event.id),
     ordered: aggregate === undefined ? false : event.sequence !== undefined || undefined,
     payload: toPayloadText({ ...event, ...reference, sequence: event.sequence?.toString() }),
-    dedupe: { digest, windowMs },
+    dedupe: { digest: keyOf(contentDigest), formerDigest: formerDigest && keyOf(formerDigest), windowMs },
   };
 }
 
