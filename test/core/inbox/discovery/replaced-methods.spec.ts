@@ -64,6 +64,17 @@ const LATE: Record<string, () => Program> = {
     }
     return { controllers: [Billing] };
   },
+  'by a proxy around a request-scoped controller': () => {
+    @Controller({ scope: Scope.REQUEST })
+    class Billing extends route() {
+      constructor() {
+        super();
+        // biome-ignore lint/correctness/noConstructorReturn: tracing wrappers do this.
+        return new Proxy(this, { get: (self, key) => (key === 'take' ? () => self.take() : Reflect.get(self, key)) });
+      }
+    }
+    return { controllers: [Billing] };
+  },
   "after an await in a module's configure()": () =>
     replacedIn('configure', async (target) => {
       await setImmediate();
@@ -83,7 +94,8 @@ describe.each(PLATFORMS)('on %s, a route whose method is replaced on the instanc
     expect(errors.join()).toContain('Do not bind the method');
   });
 
-  it('leaves a bound ordinary route of the same controller alone', async () => {
+  it.each(['DEFAULT', 'REQUEST'] as const)('leaves a bound ordinary route alone in the scope %s', async (scope) => {
+    @Controller({ scope: Scope[scope] })
     class Billing extends route() {
       constructor() {
         super();
@@ -97,6 +109,7 @@ describe.each(PLATFORMS)('on %s, a route whose method is replaced on the instanc
     }
     const { post } = await start({ platform, controllers: [Billing] });
     expect(await post('/pay', '{}', UNSIGNED.headers)).toMatchObject({ status: 201, text: 'paid' });
+    expect(await post('/events', '{}', UNSIGNED.headers)).toMatchObject({ status: 401 });
   });
 
   it('in onModuleInit() keeps its guard, and is not reported', async () => {

@@ -1,7 +1,13 @@
 import type { Writable } from 'node:stream';
-import { type CanActivate, type ExecutionContext, HttpException, Logger, RequestMethod } from '@nestjs/common';
+import { type CanActivate, type ExecutionContext, HttpException, Logger } from '@nestjs/common';
 import { METHOD_METADATA } from '@nestjs/common/constants.js';
-import type { AbstractHttpAdapter, ApplicationConfig, HttpAdapterHost } from '@nestjs/core';
+import {
+  type AbstractHttpAdapter,
+  type ApplicationConfig,
+  ContextIdFactory,
+  type HttpAdapterHost,
+  ModuleRef,
+} from '@nestjs/core';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
 import type { ApplyEvent } from '../../core/inbox/apply-event.js';
@@ -78,14 +84,14 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
    *
    * @throws ConfigurationError if an inbox route has lost its guard.
    */
-  canActivate(context: ExecutionContext): boolean {
+  canActivate(context: ExecutionContext): boolean | Promise<boolean> {
     const method = context.getHandler();
     const response = context.switchToHttp().getResponse();
     // Nest also reports "http" when another library calls a method without naming a context type.
     if (context.getType() !== 'http' || typeof response !== 'object' || response === null) return true;
     if (!hasInboxInterceptor(method)) {
-      this.refuseReplacedRoute(context);
       noteOrdinaryRoute(response, { hidesInboxRoute: this.rivals.has(method) });
+      if (!Reflect.hasMetadata(METHOD_METADATA, method) && !isMock(method)) return this.refuseReplacedRoute(context);
     } else if (this.handlers.find(context.getClass(), method) !== undefined) {
       withholdAcknowledgement(response);
     }
@@ -110,20 +116,21 @@ export class HttpAdapter extends RequestReceiver implements CanActivate {
   }
 
   /** The startup cannot see a method that a request-scoped controller binds, or that is replaced after its check. */
-  private refuseReplacedRoute(context: ExecutionContext): void {
-    const called = context.getHandler();
-    if (Reflect.hasMetadata(METHOD_METADATA, called) || isMock(called)) return;
+  private async refuseReplacedRoute(context: ExecutionContext): Promise<true> {
     const controller = context.getClass();
+    const routes = this.handlers.guardedMethods.filter((one) => one.controller === controller && one.isRoute);
+    if (routes.length === 0) return true;
     const http = context.switchToHttp();
-    const verbs = [RequestMethod.ALL, Reflect.get(RequestMethod, String(http.getRequest()?.method))];
-    const route = this.handlers.guardedMethods.find((one) => {
-      if (one.controller !== controller || !one.isRoute) return false;
-      const instance = this.handlers.instanceOf(controller);
-      return instance
-        ? Reflect.get(instance, one.name) === called
-        : verbs.includes(Reflect.getMetadata(METHOD_METADATA, one.method));
-    });
-    if (route === undefined) return;
+    const singleton = this.handlers.instanceOf(controller);
+    const modules = this.handlers.wrapperOf(controller)?.host?.getProviderByKey<ModuleRef>(ModuleRef).instance;
+    const instance = Object(
+      singleton ?? (await modules?.resolve(controller, ContextIdFactory.getByRequest(http.getRequest()))),
+    );
+    // Nest reads a singleton's method once, so it may have been replaced harmlessly since then.
+    const route = routes.find(({ name }) =>
+      singleton ? instance[name] === context.getHandler() : !hasInboxInterceptor(instance[name]),
+    );
+    if (route === undefined) return true;
     withholdAcknowledgement(http.getResponse());
     throw replacedMethodError(route);
   }
