@@ -15,6 +15,7 @@ import {
   VersioningType,
 } from '@nestjs/common';
 import { RouterModule } from '@nestjs/core';
+import { RouteConstraints } from '@nestjs/platform-fastify';
 import { Inbox, InboxEvent } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { calls, handler, type Program, source, usePrograms } from '../../core/inbox/discovery/handler-app.js';
@@ -92,6 +93,13 @@ describe('an inbox route behind another route on Express', () => {
       },
     ],
     ['the platform is Fastify', { platform: 'fastify', controllers: [paid([Post(':provider')]), refunded()] }],
+    [
+      "Fastify's constraints tell them apart",
+      {
+        platform: 'fastify',
+        controllers: [paid([Post('stripe'), RouteConstraints({ host: 'eu.example.com' })]), refunded()],
+      },
+    ],
   ])('gets its events and no error if %s', async (...[, program, path = '/stripe', headers = {}]) => {
     const app = await start(program);
     await app.send(path, 'charge.refunded', headers);

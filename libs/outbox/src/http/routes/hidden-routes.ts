@@ -34,6 +34,8 @@ interface Application {
 
 const ONE_METHOD =
   "Handle the events of both in one method: give it the parameter @InboxEvent(A, B) event: A | B, and branch with instanceof. With a source, write @Inbox('name', { source, events: ['a', 'b'] }), and branch on the type of @InboxEnvelope().";
+/** The metadata of `@RouteConstraints()`, by which Fastify chooses between routes with the same path. */
+const FASTIFY_CONSTRAINTS = '__fastify_route_constraints__';
 const PARAMETER = /^:\w+$/;
 const WILDCARD = /^(\*\w*|\{\*\w+\}|\(\.\*\))$/;
 
@@ -48,9 +50,9 @@ export function refuseHiddenRoutes(routes: readonly HandlerMethod[], application
   const { httpAdapter } = application.host;
   const isExpress = httpAdapter.getType() === 'express';
   const isCaseSensitive: boolean = !isExpress || httpAdapter.getInstance().enabled?.('case sensitive routing');
-  const addresses = addressesOf(application).map((one) =>
-    isCaseSensitive ? one : { ...one, path: one.path.toLowerCase() },
-  );
+  const addresses = addressesOf(application)
+    .filter(({ method }) => isExpress || !Reflect.hasMetadata(FASTIFY_CONSTRAINTS, method.method))
+    .map((one) => (isCaseSensitive ? one : { ...one, path: one.path.toLowerCase() }));
   // Nest 12 can register specific routes first. Then only an equal route is certain to hide another.
   const isSorted = !isExpress || application.config.getRouteResolutionStrategy?.() === 'specificity';
   const rivalOf = (address: Address): Address | undefined =>
