@@ -180,11 +180,12 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
         return next.handle();
       });
 
-    function slowRoute() {
+    function slowRoute(finish?: (reply: Reply) => unknown) {
       const [began, mayEnd] = [gate(), gate()];
-      const controllers = route(() => {
+      const controllers = route(async (reply) => {
         began.open();
-        return mayEnd.opened;
+        await mayEnd.opened;
+        return finish?.(reply);
       });
       return { controllers, expired: began.opened, end: mayEnd.open };
     }
@@ -250,6 +251,19 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       end();
       await expect.poll(app.counts).toEqual(ONCE);
       expect(linesAbout(app.warnings)).toEqual([]);
+    });
+
+    it('rolls back if it then sets an error status itself', async () => {
+      const { controllers, expired, end } = slowRoute(setting(500));
+      const app = await start({
+        controllers,
+        prepare: (nest) => nest.useGlobalInterceptors(timeout(expired)).useGlobalFilters(filter(sending(504))),
+      });
+      expect(await app.send()).toMatchObject({ status: 504 });
+      end();
+      await expect.poll(() => linesAbout(app.warnings)).toContainEqual(expect.stringContaining('error status'));
+      await app.database.query('begin; lock table shipments; commit'); // waits for the end of the handler's transaction
+      expect(await app.counts()).toEqual(NOTHING);
     });
 
     it('commits while a filter has set its status, but has not responded yet', async () => {

@@ -39,14 +39,21 @@ export class RouteResponse implements ResponseWatch {
   }
 
   reportsFailure({ event, isAwaited }: InboundMessage): boolean {
-    const { handler, raw, written } = this;
-    const status = written?.status ?? raw.statusCode;
-    const isOfHandler = written?.isByHandler ?? (isAwaited && !raw.headersSent);
-    if (status < 400 || !isOfHandler) return false;
+    const { handler } = this;
+    const status = this.statusOfHandler(isAwaited);
+    if (status === undefined || status < 400) return false;
     insistOnStatus(this.response, status);
     const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type, status };
     new Logger('Inbox').warn(logLine('handler rolled back, because it set an error status', fields));
     return true;
+  }
+
+  private statusOfHandler(isAwaited: boolean): number | undefined {
+    const { raw, written } = this;
+    if (written === undefined) return isAwaited && !raw.headersSent ? raw.statusCode : undefined;
+    if (written.isByHandler) return written.status;
+    // A timeout has responded, and the handler has set its own status since.
+    return written.status >= 400 && written.status !== raw.statusCode ? raw.statusCode : undefined;
   }
 
   /** Compares the runners, because shared code, such as a limiter, can respond from the context of another request. */
