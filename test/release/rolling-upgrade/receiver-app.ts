@@ -18,6 +18,7 @@ import { DataSource } from 'typeorm';
 // attempt at every third step fails.
 
 const { DATABASE, VERSION, PORT = '', SECRET, RABBITMQ = '', CLOUD_QUEUE = '', NEST_QUEUE = '' } = process.env;
+const { HTTP_TYPE = 'order.changed' } = process.env;
 
 /** The source for plain Nest messages in the manual of 0.10.0. The current version needs none. */
 const recipe = nestClientSource({
@@ -31,7 +32,7 @@ class Steps {
   constructor(private readonly dataSource: DataSource) {}
 
   @Post('events')
-  @Inbox('http')
+  @Inbox('http', { events: [HTTP_TYPE] })
   overHttp(@InboxEnvelope() event: ReceivedEvent): Promise<void> {
     return this.book('http', event);
   }

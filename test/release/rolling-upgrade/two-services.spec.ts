@@ -12,6 +12,37 @@ import { installPrograms, PATIENT, type Version } from './programs.js';
 
 const STEPS_PER_PHASE = 6;
 
+async function setUpServices() {
+  const databases = { sender: await createTestDatabase(), receiver: await createTestDatabase() };
+  for (const database of Object.values(databases)) onTestFinished(() => database.drop());
+  await databases.receiver.query('create table booking (id serial, way text, step integer, sequence integer)');
+  const openQueue = async () => closedAfterTest(await openRabbitmqQueue({ durable: true })).name;
+  const port = await findFreePort();
+  const shared = {
+    CLOUD_QUEUE: await openQueue(),
+    NEST_QUEUE: await openQueue(),
+    RABBITMQ: rabbitmq.url,
+    PORT: String(port),
+    ROUTE: `http://127.0.0.1:${port}/events`,
+    SECRET,
+    NO_COLOR: '1',
+  };
+  const programs = {
+    sender: await installPrograms(LAST_RELEASE, 'sender-app.ts'),
+    receiver: await installPrograms(LAST_RELEASE, 'receiver-app.ts'),
+  };
+  const start = async (role: keyof typeof programs, version: Version, more = {}): Promise<ChildProgram> => {
+    const env = { ...shared, ...more, DATABASE: databases[role].url, VERSION: version };
+    const child = startChild(programs[role][version], { env });
+    onTestFinished(() => child.kill('SIGKILL'));
+    onTestFailed(() => void process.stderr.write(`The ${version} ${role}:\n${child.lines.slice(-30).join('\n')}\n`));
+    await child.waitForLine(/^ready$/, PATIENT.timeoutMs);
+    return child;
+  };
+
+  return { databases, start };
+}
+
 it.skipIf(rabbitmq.mayLack).each([
   ['sender', { sender: 'new', receiver: 'old' }],
   ['receiver', { sender: 'old', receiver: 'new' }],
@@ -19,33 +50,7 @@ it.skipIf(rabbitmq.mayLack).each([
   'every event is applied once and in order, over HTTP and in both RabbitMQ formats, if the %s is upgraded first',
   { timeout: 300_000 },
   async (_, between) => {
-    const databases = { sender: await createTestDatabase(), receiver: await createTestDatabase() };
-    for (const database of Object.values(databases)) onTestFinished(() => database.drop());
-    await databases.receiver.query('create table booking (id serial, way text, step integer, sequence integer)');
-    const openQueue = async () => closedAfterTest(await openRabbitmqQueue({ durable: true })).name;
-    const port = await findFreePort();
-    const shared = {
-      CLOUD_QUEUE: await openQueue(),
-      NEST_QUEUE: await openQueue(),
-      RABBITMQ: rabbitmq.url,
-      PORT: String(port),
-      ROUTE: `http://127.0.0.1:${port}/events`,
-      SECRET,
-      NO_COLOR: '1',
-    };
-    const programs = {
-      sender: await installPrograms(LAST_RELEASE, 'sender-app.ts'),
-      receiver: await installPrograms(LAST_RELEASE, 'receiver-app.ts'),
-    };
-    const start = async (role: keyof typeof programs, version: Version, more = {}): Promise<ChildProgram> => {
-      const env = { ...shared, ...more, DATABASE: databases[role].url, VERSION: version };
-      const child = startChild(programs[role][version], { env });
-      onTestFinished(() => child.kill('SIGKILL'));
-      onTestFailed(() => void process.stderr.write(`The ${version} ${role}:\n${child.lines.slice(-30).join('\n')}\n`));
-      await child.waitForLine(/^ready$/, PATIENT.timeoutMs);
-      return child;
-    };
-
+    const { databases, start } = await setUpServices();
     const phases = [{ sender: 'old', receiver: 'old' }, between, { sender: 'new', receiver: 'new' }] as const;
     for (const [index, { sender, receiver }] of phases.entries()) {
       const last = (index + 1) * STEPS_PER_PHASE;
@@ -59,5 +64,24 @@ it.skipIf(rabbitmq.mayLack).each([
       }, PATIENT);
       for (const child of children.toReversed()) await child.kill('SIGTERM');
     }
+  },
+);
+
+it.skipIf(rabbitmq.mayLack)(
+  "the last release's sender keeps an event until the route takes its type",
+  { timeout: 300_000 },
+  async () => {
+    const { databases, start } = await setUpServices();
+    const unaware = await start('receiver', 'new', { HTTP_TYPE: 'order.placed' });
+    await start('sender', 'old', { FIRST: '1', LAST: '2' });
+    await eventually(async () => {
+      expect(await databases.sender.query("select from outbox_delivery where last_error like '%503%'")).toHaveLength(1);
+    }, PATIENT);
+    await unaware.kill('SIGTERM');
+    await start('receiver', 'new');
+    await eventually(async () => {
+      const booked = await databases.receiver.query("select step from booking where way = 'http' order by id");
+      expect(booked).toEqual([{ step: 1 }, { step: 2 }]);
+    }, PATIENT);
   },
 );
