@@ -13,6 +13,7 @@ import { of } from 'rxjs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { orderPlaced, structured } from '../../core/inbox/inbox-app.js';
 import { createMigratedDatabase } from '../../support/database.js';
+import { inboxController, on } from '../settlement/consumer.js';
 import { CustomServer, compile, start, TRANSPORT } from './custom-server.js';
 
 describe('a message with several handlers', () => {
@@ -170,6 +171,20 @@ it.each([
   onTestFinished(() => module.close());
   const service = module.createNestMicroservice({ strategy: Object.assign(create(), { [method]: undefined }) });
   await expect(service.listen()).rejects.toThrow(`The inbox needs the method ${name}.${method}()`);
+});
+
+it.each([
+  [
+    'Kafka',
+    'autoCommit: false',
+    () => new (class Own extends ServerKafka {})({ client: { brokers: ['127.0.0.1:1'] } }),
+  ],
+  ['RabbitMQ', 'noAck: false', () => new (class Own extends ServerRMQ {})({ urls: ['amqp://127.0.0.1:1'] })],
+])("startup refuses a subclass of Nest's %s server without %s", async (_, setting, create) => {
+  const { module } = await compile({ controllers: [inboxController('shipping', on('orders'))] });
+  onTestFinished(() => module.close());
+  const strategy = Object.assign(create(), { listen: (callback: () => void) => callback() });
+  await expect(module.createNestMicroservice({ strategy }).listen()).rejects.toThrow(setting);
 });
 
 describe('a redrive', () => {

@@ -26,6 +26,7 @@ it("an unsafe setting of golevelup's renamed connection is refused", () => {
 it("automatic acknowledgements are reported for Nest's renamed RabbitMQ server", () => {
   class _ServerRMQ {
     readonly noAck = true;
+    readonly setupChannel = vi.fn();
   }
   expect(rabbitmqAdapter.findUnsafeSetting?.(new _ServerRMQ())).toContain('Set "noAck: false"');
 });

@@ -1,7 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { ServerState } from '../../../core/inbox/consumer-health.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
-import { isClassNamed } from '../../../core/support/class-name.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { pause, waitFor } from '../../../core/support/timing.js';
 import { type BrokerAdapter, type GuardedServer, isOfClass } from '../../shared/broker-message.js';
@@ -29,8 +28,7 @@ export const kafkaAdapter: BrokerAdapter = {
   },
 
   findUnsafeSetting(server) {
-    if (!isClassNamed(server.constructor, 'ServerKafka') || !isKafkaServer(server)) return undefined;
-    if (server.options?.run?.autoCommit === false) return undefined;
+    if (!isKafkaServer(server) || server.options?.run?.autoCommit === false) return undefined;
     return 'the Kafka server of this application commits offsets automatically, so an event whose handler fails could be lost. Set "run: { autoCommit: false }" in its options; the inbox commits after the transaction.';
   },
 

@@ -1,7 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { GuardedHandler } from '../../../core/inbox/guarded-handler.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
-import { isClassNamed } from '../../../core/support/class-name.js';
 import { InboxRefusedError } from '../../../core/support/errors.js';
 import { describeError, logLine } from '../../../core/support/log-text.js';
 import { declaredType } from '../../../formats/declared-type.js';
@@ -21,6 +20,7 @@ const WILDCARD = /[*#]/;
 /** The members of Nest's `ServerRMQ` that are used here. Older versions lack the optional ones. */
 interface RabbitmqServer extends SubscribingServer, SelectingServer {
   readonly options: SubscribingServer['options'] & { readonly wildcards?: boolean };
+  readonly noAck?: boolean;
   readonly maxMessageSize?: number;
   handleEvent(pattern: string, packet: Packet, context: RabbitmqContext): Promise<unknown>;
   getHandlers(): ReadonlyMap<unknown, unknown>;
@@ -36,7 +36,7 @@ export const rabbitmqAdapter: BrokerAdapter = {
     'getChannelRef' in context && 'getMessage' in context ? new RabbitmqMessage(context as RabbitmqContext) : undefined,
 
   attach(server, guarded) {
-    if (!isRabbitmqServer(server)) return;
+    if (!isRabbitmqServer(server) || server.noAck !== false) return;
     routeEveryMessage(server, guarded);
     preventDiscards(server, guarded);
     keepSubscribed(server, guarded);
@@ -47,18 +47,18 @@ export const rabbitmqAdapter: BrokerAdapter = {
   },
 
   findUnsafeSetting(server) {
-    if (!isClassNamed(server.constructor, 'ServerRMQ') || Reflect.get(server, 'noAck') === false) return undefined;
+    if (!isRabbitmqServer(server) || server.noAck === false) return undefined;
     return 'the RabbitMQ server of this application acknowledges messages automatically ("noAck" is true, the default in Nest), so an event whose handler fails would be lost. Set "noAck: false" in its options.';
   },
 
   adviseOtherHandlers(server) {
-    if (!isRabbitmqServer(server) && !isClassNamed(server.constructor, 'ServerRMQ')) return undefined;
+    if (!isRabbitmqServer(server)) return undefined;
     return 'With "noAck: false", they must acknowledge their own messages, or the queue can stop. See "Handlers without the inbox" in docs/transports/rabbitmq.md.';
   },
 };
 
 function isRabbitmqServer(server: object): server is RabbitmqServer {
-  return (isOfClass(server, 'ServerRMQ') || 'setupChannel' in server) && Reflect.get(server, 'noAck') === false;
+  return isOfClass(server, 'ServerRMQ') || ('setupChannel' in server && 'noAck' in server);
 }
 
 /** Nest drops every message that has no handler. This parks such a message instead if it has no event type. */
