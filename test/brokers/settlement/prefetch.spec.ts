@@ -12,7 +12,7 @@ import { openRabbitmqQueue } from '../../support/rabbitmq-queue.js';
 import { type RabbitmqServer, rabbitmq4, startRabbitmqServer } from '../../support/rabbitmq-server.js';
 import { closedAfterTest } from '../shared/server-harness.js';
 import { inboxController, on, publish, startConsumer, UNORDERED } from './consumer.js';
-import { acknowledge, openGolevelup } from './queues.js';
+import { acknowledge, openGolevelup, openRabbitmq } from './queues.js';
 
 const QUORUM = { 'x-queue-type': 'quorum' };
 const FULL = [expect.stringContaining('fill "prefetchCount"')];
@@ -137,6 +137,21 @@ describe.skipIf(rabbitmq.mayLack)('on a classic queue', () => {
     expect(steps.work).toHaveBeenCalledTimes(5);
     end.open();
     await expect.poll(committed).toHaveLength(BUSY.length);
+  });
+
+  it("a slow handler with a source does not keep another queue's from running", async () => {
+    const [slowQueue, quickQueue] = [await openRabbitmq(), await openRabbitmq()];
+    const source = { read: () => ({ id: randomUUID(), payload: {} }) };
+    const slow = inboxController('slow', on('order.placed'), { source });
+    const quick = inboxController('quick', on('order.paid'), { source });
+    const end = gate();
+    slow.work.mockImplementation(() => end.opened);
+    const { committed } = await startConsumer([slowQueue.consumer(), quickQueue.consumer()], [slow, quick]);
+    onTestFinished(end.open);
+    for (let count = 0; count < 6; count += 1) await publish(slowQueue, UNORDERED);
+    await expect.poll(() => slow.work.mock.calls.length).toBeGreaterThanOrEqual(4);
+    await publish(quickQueue, { type: 'order.paid', ...UNORDERED });
+    await expect.poll(committed).toEqual(['quick']);
   });
 
   it('events of a source that wait for their turn hold no slot', async () => {

@@ -250,12 +250,12 @@ export class RetryLoop implements Sender {
   }
 
   /**
-   * Waits for one slot, and takes one more for each further handler. Messages with a source share one line, because their
-   * order is known only after they are read. The wait cannot be aborted: at a shutdown, each message passes its slot on.
+   * Waits for one slot, and takes one more for each further handler. The wait cannot be aborted: at a shutdown,
+   * each message passes its slot on.
    */
   private async takeSlots(): Promise<void> {
     const [first, ...others] = this.handlers;
-    const line = this.hasSource ? this.broker.broker : first.consumer;
+    const line = this.hasSource ? this.queues.sharedLine(first.consumer) : first.consumer;
     const release = await brokerServicesOf(first.inbox).slots.acquire(line, new AbortController().signal);
     if (release !== undefined) this.releaseSlots.push(release);
     this.releaseSlots.push(...others.map(({ inbox }) => brokerServicesOf(inbox).slots.occupy(line)));
@@ -382,6 +382,13 @@ interface Queue {
 /** Runs the messages of each aggregate one at a time, in order. It does not wait for missing numbers. */
 export class AggregateQueues {
   private readonly queues = new Map<string, Queue>();
+  private line: string | undefined;
+
+  /** Messages with a source wait for a slot under one consumer's name, because their order is known only after they are read. */
+  sharedLine(consumer: string): string {
+    this.line ??= consumer;
+    return this.line;
+  }
 
   join({ aggregate, sequence }: { readonly aggregate: string; readonly sequence: bigint | undefined }): Place {
     const queue = this.queues.get(aggregate) ?? { entries: [] };
