@@ -1,9 +1,10 @@
 import { once } from 'node:events';
 import { AmqpConnection, Nack, RabbitRequest } from '@golevelup/nestjs-rabbitmq';
 import { Controller } from '@nestjs/common';
-import { Ctx, EventPattern, MessagePattern, type RmqContext } from '@nestjs/microservices';
+import { Ctx, EventPattern, MessagePattern, type RmqContext, ServerRMQ } from '@nestjs/microservices';
 import type { ConsumeMessage } from 'amqplib';
 import { type HandlerAttempt, Inbox, InboxAttempt, InboxTransaction } from 'nestjs-transactional-outbox';
+import { Subscription } from 'rxjs';
 import type { EntityManager } from 'typeorm';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { MessageContext } from '../../../libs/outbox/src/brokers/shared/message-server/message-context.js';
@@ -91,9 +92,27 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ', () => {
     expect(shipping.work).toHaveBeenCalledOnce();
   });
 
+  it('a message that a subclass of the server has acknowledged on arrival is parked at its first failure', async () => {
+    class Acknowledging extends ServerRMQ {
+      override handleMessage(...[message, channel]: Parameters<ServerRMQ['handleMessage']>): Promise<void> {
+        channel.ack(message);
+        return super.handleMessage(message, channel);
+      }
+    }
+    const queue = await openRabbitmq();
+    const shipping = inboxController('shipping', on('order.placed'));
+    shipping.work.mockRejectedValueOnce(new Error('out of stock'));
+    const strategy = new Acknowledging(Object(queue.consumer()).options);
+    const { parked } = await startConsumer({ strategy }, [shipping]);
+    const { id } = await publish(queue, UNORDERED);
+    await expect.poll(() => parked.list()).toMatchObject([{ messageId: id }]);
+  });
+
   it('a call that settles several messages throws, degrades health, and does not end the process', async () => {
     const runnerListeners = process.listeners('uncaughtException');
     process.removeAllListeners('uncaughtException');
+    const crash = vi.fn();
+    process.on('uncaughtException', crash);
     onTestFinished(() => {
       process.removeAllListeners('uncaughtException');
       for (const listener of runnerListeners) process.on('uncaughtException', listener);
@@ -114,8 +133,23 @@ describe.skipIf(rabbitmq.mayLack)('on RabbitMQ', () => {
     ];
     for (const call of calls) expect(call).toThrow('Settle each message by itself');
     expect(health().status).toBe('degraded');
-    setTimeout(() => channel.ackAll());
-    await expect.poll(() => logged(/^error: ackAll\(\)/)).toHaveLength(1);
+    // An error reporter may end the process only if it is the sole listener.
+    expect(process.listeners('uncaughtException')).toEqual([crash]);
+    const failure = new Error('unrelated');
+    const fail = () => {
+      throw failure;
+    };
+    const finish = (...finalizers: (() => void)[]) => {
+      const subscription = new Subscription();
+      for (const finalizer of finalizers) subscription.add(finalizer);
+      subscription.unsubscribe();
+    };
+    const ackAll = () => channel.ackAll();
+    for (const call of [ackAll, async () => ackAll(), () => finish(ackAll), fail, () => finish(ackAll, fail)])
+      setTimeout(call);
+    await expect.poll(() => crash).toHaveBeenCalledTimes(2);
+    expect(crash.mock.calls.map(([error]) => error.errors?.at(-1) ?? error)).toEqual([failure, failure]);
+    await expect.poll(() => logged(/^error: .*ackAll\(\)/s)).toHaveLength(3);
   });
 });
 

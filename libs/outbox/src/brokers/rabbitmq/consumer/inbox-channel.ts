@@ -1,7 +1,7 @@
-import { Logger } from '@nestjs/common';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { wrapRequiredMethod } from '../../../core/inbox/nest/wrap-required-method.js';
 import { ConfigurationError } from '../../../core/support/errors.js';
+import { asThrownRefusal } from '../../../core/transaction/scope/unhandled-rejections.js';
 import type { AmqpMessage } from '../../../formats/message.js';
 import type { Reservation } from '../../shared/broker-message.js';
 
@@ -22,9 +22,7 @@ interface Waiting {
 const CHANNELS = new WeakMap<Channel, InboxChannel>();
 /** By the `fields` of a message, which a shallow copy shares. */
 const RESERVED = new WeakMap<object, Reservation>();
-const SETTLED = new WeakSet<object>();
-
-class SettleAllError extends ConfigurationError {}
+export const SETTLED = new WeakSet<object>();
 
 /**
  * A channel that carries messages of inbox handlers. Application code cannot settle those, and a second acknowledgement of
@@ -99,28 +97,12 @@ export class InboxChannel {
     const problem = `${call} would also settle the RabbitMQ messages of inbox handlers. Settle each message by itself, as in ack(message)`;
     if (!this.hasRefused && !this.isClosed) this.onClose.push(this.health.reportBlocked(problem));
     this.hasRefused = true;
-    if (!process.listeners('uncaughtException').includes(surviveRefusal))
-      process.on('uncaughtException', surviveRefusal);
-    throw new SettleAllError(`${problem}.`);
+    throw asThrownRefusal(new ConfigurationError(`${problem}.`));
   }
 
   private forget(): void {
     this.isClosed = true;
     for (const { endReport } of this.waitingByTag.values()) endReport?.();
     for (const end of this.onClose) end();
-  }
-}
-
-/** Nothing catches a refusal in a timer, an unawaited promise or rxjs's `finalize`. Any other error still ends the process. */
-function surviveRefusal(error: unknown): void {
-  // rxjs collects the errors of finalizers in `errors`.
-  const [refusal] = [Object(error).errors ?? error].flat();
-  if (refusal instanceof SettleAllError) {
-    new Logger('Inbox').error(refusal.message);
-  } else if (process.listenerCount('uncaughtException') === 1) {
-    process.off('uncaughtException', surviveRefusal);
-    process.nextTick(() => {
-      throw error;
-    });
   }
 }

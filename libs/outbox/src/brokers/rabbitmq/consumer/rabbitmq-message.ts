@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
 import { type AmqpMessage, isNearDeliveryLimit, type RawMessage, toRawMessage } from '../../../formats/message.js';
 import type { BrokerMessage, Reservation } from '../../shared/broker-message.js';
-import { type Channel, InboxChannel } from './inbox-channel.js';
+import { type Channel, InboxChannel, SETTLED } from './inbox-channel.js';
 
 /** For each channel of Nest's server, a signal that aborts when it closes, which returns its messages to the queue. */
 const CLOSED = new WeakMap<Channel, AbortSignal>();
@@ -18,7 +18,8 @@ export interface RabbitmqContext {
 /** A message of Nest's RabbitMQ server with `noAck: false`. It is reserved for this process until its channel closes. */
 export class RabbitmqMessage implements BrokerMessage {
   readonly broker = 'RabbitMQ';
-  readonly redelivers = true;
+  /** False if a subclass of the server has acknowledged the message before it chose a handler. */
+  readonly redelivers: boolean;
   readonly canWait = true;
   readonly revoked: AbortSignal | undefined;
   private readonly message: AmqpMessage;
@@ -28,6 +29,7 @@ export class RabbitmqMessage implements BrokerMessage {
   constructor(context: RabbitmqContext) {
     this.message = context.getMessage();
     this.channel = context.getChannelRef();
+    this.redelivers = !SETTLED.has(this.message.fields);
     this.revoked = CLOSED.get(this.channel);
   }
 

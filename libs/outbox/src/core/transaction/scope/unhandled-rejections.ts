@@ -11,6 +11,7 @@ type Handler = () => boolean;
 const IS_STRICT = /--unhandled-rejections[= ]strict/.test([process.env.NODE_OPTIONS, ...process.execArgv].join(' '));
 
 const handlers = processWide('rejection-handlers', () => new WeakMap<object, Handler>());
+const thrownRefusals = processWide('thrown-refusals', () => new WeakSet<object>());
 
 /**
  * Calls `handler` instead of Node's handling if this error becomes an unhandled rejection. The rejected promise is often
@@ -20,6 +21,10 @@ const handlers = processWide('rejection-handlers', () => new WeakMap<object, Han
 export function onUnhandled(error: unknown, handler: Handler): void {
   const earlier = handlers.get(Object(error));
   handlers.set(Object(error), earlier ? () => handler() || earlier() : handler);
+  interceptEmit();
+}
+
+function interceptEmit(): void {
   // Checked every time, because packages that wrap `emit` may restore the original.
   const { emit } = process;
   if (hasHooks(emit)) return;
@@ -30,6 +35,13 @@ export function onUnhandled(error: unknown, handler: Handler): void {
 }
 
 function isHandled([event, reason, origin]: readonly unknown[]): boolean {
+  if (event !== 'unhandledRejection' && event !== 'uncaughtException') return false;
+  // rxjs collects the errors of finalizers in `errors`.
+  const errors = [Object(reason).errors ?? reason].flat();
+  if (errors.length > 0 && errors.every((error) => thrownRefusals.has(error))) {
+    logUnawaited(errors[0]);
+    return true;
+  }
   const isRaised = IS_STRICT && event === 'uncaughtException' && origin === 'unhandledRejection';
   if (event !== 'unhandledRejection' && !isRaised) return false;
   if (!handlers.get(Object(reason))?.()) return false;
@@ -43,6 +55,13 @@ export function asRefusal<E extends Error>(error: E): E {
     logUnawaited(error);
     return true;
   });
+  return error;
+}
+
+/** Like `asRefusal`, for a synchronous call, which may also be in a timer or in rxjs's `finalize`. */
+export function asThrownRefusal<E extends Error>(error: E): E {
+  thrownRefusals.add(error);
+  interceptEmit();
   return error;
 }
 
