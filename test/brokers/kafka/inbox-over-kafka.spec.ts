@@ -11,12 +11,13 @@ import { type Admin, Kafka, logLevel, type Producer } from 'kafkajs';
 import { ClientProxyTransport } from 'nestjs-transactional-outbox/client-proxy';
 import { KafkaTransport } from 'nestjs-transactional-outbox/kafka';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { OrderPlaced } from '../../core/inbox/inbox-app.js';
 import { publishOne } from '../../core/transport/transport-events.js';
 import { loadExample } from '../../docs/load-example.js';
 import { type KafkaCluster, mayLackKafka, startKafkaCluster } from '../../support/kafka-cluster.js';
 import { expectAdoption } from '../settlement/adoption.js';
 import { describeApplicationCode } from '../settlement/application-code.js';
-import { inboxController, publish, type Queue, startConsumer } from '../settlement/consumer.js';
+import { controller, inboxController, on, publish, type Queue, startConsumer } from '../settlement/consumer.js';
 import { describeSettlementRule } from '../settlement/rule.js';
 import { describeInboxOver } from '../shared/inbox-over-brokers.js';
 import { startPlainConsumer } from '../shared/plain-nest.js';
@@ -170,6 +171,25 @@ describe.skipIf(mayLackKafka)('on Kafka', () => {
     }
     await cluster.createTopics(['invoices']);
     expect(await publishOne(sender)).toEqual({ kind: 'delivered' });
+  });
+
+  it('a record is parked for a regular expression that names its type, if its topic has another inbox handler', async () => {
+    const queue = await openTopic();
+    const all = new RegExp(`^${queue.place}`);
+    const audit = inboxController('audit', on(all));
+    const controllers = [audit, inboxController('rest', on(all), {}), inboxController('shipping', on(queue.place))];
+    const { parked, committed } = await startConsumer(queue.consumer(), controllers);
+    await publish(queue);
+    await expect.poll(queue.remaining).toBe(0);
+    expect(await parked.list()).toMatchObject([{ consumer: 'audit', error: expect.stringContaining(queue.place) }]);
+    await parked.redrive();
+    expect(await committed()).toEqual(['audit', 'shipping']);
+  });
+
+  it("the start fails if another handler takes the default topic of a regular expression's event class", async () => {
+    const audit = inboxController('audit', on(/^outbox\.event\./), { events: [OrderPlaced] });
+    const starting = startConsumer(consumerOf(randomUUID()), [audit, controller('Metrics', on(TOPIC))]);
+    await expect(starting).rejects.toThrow(`audit.handle would miss "${TOPIC}"`);
   });
 
   it('a failed request gets its error, and is not parked', async () => {

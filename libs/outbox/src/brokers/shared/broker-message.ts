@@ -46,6 +46,8 @@ export interface BrokerMessage {
   readonly hasNoCaller?: boolean;
   /** True if Nest would have kept the message from its handlers, which still holds for those without the inbox. */
   readonly isOnlyForInbox?: boolean;
+  /** Set if the server selects handlers by this name alone, and not by the event's type. */
+  readonly topic?: string;
 
   /** The message as it was sent. */
   raw(): RawMessage;

@@ -38,6 +38,10 @@ export class KafkaMessage implements BrokerMessage {
     this.mayHaveRunBefore = startsPartition(context.getConsumer(), this.position);
   }
 
+  get topic(): string {
+    return this.position.topic;
+  }
+
   raw(): RawMessage {
     const { topic, partition, offset } = this.position;
     const { headers, body } = contentOf(this.context.getMessage());

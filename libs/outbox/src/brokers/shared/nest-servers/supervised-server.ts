@@ -270,6 +270,7 @@ class SupervisedServer implements RoutedServer {
     const patterns = this.bypassed.get(Object(context)) ?? [];
     const bypassed = this.registrationsOf(patterns)
       .flatMap(({ methods }) => methods)
+      .concat(this.check.wildcardHandlersOf(broker))
       .filter((method) => !registration.methods.includes(method));
     const parking = this.parkIfMissed(broker, registration.members);
     return parking ?? Promise.resolve(group.receiveEvent(this.check.withParkingFor(broker, bypassed), args));

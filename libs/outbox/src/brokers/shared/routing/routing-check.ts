@@ -99,11 +99,19 @@ export class RoutingCheck {
     return Object.create(broker, { accept: { value: accept } });
   }
 
+  /** The handlers that name their types, and have a wildcard that matches the message's topic. */
+  wildcardHandlersOf({ topic }: BrokerMessage): HandlerMethod[] {
+    const { subscriptions, routing } = this.server;
+    return subscriptions
+      .filter(({ pattern }) => topic !== undefined && routing?.yieldsTo(pattern, topic))
+      .flatMap(({ methods }) => methods.filter((method) => this.typesOf(method).length > 0));
+  }
+
   private park(broker: BrokerMessage, methods: readonly HandlerMethod[], type: string): Promise<void> | undefined {
     if (methods.length === 0) return undefined;
     const handlers = methods.map((method) => this.handlers.require(method));
     const error = new InboxRefusedError(
-      `no pattern of the handler selects this message. Add "${type}" to the list in its @EventPattern, and redrive.`,
+      `no pattern of the handler selects this message. Add "${broker.topic ?? type}" to the list in its @EventPattern, and redrive.`,
       422,
     );
     return parkFor(
@@ -166,7 +174,10 @@ export class RoutingCheck {
     const isTaken = (type: string): boolean =>
       type === name ||
       (routing.yieldsTo(name, type) && patterns.some((one) => routing.yieldsTo(one, type)) && !patterns.includes(type));
-    if (!(this.handlers.require(method).types ? this.typesOf(method).some(isTaken) : routesByType)) return false;
+    const { types, knownClasses = [] } = this.handlers.require(method);
+    const isDefaultTopic =
+      !routesByType && knownClasses.some(({ aggregateType }) => name === `outbox.event.${aggregateType}`);
+    if (!(types ? isDefaultTopic || [...types].some(isTaken) : routesByType)) return false;
     if (patterns.some((pattern) => routing.yieldsTo(pattern, name))) return true;
     if (!routesByType || (await this.isAnyPlace(name))) return false;
     for (const pattern of patterns) {
