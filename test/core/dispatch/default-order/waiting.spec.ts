@@ -62,6 +62,15 @@ describe('a deferred event', () => {
     expect((await cli(app, 'keys', 'blocked')).out).toMatch(/order a +1 .* deferred until/);
   });
 
+  it('is still listed when it is due, and waits for the next dispatch', async () => {
+    const app = await startOrderApp();
+    await app.emit(changed('a', 1), changed('a', 2));
+    app.answers.push(DEFERRED);
+    await app.delivered();
+    await app.makeDue();
+    expect(await app.module.get(BlockedKeyService).list()).toMatchObject([{ aggregateId: 'a', followers: 1 }]);
+  });
+
   it('is listed with the id that discards it', async () => {
     const app = await startOrderApp();
     await app.emit(changed('a', 1), changed('a', 2));

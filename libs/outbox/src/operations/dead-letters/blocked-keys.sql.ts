@@ -21,7 +21,8 @@ const IS_RELEASABLE = `(d.status = ${DEAD} or (${IS_DEFERRED} and ${LIST_BLOCKED
 
 /**
  * The deliveries that block an aggregate, oldest first. A postponed delivery is only waiting for its turn, like any pending
- * one, and so is a retry that is due, unless `status` asks for it. Uses `…_holding` and `…_key`. Locks nothing.
+ * one, and so is a failed one that is due, unless `status` asks for it. A deferred one is listed even then, because a dispatcher
+ * with a schedule leaves it due most of the time. Uses `…_holding` and `…_key`. Locks nothing.
  */
 export function listBlockedKeysSql(names: OutboxNames): string {
   const p = LIST_BLOCKED.placeholders;
@@ -33,7 +34,7 @@ export function listBlockedKeysSql(names: OutboxNames): string {
 from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED}
   and coalesce(d.status = ${p.status}, case when ${p.isReleasable} then ${IS_RELEASABLE} is true end,
-    d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and d.available_at > clock_timestamp()))
+    d.status = ${DEAD} or (d.status = ${PENDING} and not d.is_postponed and (d.available_at > clock_timestamp() or ${IS_DEFERRED})))
   and (${p.needsFollowers} is not true or exists (
     select ${ofAggregate(names, 'd.ordering_key', 'd.destination')} and k.status = ${PENDING} and k.id > d.id))
 order by d.id limit ${p.limit}`;
