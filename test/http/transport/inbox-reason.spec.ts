@@ -14,6 +14,7 @@ import {
 } from 'nestjs-transactional-outbox';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { STALE_PROBLEM } from '../../../libs/outbox/src/core/event/out-of-order.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { handler, usePrograms } from '../../core/inbox/discovery/handler-app.js';
 import { PLATFORMS, SECRET } from '../../core/inbox/inbox-app.js';
@@ -165,6 +166,12 @@ it.each<[string, RecordedAnswer, Partial<HttpTransportOptions>?]>([
   ['a body that is cut off', json({}), { maxResponseBytes: 50 }],
 ])('the error quotes nothing of the response for %s', async (...[, answer, options]) => {
   expect((await sendTo(answer, options)).error).toBe(`responded ${answer.status}.`);
+});
+
+it('a sender without requireInbox learns that an event is stale', async () => {
+  const answer = json({ code: 'NON_RETRYABLE', problems: [STALE_PROBLEM] });
+  const { error } = await sendTo(answer, { requireInbox: false });
+  expect(error).toBe(`responded 422. NON_RETRYABLE: ${STALE_PROBLEM}`);
 });
 
 it('an outcome from "classify" is left as it is', async () => {

@@ -10,9 +10,10 @@ interface PostRequest {
 interface ExchangeLimits {
   readonly timeoutMs: number;
   readonly maxResponseBytes: number;
-  /** How much of the response body the result keeps. */
-  readonly keptResponseBytes: number;
 }
+
+/** How much of a response's body is kept. */
+const RESPONSE_START_BYTES = 16_384;
 
 /** A step towards an open connection. Connector explains each. */
 export type ConnectionPhase = 'lookup' | 'proxy' | 'connect' | 'tls';
@@ -92,7 +93,7 @@ class ExchangeRun implements Dispatcher.DispatchHandler {
   }
 
   onResponseData(_: Dispatcher.DispatchController, chunk: Buffer): void {
-    const room = Math.min(this.limits.keptResponseBytes, this.limits.maxResponseBytes) - this.#bodyBytes;
+    const room = Math.min(RESPONSE_START_BYTES, this.limits.maxResponseBytes) - this.#bodyBytes;
     // Copied, because a small chunk would retain the socket's whole buffer.
     if (room > 0) this.#keptChunks.push(Buffer.from(chunk.subarray(0, room)));
     this.#bodyBytes += chunk.length;

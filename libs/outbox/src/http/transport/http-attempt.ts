@@ -27,8 +27,6 @@ export interface HttpAttempt {
   readonly responseStart?: Uint8Array;
 }
 
-export const RESPONSE_START_BYTES = 16_384;
-
 const TIMEOUT_CODES: readonly string[] = ['ETIMEDOUT', 'UND_ERR_CONNECT_TIMEOUT'];
 
 type AttemptListener = (event: OutgoingEvent, attempt: HttpAttempt) => void;

@@ -12,7 +12,7 @@ import { resolveEncoding } from '../../formats/encode-batch.js';
 import { AddressPolicy, guardedLookup, parseTarget, TargetRefusedError } from './address-policy.js';
 import { type HttpTlsOptions, requireSecureContext } from './client-tls.js';
 import { type CredentialOptions, type PerEvent, requireStaticHeaders } from './credentials.js';
-import { type HttpAttempt, ignoringErrors, RESPONSE_START_BYTES } from './http-attempt.js';
+import { type HttpAttempt, ignoringErrors } from './http-attempt.js';
 import { requireProxyUrl } from './proxy-connector.js';
 import { queuedLookup } from './queued-lookup.js';
 import type { HttpResponseHead } from './response-outcome.js';
@@ -146,7 +146,6 @@ export function resolveHttpOptions(options: HttpTransportOptions, closing: Abort
     requireInbox: resolveRequireInbox(options),
     classify: options.classify ? isolated(options.classify) : () => undefined,
     onAttempt: options.onAttempt && ignoringErrors(options.onAttempt),
-    keptResponseBytes: options.onAttempt || options.requireInbox ? RESPONSE_START_BYTES : 0,
     /** Undefined if the SSRF guard is off. */
     addressPolicy,
     lookup: resolve && addressPolicy ? guardedLookup(resolve, addressPolicy) : resolve,

@@ -281,7 +281,7 @@ function classify(
   }
   const custom = options.classify(head);
   const outcome = custom ?? classifyResponse(head, origin, options.maxRetryAfterMs);
-  const reason = options.requireInbox && !custom ? inboxReasonOf(result, event) : undefined;
+  const reason = custom ? undefined : inboxReasonOf(result, event, options);
   if (reason !== undefined && 'error' in outcome) return { ...outcome, error: `${outcome.error} ${reason}` };
   const awaited = outcome.kind === 'defer' && awaitedDeploymentOf(result, event);
   if (awaited) return { ...outcome, reason: `${origin} responded ${head.status}: ${awaited}` };

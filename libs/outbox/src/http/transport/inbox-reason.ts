@@ -12,14 +12,19 @@ const MAX_PROBLEM_CHARACTERS = 300;
 
 /**
  * Why an inbox route has rejected the event; undefined for any other response. The body's `message` is never used, because
- * it can be the handler's own text.
+ * it can be the handler's own text. From a receiver that may have no inbox, only the library's fixed text is taken.
  */
-export function inboxReasonOf({ head, bodyStart }: ExchangeResult, { envelope }: OutgoingEvent): string | undefined {
+export function inboxReasonOf(
+  { head, bodyStart }: ExchangeResult,
+  { envelope }: OutgoingEvent,
+  { requireInbox }: { readonly requireInbox: boolean },
+): string | undefined {
   if (head === undefined || head.status < 400 || head.status >= 500) return undefined;
   const body = peekJson(bodyStart.toString());
   if (!isObject(body) || body.statusCode !== head.status || !INBOX_CODES.includes(body.code)) return undefined;
-  // A problem can quote a sensitive value that the receiver has changed, which masking would not recognize.
   const problems = shorten(body.problems);
+  if (!requireInbox && problems !== STALE_PROBLEM) return undefined;
+  // A problem can quote a sensitive value that the receiver has changed, which masking would not recognize.
   const isSafe = problems === STALE_PROBLEM || UNMARKED_PAYLOADS.has(Object(envelope.payload));
   return problems !== '' && isSafe ? `${body.code}: ${problems}` : String(body.code);
 }
