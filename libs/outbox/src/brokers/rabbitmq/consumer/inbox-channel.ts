@@ -84,7 +84,7 @@ export class InboxChannel {
     else waiting.messages.delete(message);
     if (waiting.messages.size >= this.prefetchCount) {
       waiting.endReport ??= this.health.reportBlocked(
-        `waiting events fill "prefetchCount" (${this.prefetchCount}) of a RabbitMQ consumer, so it receives nothing. Raise "prefetchCount"`,
+        `waiting events fill "prefetchCount" (${this.prefetchCount}) of a RabbitMQ consumer, so it receives nothing. Raise "prefetchCount", or set "ordered: false" on a handler that needs no order`,
       );
     } else {
       waiting.endReport?.();
