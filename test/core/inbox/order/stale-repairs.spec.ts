@@ -6,6 +6,7 @@ import {
   type InboxConsumerOptions,
   InboxEvent,
   InboxModule,
+  InboxService,
   NonRetryableError,
   OnOutboxEvent,
   type OnOutboxEventOptions,
@@ -178,6 +179,58 @@ it("a restored producer's event that is kept for an operator holds back the late
   await sender.outbox.transaction(() => sender.outbox.emit([step('a', 4), step('a', 5), step('a', 6)]));
   await sender.dispatcher.drain();
   expect(applied).toEqual([2, 3]);
+});
+
+describe('an event whose handler passes a stale event to process()', () => {
+  async function book(inbox: InboxService, { step }: OrderStep): Promise<void> {
+    const position = { aggregateType: 'product', aggregateId: 'p', sequence: step };
+    const event = { id: `price-${step}`, type: 'price.set', payload: {}, ...position };
+    await inbox.process({ consumer: 'prices', event }, async () => undefined);
+  }
+
+  @Injectable()
+  class Listener {
+    constructor(private readonly inbox: InboxService) {}
+
+    @OnOutboxEvent('ledger', OrderStep)
+    on(event: OrderStep): Promise<void> {
+      return book(this.inbox, event);
+    }
+  }
+
+  @Controller()
+  class Route {
+    constructor(private readonly inbox: InboxService) {}
+
+    @Post('events')
+    @Inbox('ledger')
+    on(@InboxEvent(OrderStep) event: OrderStep): Promise<void> {
+      return book(this.inbox, event);
+    }
+  }
+
+  it.each(['listener', 'route'])('is not stale itself, and holds back the later events of a %s', async (kind) => {
+    const route = kind === 'route' ? closedAfterTest(await startInboxApp({ controllers: [Route] })) : undefined;
+    const transport = route && new HttpTransport({ url: `${route.url}/events`, secret: SECRET, requireInbox: true });
+    const sender = closedAfterTest(
+      await startOutboxApp(
+        transport
+          ? {
+              outbox: {
+                destinations: { ledger: { transport } },
+                routes: [{ events: [OrderStep, SkippableStep, OrderNoted], to: ['ledger'] }],
+              },
+            }
+          : { imports: [InboxModule.forRoot({ migrate: 'auto' })], providers: [Listener], outbox: { listeners: true } },
+      ),
+    );
+    await sender.outbox.transaction(() => sender.outbox.emit([step('a', 2), step('a', 1), step('a', 3)]));
+    await sender.dispatcher.drain();
+    const { database } = route ?? sender;
+    expect(await database.query("select event_id from processed_events where consumer_name = 'prices'")).toEqual([
+      { event_id: 'price-2' },
+    ]);
+  });
 });
 
 it('clearOutbox() lets the next test number an aggregate from 1 again', async () => {

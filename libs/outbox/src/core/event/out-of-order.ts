@@ -6,7 +6,7 @@ import type { ReceivedEvent } from './envelope.js';
  */
 export const OUT_OF_ORDER_HEADER = 'allow-out-of-order';
 
-/** Ends the error of an event that is certainly stale, from a listener and from a route. */
+/** Ends the error of a delivered event that is itself certainly stale. Its dead letter then blocks no later event. */
 export const STALE_STEP = 'Discard it, or redrive it with --allow-out-of-order to apply it anyway.';
 
 /** The problem in a route's response to such an event. It quotes no value, so an HTTP sender may always store it. */

@@ -38,7 +38,10 @@ export const applyInTransaction: ApplyEvent = (handler, event, call, signal) => 
   // Validate after the duplicate check, so that a duplicate is still acknowledged if the rules have become stricter.
   const work = async (manager: EntityManager): Promise<unknown> =>
     call({ manager, instance: await instanceFor(handler, event), envelope: event });
-  return inbox.service.process({ consumer, event, keepResult, onStale }, work, { signal, method: handler });
+  return inbox.service.process({ consumer, event, keepResult, onStale, isDelivery: true }, work, {
+    signal,
+    method: handler,
+  });
 };
 
 /** Records nothing and takes no connection, so a repeated delivery calls the handler again. */
@@ -56,7 +59,7 @@ export const applyWithoutTransaction: ApplyEvent = (handler, event, call) => {
 /** Fails an event that is not a duplicate, before its upcast and validation. */
 export function failUnlessDuplicate(error: Error): ApplyEvent {
   return ({ inbox, consumer, onStale }, event) =>
-    inbox.service.process({ consumer, event, onStale }, () => Promise.reject(error));
+    inbox.service.process({ consumer, event, onStale, isDelivery: true }, () => Promise.reject(error));
 }
 
 /** The delay of an event that waits for a deployment of its handler. */

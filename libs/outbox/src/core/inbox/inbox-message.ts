@@ -25,6 +25,8 @@ export interface InboxMessage {
   readonly keepResult?: boolean;
   /** What to do with a numbered event that is older than an applied one. Default: throw NonRetryableError. */
   readonly onStale?: StalePolicy | undefined;
+  /** @internal The sender has delivered this very event. An event that a handler passes to `process()` may be another one. */
+  readonly isDelivery?: true;
 }
 
 /** The outcome of `process()`: `processed` if this call ran the handler, or `duplicate` if an earlier call did. */

@@ -40,7 +40,7 @@ export class StaleEvents {
    */
   async skips(
     manager: EntityManager,
-    { consumer, event, onStale }: InboxMessage,
+    { consumer, event, onStale, isDelivery }: InboxMessage,
     { aggregate, sequence }: Position,
   ): Promise<boolean> {
     const stamp = { sequence, createdAtMs: timeOf(event) };
@@ -63,7 +63,9 @@ export class StaleEvents {
     }
     if (isAllowed) return false;
     const step =
-      age === 'older' ? STALE_STEP : 'Reconcile it, then discard it or redrive it with --allow-out-of-order.';
+      age === 'older' && isDelivery
+        ? STALE_STEP
+        : 'Reconcile it, then discard it or redrive it with --allow-out-of-order.';
     throw new NonRetryableError(
       `Event ${event.id} (sequence ${sequence}) ${PARKING_REASONS[age]}: consumer "${consumer}" has applied sequence ${applied.sequence} of ${event.aggregateType} ${event.aggregateId}. ${step}`,
       { problems: [`the event ${PARKING_REASONS[age]}. ${step}`] },
