@@ -253,17 +253,35 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       expect(linesAbout(app.warnings)).toEqual([]);
     });
 
-    it('rolls back if it then sets an error status itself', async () => {
-      const { controllers, expired, end } = slowRoute(setting(500));
+    it.each([500, 504])('rolls back if it then sets the status %i itself', async (status) => {
+      const { controllers, expired, end } = slowRoute(setting(status));
       const app = await start({
         controllers,
         prepare: (nest) => nest.useGlobalInterceptors(timeout(expired)).useGlobalFilters(filter(sending(504))),
       });
       expect(await app.send()).toMatchObject({ status: 504 });
       end();
-      await expect.poll(() => linesAbout(app.warnings)).toContainEqual(expect.stringContaining('error status'));
       await app.database.query('begin; lock table shipments; commit'); // waits for the end of the handler's transaction
       expect(await app.counts()).toEqual(NOTHING);
+      expect(linesAbout(app.warnings)).toContainEqual(expect.stringContaining('error status'));
+    });
+
+    it('commits if the filter of a second timeout sets another status', async () => {
+      const { controllers, expired, end } = slowRoute();
+      const second = gate();
+      const lateFilter = filter((reply) => {
+        reply.status(408);
+        setImmediate(end);
+      });
+      const app = await start({
+        controllers,
+        prepare: (nest) =>
+          nest.useGlobalInterceptors(timeout(second.opened), respondLate(expired)).useGlobalFilters(lateFilter),
+      });
+      expect(await app.send()).toMatchObject({ status: 504 });
+      second.open();
+      await app.database.query('begin; lock table shipments; commit');
+      expect(await app.counts()).toEqual(ONCE);
     });
 
     it('commits while a filter has set its status, but has not responded yet', async () => {

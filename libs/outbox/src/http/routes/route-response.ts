@@ -39,21 +39,14 @@ export class RouteResponse implements ResponseWatch {
   }
 
   reportsFailure({ event, isAwaited }: InboundMessage): boolean {
-    const { handler } = this;
-    const status = this.statusOfHandler(isAwaited);
-    if (status === undefined || status < 400) return false;
+    const { handler, raw, written } = this;
+    const status = written?.status ?? raw.statusCode;
+    const isOfHandler = written?.isByHandler ?? (isAwaited && !raw.headersSent);
+    if (status < 400 || !isOfHandler) return false;
     insistOnStatus(this.response, status);
     const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type, status };
     new Logger('Inbox').warn(logLine('handler rolled back, because it set an error status', fields));
     return true;
-  }
-
-  private statusOfHandler(isAwaited: boolean): number | undefined {
-    const { raw, written } = this;
-    if (written === undefined) return isAwaited && !raw.headersSent ? raw.statusCode : undefined;
-    if (written.isByHandler) return written.status;
-    // A timeout has responded, and the handler has set its own status since.
-    return written.status >= 400 && written.status !== raw.statusCode ? raw.statusCode : undefined;
   }
 
   /** Compares the runners, because shared code, such as a limiter, can respond from the context of another request. */
@@ -64,9 +57,25 @@ export class RouteResponse implements ResponseWatch {
 
   private beforeHeaders(status: number): void {
     if (this.raw.headersSent) return;
-    this.written = { status, isByHandler: status >= 400 && this.isInHandler?.() === true };
+    const isByHandler = this.isInHandler?.() === true;
+    this.written = { status, isByHandler };
+    if (!this.isRecorded && !isByHandler) this.watchLateStatus(status);
     if (!this.isRecorded) return;
     if (this.findJoinedRollback?.() !== undefined) insistOnStatus(this.response, 500);
     else if (this.hasJoinedCommit?.() !== false) this.raw.setHeader('inbox-receipt', 'committed');
+  }
+
+  /** A timeout has responded. The value alone cannot tell the handler's status from that of this timeout or another one. */
+  private watchLateStatus(sent: number): void {
+    let current = sent;
+    Object.defineProperty(this.raw, 'statusCode', {
+      configurable: true,
+      enumerable: true,
+      get: () => current,
+      set: (status: number) => {
+        current = status;
+        if (this.isInHandler?.()) this.written = { status, isByHandler: true };
+      },
+    });
   }
 }
