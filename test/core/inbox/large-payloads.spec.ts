@@ -156,3 +156,25 @@ describe('a large valid payload whose schema fills in one part from another', ()
     expect(answer.status).toBe(201);
   });
 });
+
+describe('a large invalid payload of a discriminated union', () => {
+  const start = usePrograms();
+
+  it('is not validated whole if a small list beside the discriminator is invalid too', async () => {
+    let longest = 0;
+    const measure = (list: unknown): unknown => {
+      longest = Math.max(longest, Array.isArray(list) ? list.length : 0);
+      return list;
+    };
+    const list = z.preprocess(measure, z.array(z.string()).optional());
+    const report = z.discriminatedUnion('kind', [z.object({ kind: z.literal('stock'), skus: list, notes: list })]);
+    @OutboxEvent('report.filed', { aggregate: 'report', aggregateId: 'id' })
+    class Filed extends eventSchema(z.object({ id: z.string(), report })) {}
+
+    const controllers = [handler('Reports', [Post('events'), Inbox('reports')], { parameters: [InboxEvent(Filed)] })];
+    const app = await start({ controllers });
+    const data = { id: '1', report: { kind: 'stock', skus: Array(20_000).fill(0), notes: Array(600).fill(0) } };
+    expect(await app.deliver({ id: randomUUID(), type: 'report.filed', data })).toMatchObject({ status: 422 });
+    expect(longest).toBeLessThan(20_000);
+  });
+});

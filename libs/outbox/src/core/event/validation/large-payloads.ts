@@ -17,6 +17,7 @@ interface Part {
   readonly container: object;
   /** Whether the container is a list or a dictionary, whose members are alike. */
   readonly isCollection: boolean;
+  /** The members that can be left out. */
   readonly keys: readonly Entry[0][];
 }
 
@@ -72,7 +73,7 @@ function* partsOf(container: object): Generator<Part> {
     json: isList ? group.map(([, item]) => item) : Object.fromEntries([...fields, ...group]),
     container,
     isCollection,
-    keys: group.map(([key]) => key),
+    keys: group.filter(([, member]) => isCollection || isComposite(member)).map(([key]) => key),
   });
   let group: Entry[] = [];
   let size = 0;
