@@ -13,7 +13,7 @@ import {
   UseFilters,
   UseInterceptors,
 } from '@nestjs/common';
-import { OutboxService } from 'nestjs-transactional-outbox';
+import { OutboxService, outsideTransaction } from 'nestjs-transactional-outbox';
 import { catchError, defer, from, lastValueFrom, map, mergeWith, of, tap } from 'rxjs';
 import { DataSource, type EntityManager } from 'typeorm';
 import { describe, expect, it, vi } from 'vitest';
@@ -253,8 +253,12 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       expect(linesAbout(app.warnings)).toEqual([]);
     });
 
-    it.each([500, 504])('rolls back if it then sets the status %i itself', async (status) => {
-      const { controllers, expired, end } = slowRoute(setting(status));
+    it.each([
+      ['another error status', setting(500)],
+      ['the same status', setting(504)],
+      ['an error status outside its transaction', (reply: Reply) => outsideTransaction(() => setting(500)(reply))],
+    ])('rolls back if it then sets %s', async (_, finish) => {
+      const { controllers, expired, end } = slowRoute(finish);
       const app = await start({
         controllers,
         prepare: (nest) => nest.useGlobalInterceptors(timeout(expired)).useGlobalFilters(filter(sending(504))),
@@ -264,6 +268,23 @@ describe.each(PLATFORMS)('an inbox route on %s', (platform) => {
       await app.database.query('begin; lock table shipments; commit'); // waits for the end of the handler's transaction
       expect(await app.counts()).toEqual(NOTHING);
       expect(linesAbout(app.warnings)).toContainEqual(expect.stringContaining('error status'));
+    });
+
+    it('rolls back if it had set an error status before the timeout replaced it', async () => {
+      const [expired, end] = [gate(), gate()];
+      const cleanUp = (reply: Reply) => {
+        reply.status(500);
+        expired.open();
+        return end.opened;
+      };
+      const app = await start({
+        controllers: route(cleanUp),
+        prepare: (nest) => nest.useGlobalInterceptors(timeout(expired.opened)).useGlobalFilters(filter(sending(504))),
+      });
+      expect(await app.send()).toMatchObject({ status: 504 });
+      end.open();
+      await app.database.query('begin; lock table shipments; commit');
+      expect(await app.counts()).toEqual(NOTHING);
     });
 
     it('commits if the filter of a second timeout sets another status', async () => {

@@ -1,8 +1,9 @@
 import type { EntityManager } from 'typeorm';
+import { enclosingEntries } from './ambient-context.js';
 import { clientOf, poolOf } from './connection/pg-client.js';
 import { isExhausted } from './connection/reserve-pool.js';
 import { RESTORE_SQL } from './scope/local-settings.js';
-import { currentScopes } from './scope/scope.js';
+import { Scope } from './scope/scope.js';
 import { scopeOn } from './typeorm/runner-hooks.js';
 
 // What the inbox needs to know about the transaction around a handler.
@@ -69,11 +70,11 @@ export function rollbackCheckOf({ queryRunner }: EntityManager): () => Pick<Roll
   return () => savepoint?.undone;
 }
 
-/** Returns a function that tells whether its caller belongs to the running call, and not merely to the same transaction. */
+/** Returns a function that tells whether its caller belongs to the running call, even in `outsideTransaction()`, and not merely to the same transaction. */
 export function callerCheckOf({ queryRunner }: EntityManager): () => boolean {
   const call = queryRunner && scopeOn(queryRunner);
   const isWithin = (scope: typeof call): boolean => scope !== undefined && (scope === call || isWithin(scope.parent));
-  return () => currentScopes().some(isWithin);
+  return () => enclosingEntries().some((entry) => entry instanceof Scope && isWithin(entry));
 }
 
 /** True once the commit of the manager's transaction has begun, or its connection is released. */

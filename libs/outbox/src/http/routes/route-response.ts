@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http';
+import { Http2ServerResponse } from 'node:http2';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
@@ -19,7 +20,10 @@ export class RouteResponse implements ResponseWatch {
   /** Set when the inbox has recorded the event. A transaction of the application may still have to commit it. */
   isRecorded = false;
   private readonly raw: ServerResponse;
-  private written: { readonly status: number; readonly isByHandler: boolean } | undefined;
+  /** The last status that code of the handler has set or sent. */
+  private handlerStatus = 0;
+  /** A later status is then the library's replacement of an early 2xx. */
+  private hasHandlerResponded = false;
   private isInHandler: (() => boolean) | undefined;
   private hasJoinedCommit: (() => boolean) | undefined;
   private findJoinedRollback: (() => object | undefined) | undefined;
@@ -33,16 +37,17 @@ export class RouteResponse implements ResponseWatch {
   }
 
   handlerBegins({ isJoined }: InboundMessage, manager: EntityManager): void {
-    this.isInHandler = isJoined ? callerCheckOf(manager) : () => this.isInTransactionOf(manager);
+    if (this.isInHandler === undefined) this.watchStatus();
+    const isInCall = callerCheckOf(manager);
+    this.isInHandler = () => isInCall() || (!isJoined && this.isInTransactionOf(manager));
     this.hasJoinedCommit = isJoined ? commitCheckOf(manager) : undefined;
     this.findJoinedRollback = isJoined ? rollbackCheckOf(manager) : undefined;
   }
 
   reportsFailure({ event, isAwaited }: InboundMessage): boolean {
-    const { handler, raw, written } = this;
-    const status = written?.status ?? raw.statusCode;
-    const isOfHandler = written?.isByHandler ?? (isAwaited && !raw.headersSent);
-    if (status < 400 || !isOfHandler) return false;
+    const { handler, raw } = this;
+    const status = isAwaited && !raw.headersSent ? raw.statusCode : this.handlerStatus;
+    if (status < 400) return false;
     insistOnStatus(this.response, status);
     const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type, status };
     new Logger('Inbox').warn(logLine('handler rolled back, because it set an error status', fields));
@@ -57,24 +62,31 @@ export class RouteResponse implements ResponseWatch {
 
   private beforeHeaders(status: number): void {
     if (this.raw.headersSent) return;
-    const isByHandler = this.isInHandler?.() === true;
-    this.written = { status, isByHandler };
-    if (!this.isRecorded && !isByHandler) this.watchLateStatus(status);
+    this.noteStatus(status);
+    this.hasHandlerResponded = this.isInHandler?.() === true;
     if (!this.isRecorded) return;
     if (this.findJoinedRollback?.() !== undefined) insistOnStatus(this.response, 500);
     else if (this.hasJoinedCommit?.() !== false) this.raw.setHeader('inbox-receipt', 'committed');
   }
 
-  /** A timeout has responded. The value alone cannot tell the handler's status from that of this timeout or another one. */
-  private watchLateStatus(sent: number): void {
-    let current = sent;
-    Object.defineProperty(this.raw, 'statusCode', {
+  private noteStatus(status: number): void {
+    if (!this.hasHandlerResponded && this.isInHandler?.()) this.handlerStatus = status;
+  }
+
+  /** The value alone cannot tell the handler's status from that of a timeout. */
+  private watchStatus(): void {
+    const { raw } = this;
+    // An HTTP/2 response keeps its status behind an accessor of its prototype, and an HTTP/1 response in a field.
+    const isHttp2: boolean = raw instanceof Http2ServerResponse;
+    const keeper: object = isHttp2 ? Http2ServerResponse.prototype : { statusCode: raw.statusCode };
+    const receiver = isHttp2 ? raw : keeper;
+    Object.defineProperty(raw, 'statusCode', {
       configurable: true,
       enumerable: true,
-      get: () => current,
+      get: () => Reflect.get(keeper, 'statusCode', receiver),
       set: (status: number) => {
-        current = status;
-        if (this.isInHandler?.()) this.written = { status, isByHandler: true };
+        Reflect.set(keeper, 'statusCode', status, receiver);
+        this.noteStatus(status);
       },
     });
   }
