@@ -22,7 +22,10 @@ export async function openNats(prefix: string, cleanup: Cleanup): Promise<Carrie
   const manager = await jetstreamManager(connection).catch(missing); // fails where JetStream is off
   for (const place of placesOf(prefix)) {
     await manager.streams.add({ name: place, subjects: [place], storage: 'memory' });
-    await cleanup.add(`the stream ${place} in NATS`, async () => void (await manager.streams.delete(place)));
+    await cleanup.add(`the streams ${place}* in NATS`, async () => {
+      // The active consumer keeps its lease in a second stream.
+      for await (const name of manager.streams.names()) if (name.startsWith(place)) await manager.streams.delete(name);
+    });
   }
   return { description: `NATS JetStream, at ${hostOf(url)}`, environment: { BROKER_URL: url } };
 }

@@ -24,7 +24,7 @@ export async function openRedis(prefix: string, cleanup: Cleanup): Promise<Carri
     );
   }
   await cleanup.add(`the streams ${prefix}-* in Redis`, async () => {
-    await client.del(...placesOf(prefix));
+    await client.del(...placesOf(prefix).flatMap((place) => [place, `${place}:active:${place}`]));
     client.disconnect();
   });
   return { description: `Redis Streams, at ${hostOf(url)}`, environment: { BROKER_URL: url } };

@@ -16,11 +16,13 @@ const shipping = {
   // All orders are claimed at once, and all those that are let through are on their way.
   batchesInFlight: 16,
 };
+// As a listener, inventory would run here too, and its events would also arrive twice.
+const inventory = { transport: new DeadlyTransport(destinations.inventory.transport, 0), ...shortLease };
 
 await NestFactory.createApplicationContext(
   await appModule(environment, {
     listeners: shortLease,
-    destinations: { shipping },
+    destinations: { shipping, ...(environment.TRANSPORT === 'in-process' && { inventory }) },
     routes: routes.filter(({ to }) => to.includes('shipping')),
     dispatcher,
     relay,
