@@ -24,7 +24,8 @@ class MortalCommits implements EntitySubscriberInterface {
 
 @Controller()
 class Shipping {
-  @Inbox('shipping')
+  // Some setups have competing consumers, and the tests count the effects that are out of order.
+  @Inbox('shipping', { onStale: 'apply' })
   @EventPattern<string[]>(['order.step', 'outbox.event.order'])
   async onStep(@InboxEnvelope() event: ReceivedEvent, @InboxTransaction() manager: EntityManager): Promise<void> {
     const { orderId, step } = event.payload as { orderId: string; step: number }; // written by the test

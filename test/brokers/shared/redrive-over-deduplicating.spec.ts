@@ -80,8 +80,9 @@ describe.each(BROKERS)('a broker that deduplicates messages: $name', ({ isSkippe
     proxy = await startTcpProxy(place.choice.url);
     const destination = {
       transport: transportOf({ ...place.choice, url: proxy.through(place.choice.url) }),
-      publishTimeoutMs: 500,
-      leaseMs: 2000,
+      // On a new connection, NatsTransport first waits two seconds for the stream's state, which the proxy swallows too.
+      publishTimeoutMs: place.choice.kind === 'jetstream' ? 4000 : 500,
+      leaseMs: 6000,
       retryBaseMs: 1,
       retryCapMs: 1,
       maxAttempts: 2,
@@ -136,7 +137,7 @@ describe.each(BROKERS)('a broker that deduplicates messages: $name', ({ isSkippe
               await drain();
               return (await letters.list()).length;
             },
-            { timeout: 15_000 },
+            { timeout: 30_000 },
           )
           .toBe(1);
         proxy.swallowFrames(undefined);
@@ -152,5 +153,6 @@ describe.each(BROKERS)('a broker that deduplicates messages: $name', ({ isSkippe
       await expect.poll(async () => (await drain()).delivered).toBe(1);
       expect(await place.messages()).toBe(before + 3);
     },
+    90_000,
   );
 });

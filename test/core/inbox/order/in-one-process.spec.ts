@@ -45,14 +45,14 @@ for (const broker of [...BROKERS, ...BROKERS.map(withoutSequences)]) {
       },
     );
 
-    it('are not blocked by a parked event of their aggregate, and a redrive applies the parked event after them', async () => {
+    it('are not blocked by a parked event of their aggregate, and a redrive that allows it applies the parked event after them', async () => {
       const [queue, ledger] = [await broker.open(), await openLedger()];
       await publish(queue, 'a:1', 'a:2');
       const service = await ledger.start(queue.consumer(), {
         work: (step, { number }) => step === 'a:1' && number === 1 && Promise.reject(new NonRetryableError('no')),
       });
       await expect.poll(ledger.effects, PATIENT).toEqual(['a:2']);
-      await service.get(ParkedMessageService).redrive();
+      await service.get(ParkedMessageService).redrive({}, {}, { allowOutOfOrder: true });
       expect(await ledger.effects()).toEqual(['a:2', 'a:1']);
     });
   });
