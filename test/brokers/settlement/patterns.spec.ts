@@ -64,17 +64,16 @@ for (const { name, mayLack, open } of OWN_SERVERS) {
     });
 
     // A JetStream stream has other subjects, in which the type may arrive.
-    it.skipIf(name === 'JetStream')(
-      'does not start if a handler for all messages would miss a type with its own handler',
-      async () => {
+    if (name !== 'JetStream') {
+      it('does not start if a handler for all messages would miss a type with its own handler', async () => {
         const queue = await open();
         const controllers = [
           inboxController('shipping', on('order.placed')),
           inboxController('audit', on(queue.place), {}),
         ];
         await expect(startConsumer(queue.consumer(), controllers)).rejects.toThrow(misses('audit', 'order.placed'));
-      },
-    );
+      });
+    }
 
     it('gives that handler all messages after the advice, beside handlers that miss nothing', async () => {
       const queue = await open();
