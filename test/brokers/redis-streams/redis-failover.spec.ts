@@ -91,6 +91,22 @@ describe.skipIf(mayLackRedis('redis'))('RedisStreamsTransport', { timeout: 60_00
     for (const transport of open({ minReplicas: 0 })) await publishAll(transport, [1]);
   });
 
+  it('does not take a failed search for replicas as proof that there are none', async () => {
+    const { primary } = await startPair('redis');
+    const info = () => Promise.reject(new Error('Command timed out'));
+    const redis = (): Redis => Object.assign(new Redis(primary.url, { enableReadyCheck: false }), { info });
+    const transport = closedAfterTest(new RedisStreamsTransport({ redis }));
+    expect(await publishOne(transport)).toEqual({ kind: 'unreachable', error: expect.stringContaining('timed out') });
+  });
+
+  it('sends for a user who may not look for replicas', async () => {
+    const { primary } = await startPair('redis');
+    await primary.client.call('ACL', 'SETUSER', 'orders', 'on', '>secret', '~*', '+@all', '-info');
+    const redis = (): Redis =>
+      new Redis(primary.url, { username: 'orders', password: 'secret', enableReadyCheck: false });
+    await publishAll(closedAfterTest(new RedisStreamsTransport({ redis })), [1]);
+  });
+
   it('with minReplicas in a cluster, counts the replicas of the node that has the stream', async () => {
     const seed = attach(await startRedisCluster());
     // A replication client is a replica as far as WAIT is concerned. Only the seed node gets one.

@@ -75,8 +75,14 @@ const OTHER_THAN_SELECT = /^(NOAUTH|BUSY|LOADING)\b/;
 export async function openSender<T extends Redis | Cluster>(client: T, minReplicas: number | undefined): Promise<T> {
   await openClient(client);
   if (minReplicas !== undefined) return client;
-  // The user may lack the permission for INFO.
-  const replication = await withDeadline('Redis', OPEN_TIMEOUT_MS, client.info('replication')).catch(() => '');
+  const replication = await withDeadline('Redis', OPEN_TIMEOUT_MS, client.info('replication')).catch(
+    async (error: unknown) => {
+      // Redis may refuse INFO, for example to a user without that permission.
+      if (Object(error).name === 'ReplyError') return '';
+      await closeClient(client);
+      throw error;
+    },
+  );
   const replicas = /^connected_slaves:([1-9]\d*)/m.exec(replication)?.[1];
   if (replicas === undefined) return client;
   await closeClient(client);
