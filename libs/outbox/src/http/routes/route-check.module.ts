@@ -22,7 +22,7 @@ export class InboxRouteCheckModule implements NestModule {
     const handlers = instances.find((instance) => instance instanceof InboxHandlers);
     const routes = handlers?.guardedMethods.filter((method) => method.isRoute && method.isOfController) ?? [];
     if (routes.length === 0) return;
-    for (const route of routes) handlers?.check.reportIfReplaced(route);
+    for (const route of routes) handlers?.check.refuseIfReplaced(route);
     const rivals = refuseHiddenRoutes(routes, { modules: this.modules, config: this.config, host: this.host });
     for (const instance of instances) if (instance instanceof HttpAdapter) instance.rivals = rivals;
   }

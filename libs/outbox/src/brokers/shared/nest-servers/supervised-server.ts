@@ -208,7 +208,7 @@ class SupervisedServer implements RoutedServer {
   }
 
   private guard(method: HandlerMethod): void {
-    this.handlers.check.reportIfReplaced(method);
+    this.handlers.check.refuseIfReplaced(method);
     if (this.inboxes.size === 0) this.attachAdapter(method);
     const { inbox } = this.handlers.inboxOf(method);
     if (this.inboxes.has(inbox)) return;

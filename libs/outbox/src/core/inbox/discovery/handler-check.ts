@@ -53,7 +53,7 @@ export class HandlerCheck {
    *
    * @throws ConfigurationError if that function has lost the inbox.
    */
-  reportIfReplaced(method: HandlerMethod): void {
+  refuseIfReplaced(method: HandlerMethod): void {
     const { controller, name } = method;
     const own: unknown = this.wrappers.find(({ metatype }) => metatype === controller)?.instance?.[name];
     if (typeof own !== 'function' || own === Reflect.get(controller.prototype, name)) return;
