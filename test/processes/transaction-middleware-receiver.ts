@@ -57,7 +57,7 @@ app.use((request: IncomingMessage, response: ServerResponse, next: () => void) =
   app
     .get(OutboxService)
     .transaction(work)
-    .catch(() => undefined);
+    .catch(() => undefined); // the rollback after an error status is intended
 });
 await app.listen(0, '127.0.0.1');
 await app.get(ParkedMessageService).redrive();
