@@ -103,6 +103,7 @@ describe('TLS settings in .env, for a server with a private certificate', () => 
     DB_: () => separate('DB_'),
     URL: () => `DATABASE_URL=${url}`,
     'URL with sslmode=disable': () => `DATABASE_URL=${url}?sslmode=disable`,
+    'URL with sslmode=no-verify': () => `DATABASE_URL=${url}?sslmode=no-verify`,
     socket: () => separate('PG', sockets),
     'socket URL': () => `DATABASE_URL=${url}?host=${sockets}`,
   };
@@ -128,59 +129,68 @@ describe('TLS settings in .env, for a server with a private certificate', () => 
   }
 
   it.each<[keyof typeof addresses, string, string]>([
-    ['PG', 'PGSSLMODE=require', 'encrypts'],
+    ['PG', 'PGSSLMODE=require', 'verifies'],
     ['PG', 'PGSSLMODE=no-verify', 'encrypts'],
-    ['PG', 'PGSSLMODE=" Required "', 'encrypts'],
+    ['PG', 'PGSSLMODE=" Required "', 'verifies'],
     ['PG', 'PGSSLMODE=verify-ca', 'verifies'],
     ['PG', 'PGSSLMODE=VERIFY_FULL', 'verifies'],
-    ['PG', 'PGSSLMODE=prefer', 'does not encrypt'],
+    ['PG', 'PGSSLMODE=prefer', 'verifies'],
     ['PG', 'PGSSLMODE=allow', 'does not encrypt'],
     ['PG', 'PGSSLMODE=disable', 'does not encrypt'],
     ['PG', 'PGSSLMODE=', 'does not encrypt'],
-    ['DB_', 'PGSSLMODE=require', 'encrypts'],
-    ['DB_', 'DB_SSLMODE=require', 'encrypts'],
+    ['PG', 'PGREQUIRESSL=1', 'verifies'],
+    ['DB_', 'PGSSLMODE=require', 'verifies'],
+    ['DB_', 'DB_SSLMODE=require', 'verifies'],
     ['DB_', 'DB_SSL_MODE=verify-full', 'verifies'],
     ['DB_', 'DB_SSL=no-verify', 'encrypts'],
-    ['DB_', 'DB_SSL=require', 'verifies'],
-    ['DB_', 'DB_SSL=on', 'encrypts'],
-    ['DB_', 'DB_SSLMODE=on', 'encrypts'],
-    ['DB_', 'DB_SSL=verify-full', 'verifies'],
-    ['DB_', 'DB_SSL_ENABLED=yes', 'encrypts'],
-    ['DB_', 'DB_SSL=true PGSSLMODE=require', 'verifies'],
-    ['DB_', 'DB_SSL=false PGSSLMODE=require', 'does not encrypt'],
-    ['URL', 'PGSSLMODE=require', 'encrypts'],
-    ['URL with sslmode=disable', 'PGSSLMODE=require', 'does not encrypt'],
+    ['DB_', 'DB_SSL=on', 'verifies'],
+    ['DB_', 'DB_SSL=false', 'does not encrypt'],
+    ['DB_', 'DB_SSL_ENABLED=yes', 'verifies'],
+    ['DB_', 'DB_SSL_CA=ca.pem REDIS_TLS=true', 'does not encrypt'],
+    ['DB_', 'DB_SSL=true PGSSLMODE=no-verify', 'verifies'],
+    ['DB_', 'DB_SSL=false PGSSLMODE=no-verify', 'encrypts'],
+    ['URL', 'PGSSLMODE=no-verify', 'encrypts'],
+    ['URL', 'DB_SSL=true', 'verifies'],
+    ['URL', 'DATABASE_USE_SSL=1', 'verifies'],
+    ['URL', 'POSTGRES_SSL=false', 'does not encrypt'],
+    ['URL with sslmode=disable', 'PGSSLMODE=require DB_SSL=maybe', 'does not encrypt'],
+    ['URL with sslmode=no-verify', 'DB_SSL=true', 'encrypts'],
     ['socket', 'PGSSLMODE=require', 'does not encrypt'],
-    ['socket URL', 'PGSSLMODE=require', 'does not encrypt'],
+    ['socket URL', 'DB_SSL=true', 'does not encrypt'],
   ])('%s and %s: the command %s', async (address, settings, expected) => {
-    const lines = settings.replace(' PG', '\nPG');
+    const lines = settings.replace(/ (?=\w+=)/, '\n');
     expect(await connection(`${addresses[address]()}\n${lines}`)).toEqual([expected]);
   });
 
-  it('an unknown value is skipped, with one warning that names its variable', async () => {
-    const warning = (name: string) => expect.stringContaining(`Warning: ${name} has an unknown value`);
-    expect(await connection(`${separate('PG')}\nPGSSLMODE=requir`)).toEqual(['does not encrypt', warning('PGSSLMODE')]);
-    expect(await connection(`${separate('DB_')}\nDB_SSL=maybe\nPGSSLMODE=require`)).toEqual([
-      'encrypts',
-      warning('DB_SSL'),
-    ]);
+  it('the variables also apply to the URL of the environment and to --url, unless it has its own mode', async () => {
+    expect(await connection('DB_SSL=true', {}, { url: url.href })).toEqual(['verifies']);
+    expect(await connection('DB_SSL=true', {}, { url: `${url}?sslmode=no-verify` })).toEqual(['encrypts']);
+    expect(await connection('DB_SSL=true', { DATABASE_URL: url.href })).toEqual(['verifies']);
+    expect(await connection('', { DATABASE_URL: url.href, DB_SSL: 'yes' })).toEqual(['verifies']);
+    expect(await connection('DB_SSL=true', { DATABASE_URL: url.href, DB_SSL: 'false' })).toEqual(['does not encrypt']);
   });
 
-  it("the environment's PGSSLMODE is left to pg, unless it asks for no TLS", async () => {
-    const file = `${separate('PG')}\nPGSSLMODE=require`;
-    expect(await connection(file, { PGSSLMODE: 'require' })).toEqual(['verifies']);
+  it.each([
+    ['PGSSLMODE', 'requir'],
+    ['DB_SSL', 'ture'],
+  ])('%s=%s exits with 2, from the file and from the environment', async (name, value) => {
+    const refusal = { code: 2, err: expect.stringContaining(`${name} has an unknown value`) };
+    const place = project({ '.env': `${addresses.URL()}\n${name}=${value}` });
+    expect(await outboxHere(['status'], place)).toMatchObject(refusal);
+    expect(await outboxHere(['status', '--url', url.href], { env: { [name]: value } })).toMatchObject(refusal);
+  });
+
+  it('a certificate that cannot be verified is reported with the steps', async () => {
+    const { err } = await outboxHere(['status'], project({ '.env': `${addresses.URL()}\nDB_SSL=true` }));
+    expect(err).toMatch(/self.signed certificate.*NODE_EXTRA_CA_CERTS.*sslmode=no-verify/);
+  });
+
+  it("a file cannot weaken the environment's PGSSLMODE", async () => {
+    const file = `${separate('PG')}\nPGSSLMODE=no-verify`;
     expect(await connection(file, { PGSSLMODE: 'disable' })).toEqual(['does not encrypt']);
     expect(await connection(file, { PGSSLMODE: 'disable' }, { dotenv: '.env' })).toEqual(['encrypts']);
-    expect(await connection(file, { PGSSLMODE: 'verify-full' }, { dotenv: '.env' })).toEqual(['verifies']);
-    const withOwnMode = addresses['URL with sslmode=disable']();
-    expect(await connection(withOwnMode, { PGSSLMODE: 'no-verify' })).toEqual(['does not encrypt']);
-    for (const [line, PGSSLMODE, expected] of [
-      ['DB_SSLMODE=require', 'verify-full', 'verifies'],
-      ['DB_SSL=no-verify', 'verify-full', 'verifies'],
-      ['DB_SSL=yes', 'verify-full', 'verifies'],
-      ['DB_SSL=true', 'no-verify', 'verifies'],
-    ] as const)
-      expect(await connection(`${separate('DB_')}\n${line}`, { PGSSLMODE })).toEqual([expected]);
+    expect(await connection(file, { PGSSLMODE: 'require' }, { dotenv: '.env' })).toEqual(['verifies']);
+    expect(await connection(`${separate('DB_')}\nDB_SSL=no-verify`, { PGSSLMODE: 'require' })).toEqual(['verifies']);
   });
 });
 

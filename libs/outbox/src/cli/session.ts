@@ -23,6 +23,7 @@ import { RestoredEvents } from '../wal/reader/postgres-reader-store.js';
 import { type ConnectionOptions, connectionFlags } from './command-line.js';
 import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
 import type { LoadedConfig } from './configuration/outbox-config.js';
+import { tlsFor, type Variables } from './configuration/tls-variables.js';
 import { emptyUrlWarning, isEmptyUrl } from './empty-url.js';
 import { findOtherTables, type OtherTables } from './other-tables.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
@@ -52,18 +53,31 @@ export class Session {
   /** @throws UsageError if no database is configured. */
   get connectionOptions(): DataSourceOptions {
     const { configured } = this;
-    if (this.given.url !== undefined) return withUrl(configured, this.given.url);
-    if (configured !== undefined) return configured;
+    const { url } = this.given;
+    if (configured !== undefined) return url === undefined ? configured : withUrl(configured, url);
+    this.found ??= this.optionsFromVariables();
+    return this.found;
+  }
+
+  private optionsFromVariables(): DataSourceOptions {
     const { env, workingDirectory } = this.terminal;
-    const { dotenv } = this.given;
-    if (dotenv === undefined && env.DATABASE_URL) return { type: 'postgres', url: env.DATABASE_URL };
-    const file = readEnvFile(dotenv, workingDirectory);
-    const variables = dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file };
-    this.found ??= databaseIn(variables, env.PGSSLMODE, (text) => this.terminal.log(text));
-    if (this.found !== undefined) return this.found;
-    throw new UsageError(
-      'no database is configured. Pass --config or --url, or set DATABASE_URL in the environment or in .env.',
-    );
+    const { dotenv, url = (dotenv === undefined && env.DATABASE_URL) || undefined } = this.given;
+    const variables = (): Variables => {
+      const file = readEnvFile(dotenv, workingDirectory);
+      return dotenv === undefined ? { ...file, ...env } : { ...env, DATABASE_URL: undefined, ...file };
+    };
+    const address = url === undefined ? databaseIn(variables()) : { url };
+    if (address === undefined) {
+      throw new UsageError(
+        'no database is configured. Pass --config or --url, or set DATABASE_URL in the environment or in .env.',
+      );
+    }
+    // node-postgres reads the environment's PGSSLMODE, so a file cannot weaken it.
+    const tls = tlsFor('url' in address ? address.url : address.host, () => [
+      variables(),
+      { PGSSLMODE: env.PGSSLMODE },
+    ]);
+    return { type: 'postgres', ...address, ...tls };
   }
 
   /** @throws Failure when the database is unreachable, or is a standby and the command writes. */
@@ -305,8 +319,12 @@ export async function connect(options: DataSourceOptions): Promise<DataSource> {
   try {
     return await dataSource.initialize();
   } catch (error) {
+    const tlsAdvice =
+      isPostgres && options.ssl
+        ? 'The settings ask for TLS. To trust a private certificate, set NODE_EXTRA_CA_CERTS; to override them, end the URL with ?sslmode=no-verify or ?sslmode=disable.'
+        : 'For TLS, see "Connecting" in docs/operations/cli.md.';
     throw new Failure(
-      `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running. For TLS, see "Connecting" in docs/operations/cli.md.`,
+      `${describeAddress(options)} is unreachable: ${describeError(error)}. Check the address, the database name and that the server is running. ${tlsAdvice}`,
       error,
     );
   }
@@ -326,8 +344,8 @@ function describeAddress(options: DataSourceOptions): string {
 }
 
 /** The configured options with `url` as their only address. Other settings, such as TLS, remain. */
-function withUrl(configured: DataSourceOptions | undefined, url: string): DataSourceOptions {
-  if (configured?.type !== 'postgres') return { type: 'postgres', url };
+function withUrl(configured: DataSourceOptions, url: string): DataSourceOptions {
+  if (configured.type !== 'postgres') return { type: 'postgres', url };
   const settings = withoutAddress({ ...configured, ...configured.replication?.master });
   return { ...settings, extra: withoutAddress(configured.extra ?? {}), type: 'postgres', url };
 }

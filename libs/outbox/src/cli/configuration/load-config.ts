@@ -9,6 +9,7 @@ import { describeError } from '../../core/support/log-text.js';
 import { loadTypeScript } from '../init/project.js';
 import { UsageError } from '../terminal.js';
 import type { LoadedConfig } from './outbox-config.js';
+import type { Variables } from './tls-variables.js';
 
 const FILE_NAMES = ['outbox.config.js', 'outbox.config.mjs', 'outbox.config.cjs'];
 const KEYS = ['dataSource', 'outbox', 'inbox', 'app'];
@@ -132,8 +133,6 @@ function compileDecorators(source: string, directory: string): string {
   });
 }
 
-type Variables = Readonly<Record<string, string | undefined>>;
-
 /** The variables of `file`, or of `.env` if it exists. @throws UsageError when the file cannot be read as text. */
 export function readEnvFile(file: string | undefined, workingDirectory: string): Variables {
   const path = resolve(workingDirectory, file ?? '.env');
@@ -149,22 +148,11 @@ export function readEnvFile(file: string | undefined, workingDirectory: string):
   return dotenv.parse(bytes);
 }
 
-/**
- * Reads `DATABASE_URL`, or variables such as `DB_HOST` and `DB_NAME`.
- *
- * @param ownMode `PGSSLMODE` of the environment. If it asks for TLS, node-postgres applies it.
- * @throws UsageError if ambiguous or invalid.
- */
-export function databaseIn(
-  variables: Variables,
-  ownMode: string | undefined,
-  warn: (text: string) => void,
-): DataSourceOptions | undefined {
-  const isLeftToDriver = /^(prefer|require|verify-ca|verify-full|no-verify)$/.test(ownMode ?? '');
-  if (variables.DATABASE_URL) {
-    const url = expandUrl(variables.DATABASE_URL, variables);
-    return { type: 'postgres', url, ...(!isLeftToDriver && tlsIn(variables, [], url, warn)) };
-  }
+export type DatabaseAddress = { readonly url: string } | { readonly host: string };
+
+/** Reads `DATABASE_URL`, or variables such as `DB_HOST` and `DB_NAME`. @throws UsageError if ambiguous or invalid. */
+export function databaseIn(variables: Variables): DatabaseAddress | undefined {
+  if (variables.DATABASE_URL) return { url: expandUrl(variables.DATABASE_URL, variables) };
   const found = ['DATABASE_', 'DB_', 'POSTGRES_', 'TYPEORM_', 'PG'].flatMap((prefix) => {
     const read = (...names: string[]) => names.map((name) => variables[prefix + name]).find(Boolean);
     const [host, database, port = '5432'] = [read('HOST'), read('NAME', 'DATABASE', 'DB'), read('PORT')];
@@ -172,34 +160,12 @@ export function databaseIn(
     if (!/^\d+$/.test(port))
       throw new UsageError(`${prefix}PORT is ${JSON.stringify(port)}, which is not a port number.`);
     const credentials = { username: read('USERNAME', 'USER'), password: read('PASSWORD', 'PASS') };
-    const tlsNames = ['SSL', 'SSL_ENABLED', 'SSLMODE', 'SSL_MODE'].map((name) => prefix + name);
-    const insists = /^(true|1|require)$/i.test(read('SSL', 'SSL_ENABLED') ?? '');
-    const tls = insists ? { ssl: true } : !isLeftToDriver && tlsIn(variables, tlsNames, host, warn);
-    return [
-      { prefix, options: { type: 'postgres', host, port: Number(port), database, ...credentials, ...tls } as const },
-    ];
+    return [{ prefix, options: { host, port: Number(port), database, ...credentials } }];
   });
   if (found.length <= 1) return found[0]?.options;
   throw new UsageError(
     `${found.map(({ prefix }) => `${prefix}HOST`).join(' and ')} are set. Select a database with --url or --config.`,
   );
-}
-
-/** A host or URL that names a Unix socket, for which psql ignores TLS settings. */
-const SOCKET = /^(\/|socket:)|[?&]host=(\/|%2F)|(\/\/|@)%2F[^@]*$/i;
-
-/** The first known value of `names` and `PGSSLMODE` decides. As in psql, the mode `require` does not verify. */
-function tlsIn(variables: Variables, names: readonly string[], address: string, warn: (text: string) => void) {
-  if (SOCKET.test(address)) return {};
-  for (const name of new Set([...names, 'PGSSLMODE'])) {
-    const value = variables[name]?.toLowerCase().replaceAll(/[\s_-]/g, '');
-    if (!value) continue;
-    if (/^(false|0|no|off|none|disabled?|allow|prefer(red)?)$/.test(value)) return {};
-    if (/^verify(ca|full)$/.test(value)) return { ssl: true };
-    if (/^(true|1|yes|on|enabled?|required?|noverify)$/.test(value)) return { ssl: { rejectUnauthorized: false } };
-    warn(`Warning: ${name} has an unknown value, so it does not turn on TLS. Use verify-full, no-verify or disable.`);
-  }
-  return {};
 }
 
 function expandUrl(template: string, variables: Variables): string {
