@@ -69,14 +69,14 @@ describe('mounting the dashboard', () => {
 });
 
 describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
-  /** Without options, for the tests that need none. */
+  /** Lets everyone in, for the tests that need no options. */
   let plain: DashboardApp;
   let app: DashboardApp;
   const start = async (options: DashboardAppOptions): Promise<void> => {
     app = await startDashboardApp({ platform, ...options });
   };
   beforeAll(async () => {
-    plain = await startDashboardApp({ platform });
+    plain = await startDashboardApp({ platform, dashboard: { guards: [{ canActivate: () => true }] } });
   });
   beforeEach(() => {
     app = plain;
@@ -132,7 +132,9 @@ describe.each(PLATFORMS)('the dashboard on %s', (platform) => {
   });
 
   it('accepts changes from an origin in allowedOrigins when a proxy replaces Host', async () => {
-    await start({ dashboard: { allowedOrigins: ['https://admin.example.com'] } });
+    await start({
+      dashboard: { guards: [{ canActivate: () => true }], allowedOrigins: ['https://admin.example.com'] },
+    });
     await refused(app.post('destinations/pause', PAUSE, { origin: 'http://admin.example.com' }), 403);
     expect((await app.post('destinations/pause', PAUSE, { origin: 'https://admin.example.com' })).status).toBe(200);
   });

@@ -13,7 +13,8 @@ export interface OutboxDashboardOptions {
   readonly path: string;
   /**
    * Guard classes or instances, as for `@UseGuards()`; their dependencies come from `imports`. Required unless NODE_ENV
-   * is `development` or `test`. Anyone who passes them can read payloads, and replay or discard events.
+   * is `development` or `test`, and for any request that does not come directly from the same machine. Anyone who passes
+   * them can read payloads, and replay or discard events.
    */
   readonly guards?: readonly (Type<CanActivate> | CanActivate)[];
   /** Applied to every controller of the dashboard, for example `[Public(), SkipThrottle()]`. They do not replace `guards`. */
