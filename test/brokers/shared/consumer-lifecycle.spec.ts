@@ -63,9 +63,8 @@ describe.skipIf(rabbitmq.mayLack)('a consumer in a hybrid application', () => {
     await app.init();
     await app.startAllMicroservices();
     const health = () => app.get(InboxHealthIndicator).isHealthy('inbox').inbox;
-    await expect
-      .poll(health, PATIENT)
-      .toMatchObject({ status: 'down', reasons: [expect.stringContaining('Shipping.onPlaced')] });
+    await expect.poll(health, PATIENT).toMatchObject({ status: 'down', reasons: ['stalled'] });
+    expect(app.get(InboxHealthService).check().reasons).toEqual([expect.stringContaining('Shipping.onPlaced')]);
     expect(errors).toContainEqual(expect.stringContaining('handler stalled'));
     release();
     await expect.poll(health, PATIENT).toEqual({ status: 'up', ignored: 0 });

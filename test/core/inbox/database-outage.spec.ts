@@ -101,13 +101,14 @@ describe.each([CUT_OFF, SILENT, READ_ONLY])('while the database $name', ({ begin
       const scene = await start();
       const { app } = scene;
       const reasons = [expect.stringContaining(`consumer "${consumer}" cannot use its database`)];
-      const degraded = { status: 'degraded', reasons, ignored: 0 };
+      const degraded = { status: 'degraded', reasons, conditions: ['database'], ignored: 0 };
+      const indicator = { status: 'degraded', reasons: ['database'], ignored: 0 };
       const end = await begin(scene);
 
       // The first request may find a pooled connection, and the second one opens its own.
       for (let request = 0; request < 2; request += 1) {
         expect(retryHeadersOf(await deliver(app))).toEqual([503, '5', null]);
-        expect(healthOf(app)).toEqual({ service: degraded, indicator: degraded });
+        expect(healthOf(app)).toEqual({ service: degraded, indicator });
       }
 
       await end();

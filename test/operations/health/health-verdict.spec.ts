@@ -54,7 +54,7 @@ describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () =>
       page: { status: 'failing', lastError: ERROR },
       code: 1,
       cli: { status: 'degraded', conditions, lastError: ERROR, failures: 0 },
-      terminus: { status: 'degraded', shipping: expect.stringContaining(ERROR) },
+      terminus: { status: 'degraded', shipping: conditions.join(', ') },
     });
     expect((await status()).out).toMatch(new RegExp(`^shipping +failing[^]*${ERROR}`, 'm'));
   });
@@ -86,7 +86,7 @@ describe('the dashboard, outbox status and Terminus', { timeout: 60_000 }, () =>
     expect(await verdicts()).toMatchObject({
       page: { status: 'degraded' },
       code: 1,
-      terminus: { status: 'degraded', shipping: `3 dead letters; last error: ${ERROR}` },
+      terminus: { status: 'degraded', shipping: 'dead letters' },
     });
     await app.database.query('update outbox_destination set progressed_at = null');
     await app.app.get(DeadLetterService).redrive({ destination: 'shipping' }, byHand);

@@ -157,7 +157,7 @@ describe('the health of an outbox', () => {
     await app.module.get(DestinationService).pause('memory', byHand);
     await expect(controller.check()).resolves.toMatchObject({
       status: 'degraded',
-      details: { outbox: { status: 'degraded', memory: 'paused by an operator' } },
+      details: { outbox: { status: 'degraded', memory: 'paused' } },
     });
     await app.module.get(DestinationService).resume('memory', byHand);
     await emit(noted(randomUUID()));
@@ -165,7 +165,7 @@ describe('the health of an outbox', () => {
     await expect(controller.check()).rejects.toMatchObject({
       response: {
         status: 'error',
-        error: { outbox: { status: 'down', memory: expect.stringContaining('nothing delivered') } },
+        error: { outbox: { status: 'down', memory: 'stopped' } },
       },
     });
   });
@@ -175,7 +175,7 @@ describe('the health of an outbox', () => {
     await shutOut(app.database);
     try {
       await expect(app.module.get(HealthController).check()).rejects.toMatchObject({
-        response: { error: { outbox: { status: 'down' } } },
+        response: { error: { outbox: { status: 'down', message: 'the database could not be read' } } },
       });
     } finally {
       await letInAgain(app.database);

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { OutboxHealthService } from 'nestjs-transactional-outbox';
-import { OutboxHealthIndicator } from 'nestjs-transactional-outbox/health';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
@@ -32,7 +31,6 @@ it('health names the oldest event that keeps failing without spending attempts',
   expect((await health.check()).destinations).toMatchObject([{ status: 'degraded', refusedEvent: { eventId, error } }]);
   const sentence = new RegExp(`event ${eventId} has been failing for 6\\d min.*503 for \\[sensitive]`);
   expect((await outboxHere(['status', '--url', app.database.url])).out).toMatch(sentence);
-  expect(JSON.stringify(await new OutboxHealthIndicator(health).isHealthy('outbox'))).toMatch(sentence);
 });
 
 it('`status` reports an old backlog behind a pause, and fails for it only with --strict', async () => {

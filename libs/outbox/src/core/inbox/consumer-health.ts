@@ -14,6 +14,12 @@ export interface ServerState {
   readonly ignored?: number;
 }
 
+/** A cause of an unhealthy status. Only the reason can quote an error. */
+interface Finding {
+  readonly condition: 'not receiving' | 'database' | 'stalled' | 'blocked' | 'lost commit';
+  readonly reason: string;
+}
+
 interface Outage {
   readonly reason: string;
   readonly firstRetryAt: number;
@@ -107,7 +113,7 @@ export class ConsumerHealth {
   }
 
   /** A database failure is a problem only when a retry has failed too; a single deadlock is routine. */
-  get problems(): readonly string[] {
+  get problems(): readonly Finding[] {
     const servers = this.servers.flatMap(({ name, read }) => {
       const { state, reason = 'not receiving' } = read();
       return state === 'down' ? [`${name}: ${reason}`] : [];
@@ -119,11 +125,16 @@ export class ConsumerHealth {
       ({ handler }) => `${handler} has not finished a message within ${this.stalledAfterMs} ms`,
     );
     const blocks = [...this.blocks].filter(({ downAt }) => downAt <= monotonicMs()).map(({ reason }) => reason);
-    return [...servers, ...outages, ...new Set([...stalls, ...blocks])];
+    return [
+      ...findings('not receiving', servers),
+      ...findings('database', outages),
+      ...findings('stalled', stalls),
+      ...findings('blocked', blocks),
+    ];
   }
 
   /** Consumers whose last event met a database outage, lost commits, and blocked consumers. */
-  get warnings(): readonly string[] {
+  get warnings(): readonly Finding[] {
     const refusals = [...withoutExpired(this.refusals)].map(([consumer, { reason }]) =>
       describeOutage(consumer, reason),
     );
@@ -133,12 +144,17 @@ export class ConsumerHealth {
         ({ consumer, eventId }) =>
           `consumer "${consumer}" acknowledged event ${eventId}, but its commit failed. Redrive the parked message`,
       );
-    return [...refusals, ...losses, ...new Set([...this.blocks].map(({ reason }) => reason))];
+    const blocks = [...this.blocks].map(({ reason }) => reason);
+    return [...findings('database', refusals), ...findings('lost commit', losses), ...findings('blocked', blocks)];
   }
 
   private currentOutages(): ReadonlyMap<string, Outage> {
     return withoutExpired(this.outages);
   }
+}
+
+function findings(condition: Finding['condition'], reasons: readonly string[]): Finding[] {
+  return reasons.map((reason) => ({ condition, reason }));
 }
 
 function withoutExpired<T extends { readonly expiresAt: number }>(byConsumer: Map<string, T>): ReadonlyMap<string, T> {

@@ -189,17 +189,6 @@ function idleMsOf(signs: VitalSigns, oldestMs = 0): number {
   return signs.isInFlight ? 0 : Math.min(dueMs, progressMs, signs.failureMs ?? Number.POSITIVE_INFINITY);
 }
 
-/** The reasons, followed by the last error unless one of them quotes it, and by the refused event. */
-export function explainHealth({
-  reasons,
-  lastError,
-  refusedEvent,
-}: Pick<DestinationHealth, 'reasons' | 'lastError' | 'refusedEvent'>): string {
-  const isNew = lastError !== undefined && !reasons.some((reason) => reason.endsWith(`: ${lastError}`));
-  const refused = refusedEvent === undefined ? [] : [describeRefusedEvent(refusedEvent)];
-  return [...reasons, ...(isNew ? [`last error: ${lastError}`] : []), ...refused].join('; ');
-}
-
 export function describeRefusedEvent({
   eventId,
   failingMs,

@@ -16,8 +16,10 @@ export interface InboxHealth {
    * full of waiting events is `degraded`, and `down` after `stalledAfterMs`.
    */
   readonly status: 'up' | 'degraded' | 'down';
-  /** One line for each problem. */
+  /** One line for each problem. It can quote an error. */
   readonly reasons: readonly string[];
+  /** The kinds of these problems: `not receiving`, `database`, `stalled`, `blocked` or `lost commit`. Absent if the status is `up`. */
+  readonly conditions?: readonly string[];
   /** Messages that were skipped since startup because no handler subscribes to their type. */
   readonly ignored: number;
 }
@@ -29,8 +31,14 @@ export class InboxHealthService {
   /** Returns the last known state, without contacting the database or a broker. */
   check(): InboxHealth {
     const { problems, warnings, ignored } = this.consumers;
-    if (problems.length > 0) return { status: 'down', reasons: [...new Set([...problems, ...warnings])], ignored };
-    return { status: warnings.length > 0 ? 'degraded' : 'up', reasons: warnings, ignored };
+    const found = [...problems, ...warnings];
+    if (found.length === 0) return { status: 'up', reasons: [], ignored };
+    return {
+      status: problems.length > 0 ? 'down' : 'degraded',
+      reasons: [...new Set(found.map(({ reason }) => reason))],
+      conditions: [...new Set(found.map(({ condition }) => condition))],
+      ignored,
+    };
   }
 }
 

@@ -1,9 +1,10 @@
-import { Inject, Injectable, Optional } from '@nestjs/common';
+import { Inject, Injectable, Logger, Optional } from '@nestjs/common';
 import type { HealthIndicatorResult, HealthIndicatorService } from '@nestjs/terminus';
 import * as terminus from '@nestjs/terminus';
-import { describeError } from '../../../core/support/log-text.js';
+import { ConfigurationError } from '../../../core/support/errors.js';
+import { describeError, logLine } from '../../../core/support/log-text.js';
 import { warnAboutVersions } from '../../../core/support/optional-packages.js';
-import { explainHealth, type HealthThresholds, type OutboxHealth, OutboxHealthService } from '../health.service.js';
+import { type HealthThresholds, type OutboxHealth, OutboxHealthService } from '../health.service.js';
 import { InboxHealthService } from '../inbox-health.service.js';
 
 /** Terminus 10 does not export `HealthIndicatorService`, and later versions need not export `HealthCheckError`. */
@@ -40,7 +41,7 @@ function indicatorSession<Key extends string>(
   };
 }
 
-/** The reasons for an unhealthy status, keyed by destination name, `the relay` or `the database`. */
+/** The conditions behind an unhealthy status, keyed by destination name, `the relay` or `the database`. */
 interface Details {
   readonly [destination: string]: string;
 }
@@ -50,6 +51,8 @@ interface Details {
  * reader, or the database is unavailable. It is `degraded` on lag, dead letters, expired leases, a pause, failing
  * endpoints, or a failing, undecided or unreachable destination. Before Terminus 12.1, `degraded` is reported as `up`
  * with the same details. No version fails a check for it, so alert on the status of `OutboxHealthService.check()`.
+ *
+ * A health route is often public, so the details name conditions and never quote an error. That service has the reasons.
  */
 @Injectable()
 export class OutboxHealthIndicator {
@@ -70,7 +73,9 @@ export class OutboxHealthIndicator {
     try {
       health = await this.health.check(thresholds);
     } catch (error) {
-      return indicator.down({ message: describeError(error) });
+      if (error instanceof ConfigurationError) return indicator.down({ message: describeError(error) });
+      new Logger('Outbox').error(logLine('health check failed', { error: describeError(error) }));
+      return indicator.down({ message: 'the database could not be read' });
     }
     const details = detailsOf(health);
     if (health.status === 'down') return indicator.down(details);
@@ -82,9 +87,9 @@ export class OutboxHealthIndicator {
 function detailsOf({ destinations, relay, database }: OutboxHealth): Details {
   const unwell = destinations.filter(({ status }) => status !== 'up');
   return {
-    ...Object.fromEntries(unwell.map((health) => [health.destination, explainHealth(health)])),
-    ...(database !== undefined && { 'the database': database }),
-    ...(relay?.status === 'down' && { 'the relay': relay.reasons.join('; ') }),
+    ...Object.fromEntries(unwell.map(({ destination, conditions = [] }) => [destination, conditions.join(', ')])),
+    ...(database !== undefined && { 'the database': 'prevents delivery' }),
+    ...(relay?.status === 'down' && { 'the relay': 'is not reading the WAL' }),
   };
 }
 
@@ -101,12 +106,12 @@ export class InboxHealthIndicator {
     warnAboutVersions('@nestjs/terminus');
   }
 
-  /** Returns the result of `InboxHealthService.check()` under the given key. */
+  /** Returns the status of `InboxHealthService.check()` under the given key. Its `reasons` are the conditions, without any error text. */
   isHealthy<const Key extends string>(key: Key): HealthIndicatorResult<Key> {
-    const { status, reasons, ignored } = this.health.check();
+    const { status, conditions, ignored } = this.health.check();
     const indicator = indicatorSession(this.indicators, key);
     if (status === 'up') return indicator.up({ ignored });
-    const details = { reasons, ignored };
+    const details = { reasons: conditions, ignored };
     if (status === 'down') return indicator.down(details);
     return indicator.degraded ? indicator.degraded(details) : indicator.up(details);
   }
