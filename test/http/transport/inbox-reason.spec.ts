@@ -10,6 +10,7 @@ import {
   NonRetryableError,
   OutboxEvent,
   type OutgoingEvent,
+  RetryLaterError,
   Sensitive,
 } from 'nestjs-transactional-outbox';
 import { HttpTransport, type HttpTransportOptions } from 'nestjs-transactional-outbox/http';
@@ -141,6 +142,49 @@ it("the receiver's log masks a sensitive value in the problems that a handler re
   const { url, warnings } = await startReceiver({ controllers: [Guests] });
   await send(url, {}, { email: 'bob@example.com' });
   expect(warnings).toContainEqual(expect.stringMatching(/^message refused.*problems="unknown \[sensitive]"/));
+});
+
+describe('a value that only the receiver marks as sensitive', () => {
+  @OutboxEvent('user.joined', { aggregate: 'user' })
+  class Member {
+    @AggregateId() userId: string;
+    @Sensitive() age: string;
+  }
+  const refusing = (refuse: (member: Member) => Error) => {
+    @Controller()
+    class Members {
+      @Post('events')
+      @Inbox('members')
+      async take(@InboxEvent(Member) member: Member): Promise<void> {
+        throw refuse(member);
+      }
+    }
+    return startReceiver({ controllers: [Members] });
+  };
+
+  it("is masked in the sender's dead letter, which keeps the field and the rule", async () => {
+    const { url } = await refusing(({ age }) => new InboxRefusedError('no', 422, { problems: [`age ${age} is low`] }));
+    expect((await send(url)).error).toBe('responded 422. INBOX_REFUSED: age [sensitive] is low');
+  });
+
+  it.each([
+    (text: string) => new NonRetryableError(text),
+    (text: string) => new RetryLaterError(text, 1000),
+    (text: string) => new InboxRefusedError(text, 400),
+  ])("is masked in the message of the handler's error (%#)", async (create) => {
+    const { url } = await refusing(({ age }) => create(`${age} is low`));
+    let response = '';
+    const onAttempt: HttpTransportOptions['onAttempt'] = (_, { responseStart }) => {
+      response = new TextDecoder().decode(responseStart);
+    };
+    await send(url, { onAttempt });
+    expect(JSON.parse(response).message).toBe('[sensitive] is low');
+  });
+
+  it('leaves the text by which a sender recognizes a stale event', async () => {
+    const { url } = await refusing(() => new InboxRefusedError('no', 422, { problems: [STALE_PROBLEM] }));
+    expect((await send(url, {}, { age: 'stale' })).error).toContain(STALE_PROBLEM);
+  });
 });
 
 const REFUSAL = { statusCode: 422, code: 'INBOX_REFUSED', message: 'a secret', problems: ['age is wrong'] };

@@ -39,7 +39,7 @@ export interface Retry {
  * `events` are those that the error may quote. The status is logged only if `isHttp`, because no other sender gets one.
  */
 export function logFailure({ error, handler, event }: HandlerFailure, { events = [event], isHttp = false } = {}): void {
-  const mask = (text: string): string => maskReceived(text, handler, ...events);
+  const mask = maskerOf(handler, ...events);
   const logger = new Logger('Inbox');
   const fields = { consumer: handler.consumer, handler: handler.where, id: event?.id, type: event?.type };
   if (error instanceof InboxConflictError) {
@@ -73,16 +73,18 @@ export function receivedPaths(handler: WithClasses, { type, version, payload }: 
   return paths.length === 0 || classes.some((known) => known.version === version) ? paths : [[]];
 }
 
-/** Masks the sensitive values of these events in a text that is logged or stored. */
-export function maskReceived(
-  text: string,
+/** Returns a function that masks the sensitive values of these events in a text that is logged, stored or sent. */
+export function maskerOf(
   handler: WithClasses,
   ...events: readonly (ReceivedEvent | undefined)[]
-): string {
-  const values = events.flatMap((event) =>
-    event ? [...sensitiveValues(event.payload, receivedPaths(handler, event)), ...valuesToMask(event.payload)] : [],
-  );
-  return maskText(text, values);
+): (text: string) => string {
+  let values: readonly string[] | undefined;
+  return (text) => {
+    values ??= events.flatMap((event) =>
+      event ? [...sensitiveValues(event.payload, receivedPaths(handler, event)), ...valuesToMask(event.payload)] : [],
+    );
+    return maskText(text, values);
+  };
 }
 
 /** Instantiates the event, because only an instance reveals `@Sensitive` in the classes that `@Type` nests. */

@@ -4,7 +4,7 @@ import { isInaccessible } from '../database/sql-state.js';
 import type { ReceivedEvent } from '../event/envelope.js';
 import type { HandlerAttempt, ListenerAttempt } from '../event/handlers.js';
 import { type ApplyEvent, applyInTransaction, applyWithoutTransaction } from '../inbox/apply-event.js';
-import { ContentionError, DatabaseOutageError, logFailure, maskReceived } from '../inbox/failure.js';
+import { ContentionError, DatabaseOutageError, logFailure, maskerOf } from '../inbox/failure.js';
 import type { GuardedHandler } from '../inbox/guarded-handler.js';
 import { InboundMessage, type Sender } from '../inbox/inbound-message.js';
 import type { GlobalEnhancerWatch, HandlerCall } from '../inbox/nest/handler-caller.js';
@@ -70,7 +70,7 @@ export class Listener {
     const hasSeveralEvents = payloads.length > 1;
     const report = (phrase: string, error: unknown): void => {
       const events = payloads.map((payload) => ({ ...context.event, payload }));
-      const mask = (text: string): string => maskReceived(text, this.handler, ...events);
+      const mask = maskerOf(this.handler, ...events);
       const event = hasSeveralEvents ? undefined : context.event;
       this.failures.report(phrase, { handler: this.handler, event, attempt: context.attempt.number, error }, mask);
     };

@@ -10,11 +10,12 @@ import {
 } from '@nestjs/core';
 import type { ReceivedEvent } from '../../core/event/envelope.js';
 import type { EventQueue, HandlerAttempt } from '../../core/event/handlers.js';
+import { STALE_PROBLEM } from '../../core/event/out-of-order.js';
 import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import { replacedMethodError } from '../../core/inbox/discovery/handler-check.js';
 import type { InboxHandlers } from '../../core/inbox/discovery/inbox-handlers.js';
 import { isMock } from '../../core/inbox/discovery/lost-declarations.js';
-import { concernsEveryEvent, DatabaseOutageError, type HandlerFailure } from '../../core/inbox/failure.js';
+import { concernsEveryEvent, DatabaseOutageError, type HandlerFailure, maskerOf } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { attachMessages, InboundMessage, type Outcome, type Sender } from '../../core/inbox/inbound-message.js';
 import type { InboxSource } from '../../core/inbox/inbox-source.js';
@@ -241,7 +242,7 @@ export class HttpSender implements Sender {
   fail(failure: HandlerFailure): never {
     const { error } = this.handler.inbox.shutdown.excuse(failure);
     if (error instanceof InboxUnavailableError) this.setRetryHeaders(error);
-    const exception = toHttpException(error);
+    const exception = toHttpException({ ...failure, error });
     if (exception instanceof HttpException) noteFailureStatus(this.response, exception.getStatus());
     throw exception;
   }
@@ -257,17 +258,21 @@ export class HttpSender implements Sender {
   }
 }
 
-/** The inbox's own errors become `{ statusCode, code, message, problems? }`. Others are returned as they are. */
-function toHttpException(error: unknown): unknown {
-  if (error instanceof InboxRefusedError) {
-    return withStatus(error, error.status, error.problems.length === 0 ? {} : { problems: error.problems });
-  }
+/**
+ * The inbox's own errors become `{ statusCode, code, message, problems? }`. Others are returned as they are. A sender may
+ * store the response, so sensitive values are masked, except in the fixed texts that it must recognize.
+ */
+function toHttpException({ error, handler, event, isFromHandler }: HandlerFailure): unknown {
+  const withStatus = ({ code, message }: OutboxError, statusCode: number, problems: readonly string[] = []) => {
+    const mask = maskerOf(handler, event);
+    const listed = problems.length > 0 && {
+      problems: problems.map((one) => (one === STALE_PROBLEM ? one : mask(one))),
+    };
+    const body = { statusCode, code, message: isFromHandler ? mask(message) : message, ...listed };
+    return new HttpException(body, statusCode, { cause: error });
+  };
+  if (error instanceof InboxRefusedError) return withStatus(error, error.status, error.problems);
   if (error instanceof InboxConflictError) return withStatus(error, 409);
   if (error instanceof InboxUnavailableError) return withStatus(error, 503);
   return error;
-}
-
-function withStatus(error: OutboxError, statusCode: number, more: object = {}): HttpException {
-  const body = { statusCode, code: error.code, message: error.message, ...more };
-  return new HttpException(body, statusCode, { cause: error });
 }

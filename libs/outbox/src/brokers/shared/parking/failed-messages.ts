@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { ConsumerHealth } from '../../../core/inbox/consumer-health.js';
-import { type HandlerFailure, maskReceived, type Retry } from '../../../core/inbox/failure.js';
+import { type HandlerFailure, maskerOf, type Retry } from '../../../core/inbox/failure.js';
 import type { GuardedHandler, InboxServices } from '../../../core/inbox/guarded-handler.js';
 import type { InboxHooks } from '../../../core/inbox/inbox-options.js';
 import type { UncommittedMessage } from '../../../core/inbox/routes/uncommitted-event.js';
@@ -176,7 +176,7 @@ function toRow(
     consumer: handler.consumer,
     messageId,
     eventType: storableName(event?.type),
-    error: maskReceived(describeErrorInDetail(error), handler, event),
+    error: maskerOf(handler, event)(describeErrorInDetail(error)),
     aggregateDigest: aggregateDigest(event),
   };
 }
