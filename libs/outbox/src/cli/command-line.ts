@@ -1,6 +1,5 @@
 import { basename } from 'node:path';
 import { shellWord } from '../core/support/log-text.js';
-import { printable } from './terminal.js';
 
 export interface ConnectionOptions {
   readonly config?: string;
@@ -48,7 +47,7 @@ function flagWords(flags: Readonly<Record<string, string | undefined>>): string[
 }
 
 function shellText(words: readonly string[]): string {
-  return printable(words.map(shellWord).join(' '));
+  return words.map(shellWord).join(' ');
 }
 
 /** A package manager puts `outbox` on the path only for the command that it runs, so the next command needs one too. */

@@ -1,5 +1,5 @@
 import type { DataSource } from 'typeorm';
-import { printable } from './terminal.js';
+import { printable } from '../core/support/log-text.js';
 
 /**
  * Whether a URL is given, but names neither a server nor a database, as after the expansion of unset shell variables.

@@ -1,4 +1,4 @@
-import { describeError } from '../core/support/log-text.js';
+import { describeError, printable } from '../core/support/log-text.js';
 import { RETIRE_REASON } from '../operations/destinations/retirement.js';
 import type { RetryFilter } from '../operations/search/event-views.js';
 import type { Hold } from '../operations/search/held-deliveries.sql.js';
@@ -6,7 +6,6 @@ import type { Invocation } from './command.js';
 import { commandLine } from './command-line.js';
 import type { RecordedChangeOptions } from './confirm.js';
 import type { Session } from './session.js';
-import { printable } from './terminal.js';
 
 type Change = Pick<Invocation<RecordedChangeOptions>, 'session' | 'options' | 'terminal'>;
 

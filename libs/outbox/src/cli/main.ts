@@ -1,12 +1,13 @@
 import 'reflect-metadata';
 import { ConsoleLogger, Logger } from '@nestjs/common';
+import { printable } from '../core/support/log-text.js';
 import { runProgram } from './program.js';
 import { processTerminal } from './terminal.js';
 
 /** Logs to standard error, so that warnings from a configuration file do not corrupt JSON output. */
 class StandardErrorLogger extends ConsoleLogger {
   override warn(message: unknown): void {
-    process.stderr.write(`warning: ${String(message)}\n`);
+    process.stderr.write(`warning: ${printable(String(message))}\n`);
   }
 }
 

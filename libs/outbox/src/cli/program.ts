@@ -20,13 +20,14 @@ import { addReplay } from './commands/replay.js';
 import { addRetire } from './commands/retire.js';
 import { addMigrate, addSql } from './commands/schema.js';
 import { addStatus } from './commands/status.js';
-import { CliError, type Terminal } from './terminal.js';
+import { CliError, escaping, type Terminal } from './terminal.js';
 
 const EXIT_CODES = `
 Exit codes: 0 success, 1 failure or a problem found, 2 invalid arguments or configuration.`;
 
 /** @returns the exit code. Never rejects. */
-export async function runProgram(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function runProgram(args: readonly string[], given: Terminal): Promise<number> {
+  const terminal = escaping(given);
   let hasProblem = false;
   const program = new Command('outbox')
     .description('inspect and manage an outbox and its inbox')

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline/promises';
 import { bigintAsText } from '../core/event/json.js';
+import { printable } from '../core/support/log-text.js';
 
 /** The CLI's input and output. `out` writes results to standard output, and `log` writes to standard error. */
 export interface Terminal {
@@ -35,6 +36,18 @@ export function processTerminal(): Terminal {
       else if (text !== '') process.stderr.write(`${text}\n`);
     },
     ask: (question) => askOn(question, stop.signal),
+  };
+}
+
+/** Escapes everything that is written, so that stored text cannot send commands to the terminal. JSON keeps its value. */
+export function escaping(terminal: Terminal): Terminal {
+  const escapeLines = (text: string): string => text.split(/\r?\n/).map(printable).join('\n');
+  return {
+    ...terminal,
+    out: (text) => terminal.out(escapeLines(text)),
+    log: (text) => terminal.log(escapeLines(text)),
+    showProgress: (text) => terminal.showProgress(printable(text)),
+    ask: (question) => terminal.ask(escapeLines(question)),
   };
 }
 
@@ -94,9 +107,8 @@ export class UsageError extends CliError {
 export type Column<Row> = readonly [title: string, cell: (row: Row) => string | number | undefined];
 
 const MAX_CELL_WIDTH = 60;
-const CONTROL = /\p{Cc}+/gu;
 
-/** Aligns the columns, truncates long cells and replaces control characters. */
+/** Aligns the columns, and truncates long cells to one line. */
 export function table<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): string {
   const cells = rows.map((row) => columns.map(([, cell]) => cellText(cell(row))));
   const lines = [columns.map(([title]) => title), ...cells];
@@ -124,11 +136,6 @@ export function keyValueList(
   const shown = entries.filter(([, value]) => value !== undefined);
   const width = Math.max(0, ...shown.map(([name]) => name.length));
   return shown.map(([name, value]) => `${name.padEnd(width)}  ${printable(String(value))}`).join('\n');
-}
-
-/** Replaces control characters, so that untrusted text cannot send commands to the terminal. */
-export function printable(text: string): string {
-  return text.replaceAll(CONTROL, ' ');
 }
 
 function cellText(value: string | number | undefined): string {

@@ -1,7 +1,7 @@
+import { printable } from '../../core/support/log-text.js';
 import type { BackfillFilter, BackfillPreview, DiscardedEvents } from '../../operations/backfill/backfill.service.js';
 import { commandLine } from '../command-line.js';
 import type { ConnectionOptions } from '../session.js';
-import { printable } from '../terminal.js';
 
 /** If no type selects anything, the command fails and says so. */
 export function emptyTypeWarnings({ count, types = [] }: BackfillPreview): string[] {

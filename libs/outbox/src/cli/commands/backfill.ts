@@ -1,3 +1,4 @@
+import { printable } from '../../core/support/log-text.js';
 import {
   type BackfillPreview,
   type BackfillResult,
@@ -15,7 +16,6 @@ import {
   formatTime,
   type ProgressOptions,
   pluralize,
-  printable,
   progressReporter,
   table,
   UsageError,

@@ -1,4 +1,5 @@
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
+import { printable } from '../../core/support/log-text.js';
 import type {
   DeadLetter,
   DeadLetterDetails,
@@ -21,7 +22,7 @@ import {
   withSelection,
 } from '../selection.js';
 import type { OutboxServices } from '../session.js';
-import { Failure, formatTime, keyValueList, pluralize, printable, table, unlessEmpty } from '../terminal.js';
+import { Failure, formatTime, keyValueList, pluralize, table, unlessEmpty } from '../terminal.js';
 
 interface FilterOptions extends Omit<DeadLetterFilter, 'ids'> {
   readonly all?: boolean;

@@ -2,13 +2,14 @@ import { Option } from 'commander';
 import { applicationPoolSize } from '../../core/database/application-clients.js';
 import { resolveInboxOptions } from '../../core/inbox/inbox-options.js';
 import { ConfigurationError } from '../../core/support/errors.js';
+import { printable } from '../../core/support/log-text.js';
 import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js';
 import { type DebeziumSettings, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
 import type { Finding } from '../../operations/doctor/finding.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { forSameTables } from '../command-line.js';
 import { findComponents, type Session } from '../session.js';
-import { pluralize, printable, UsageError } from '../terminal.js';
+import { pluralize, UsageError } from '../terminal.js';
 
 const MARKS = { ok: 'ok     ', warning: 'warning', problem: 'PROBLEM' } as const;
 

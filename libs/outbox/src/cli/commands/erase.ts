@@ -4,6 +4,7 @@ import {
   type ErasedEvents,
   type InboxErasureResult,
 } from '../../core/manual-changes/erasure.js';
+import { printable } from '../../core/support/log-text.js';
 import { namesInWords } from '../../operations/doctor/in-words.js';
 import { inboxErasure } from '../../operations/erasure/message-erasure.js';
 import { type Aggregate, PostgresEventErasure } from '../../operations/erasure/postgres-event-erasure.js';
@@ -11,7 +12,7 @@ import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { findComponents } from '../session.js';
-import { pluralize, printable } from '../terminal.js';
+import { pluralize } from '../terminal.js';
 
 interface EraseOptions extends RecordedChangeOptions {
   readonly aggregateType: string;

@@ -1,4 +1,5 @@
 import { EVENT_FILTER, PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
+import { printable } from '../../core/support/log-text.js';
 import { parseId } from '../../operations/input/typed-text.js';
 import { EVENT_NOT_FOUND, PENDING_STATES } from '../../operations/search/event-log.service.js';
 import {
@@ -13,7 +14,7 @@ import { type ConnectionOptions, forSameTables } from '../command-line.js';
 import { type ChangeOptions, manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { describeHold } from '../holds.js';
 import { filterOf, requireKnownDestination, withFilter } from '../selection.js';
-import { Failure, formatTime, pluralize, printable, UsageError } from '../terminal.js';
+import { Failure, formatTime, pluralize, UsageError } from '../terminal.js';
 import { eventPageText, timelineText } from './format-events.js';
 
 export function addEvents(cli: CommandContext): void {

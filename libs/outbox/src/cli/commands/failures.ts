@@ -1,11 +1,12 @@
 import type { ParkedGroup } from '../../brokers/shared/parking/failed-message-store.js';
+import { printable } from '../../core/support/log-text.js';
 import type { FailureGroup, UngroupedFailures } from '../../operations/search/event-views.js';
 import { withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { withFilter } from '../selection.js';
 import { type ConnectionOptions, findComponents } from '../session.js';
-import { formatTime, pluralize, printable } from '../terminal.js';
+import { formatTime, pluralize } from '../terminal.js';
 import { receiverText } from './format-events.js';
 
 const COMMANDS = { retrying: ['events', 'retry'], dead: ['dead-letters', 'redrive'], parked: ['inbox', 'redrive'] };

@@ -1,3 +1,4 @@
+import { printable } from '../../core/support/log-text.js';
 import type {
   ConsumerOutcome,
   EventDelivery,
@@ -7,7 +8,7 @@ import type {
   TimelineStep,
 } from '../../operations/search/event-views.js';
 import { worstFirst } from '../../operations/search/timeline-steps.js';
-import { formatTime, keyValueList, printable, table, unlessEmpty } from '../terminal.js';
+import { formatTime, keyValueList, table, unlessEmpty } from '../terminal.js';
 
 export function eventPageText({ events, next, searchedFrom, notes }: EventPage): string {
   const isComplete = searchedFrom === undefined;

@@ -1,4 +1,5 @@
 import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
+import { printable } from '../../core/support/log-text.js';
 import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
 import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
 import { type OutOfOrder, wholeNumber, withOutOfOrder, withRate } from '../arguments.js';
@@ -17,15 +18,7 @@ import {
   withSelection,
 } from '../selection.js';
 import { warnAboutShortfall } from '../shortfall.js';
-import {
-  Failure,
-  formatTime,
-  type ProgressOptions,
-  pluralize,
-  printable,
-  progressReporter,
-  table,
-} from '../terminal.js';
+import { Failure, formatTime, type ProgressOptions, pluralize, progressReporter, table } from '../terminal.js';
 
 const MOST_SUGGESTED = 5;
 

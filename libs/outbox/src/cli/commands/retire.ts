@@ -1,3 +1,4 @@
+import { printable } from '../../core/support/log-text.js';
 import { CUSTOMERS_LOSE_MESSAGES } from '../../operations/dead-letters/external-dead-letters.js';
 import type { RetirementPreview } from '../../operations/destinations/retirement.js';
 import { withRecordedChange } from '../arguments.js';
@@ -5,7 +6,7 @@ import { addCommand, type CommandContext, type CommandResult, type Invocation } 
 import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { requireKnownDestination } from '../selection.js';
-import { pluralize, printable, table } from '../terminal.js';
+import { pluralize, table } from '../terminal.js';
 
 export function addRetire(cli: CommandContext): void {
   const description = "discard a destination's queue, dead letters and share of scheduled events";

@@ -1,4 +1,5 @@
 import { readTicks } from '../../core/dispatch/schedule/cron-package.js';
+import { printable } from '../../core/support/log-text.js';
 import type { DestinationState } from '../../operations/destinations/destination.service.js';
 import { bytesInWords, durationInWords } from '../../operations/doctor/in-words.js';
 import type { DestinationBacklog } from '../../operations/health/backlog.service.js';
@@ -16,7 +17,7 @@ import { durationMs } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine, forSameTables } from '../command-line.js';
 import type { ConnectionOptions } from '../session.js';
-import { formatTime, printable, table } from '../terminal.js';
+import { formatTime, table } from '../terminal.js';
 
 interface StatusOptions {
   readonly maxAge?: number;

@@ -5,15 +5,42 @@ import { withoutPaths, withoutUrlPaths } from './url-paths.js';
 /** A fixed phrase with fields, `phrase key=value …`, so that logs can be searched by phrase. Never a payload or secret. */
 export function logLine(phrase: string, fields: Readonly<Record<string, string | number | undefined>>): string {
   const pairs = Object.entries(fields).filter(([, value]) => value !== undefined);
+  const texts = pairs.map(([key, value]) => `${key}=${typeof value === 'number' ? value : JSON.stringify(value)}`);
+  return printable([phrase, ...texts].join(' '));
+}
+
+/** Characters that command a terminal, end a line, or change the direction of the text around them. */
+const UNPRINTABLE = /[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
+
+/** One line that a terminal or a log shows as text. JSON without line breaks keeps its value. */
+export function printable(text: string): string {
+  return text
+    .replaceAll(/[\t\n\r]+/g, ' ')
+    .replaceAll(UNPRINTABLE, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+/** A stack repeats the message of its error, so only a frame or a cause may start a line. */
+export function printableStack(stack: string): string {
+  return stack
+    .split(/\n(?= {4}at |Caused by: )/)
+    .map(printable)
+    .join('\n');
+}
+
+/** The arguments of `Logger.error()` for anything that was thrown. */
+export function withStack(phrase: string, thrown: unknown): [message: string, stack: string | undefined] {
+  const stack = readProperty(thrown, 'stack');
   return [
-    phrase,
-    ...pairs.map(([key, value]) => `${key}=${typeof value === 'number' ? value : JSON.stringify(value)}`),
-  ].join(' ');
+    printable(`${phrase}: ${describeError(thrown)}`),
+    typeof stack === 'string' ? printableStack(stack) : undefined,
+  ];
 }
 
 /** Quotes a word of a suggested command, if a shell needs that. */
 export function shellWord(text: string): string {
-  return /^[\w.:/@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+  if (/^[\w.:/@-]+$/.test(text)) return text;
+  const asBytes = (character: string): string => `'$'${encodeURIComponent(character).replaceAll('%', '\\x')}''`;
+  return `'${text.replaceAll("'", `'\\''`).replaceAll(UNPRINTABLE, asBytes)}'`;
 }
 
 export const MAX_ERROR_CHARACTERS = 1000;

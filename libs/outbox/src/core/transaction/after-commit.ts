@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { Logger } from '@nestjs/common';
 import { ConfigurationError } from '../support/errors.js';
-import { describeError } from '../support/log-text.js';
+import { withStack } from '../support/log-text.js';
 import { outsideTransaction, TransactionLocal } from './ambient-context.js';
 import { currentScopes, type Scope } from './scope/scope.js';
 import { innermostPlainTransaction, outermostPlainTransactionOn } from './typeorm/plain-transaction.js';
@@ -63,6 +63,6 @@ async function runLogged(what: string, callback: () => unknown): Promise<void> {
   try {
     await outsideTransaction(callback);
   } catch (error) {
-    new Logger('Outbox').error(`${what} has failed: ${describeError(error)}`, Object(error).stack);
+    new Logger('Outbox').error(...withStack(`${what} has failed`, error));
   }
 }

@@ -6,7 +6,7 @@ import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
 import { toUncommittedMessage, type UncommittedMessage } from '../../core/inbox/routes/uncommitted-event.js';
 import { runDetached } from '../../core/support/background.js';
 import { InboxUnavailableError, TransactionNotCommittedError } from '../../core/support/errors.js';
-import { describeError, logLine } from '../../core/support/log-text.js';
+import { describeError, logLine, printable } from '../../core/support/log-text.js';
 import { outsideTransaction } from '../../core/transaction/ambient-context.js';
 import { clientOf } from '../../core/transaction/connection/pg-client.js';
 import {
@@ -67,7 +67,7 @@ export function applyBehindMiddleware(outer: EntityManager): ApplyEvent {
           `event ${event.id} was acknowledged and then rolled back. Redrive it, or send it again. ${ADVICE}`,
           rollback.cause,
         );
-        new Logger('Inbox').error(error.message);
+        new Logger('Inbox').error(printable(error.message));
         handler.inbox.failures?.parkAcknowledged({ error, handler, event }, message);
       });
       return applied;

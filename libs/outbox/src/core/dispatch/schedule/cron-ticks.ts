@@ -1,6 +1,7 @@
 import type { Logger } from '@nestjs/common';
 import type { ScheduledEvents } from '../../scheduled/scheduled-events.js';
 import type { LocalNotifier } from '../../support/background.js';
+import { withStack } from '../../support/log-text.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { DispatcherEngine } from '../dispatcher-engine.js';
 import { FOLLOW_UP_MS, MOST_FOLLOW_UP_ROUNDS } from './drain.js';
@@ -94,7 +95,7 @@ export class CronTicks {
     try {
       return (await work()) > 0 ? destinations : undefined;
     } catch (error) {
-      this.logger.error('scheduled dispatch failed', error);
+      this.logger.error(...withStack('scheduled dispatch failed', error));
       return undefined;
     } finally {
       unsubscribe();

@@ -3,7 +3,7 @@ import { Logger } from '@nestjs/common';
 import { withoutVariables } from '../../database/failure-cause.js';
 import type { ReceivedEvent } from '../../event/envelope.js';
 import { InboxConflictError, InboxRefusedError, InboxUnavailableError } from '../../support/errors.js';
-import { describeErrorInDetail, logLine } from '../../support/log-text.js';
+import { describeErrorInDetail, logLine, printableStack } from '../../support/log-text.js';
 import { monotonicMs } from '../../support/timing.js';
 import { withoutUrlPaths } from '../../support/url-paths.js';
 
@@ -60,7 +60,7 @@ export class ListenerFailureLog {
       suppressed: this.suppressed || undefined,
     };
     this.suppressed = 0;
-    this.logger.error(logLine(phrase, fields), stack && mask(stack));
+    this.logger.error(logLine(phrase, fields), stack && printableStack(mask(stack)));
   }
 
   private admit(line: Line): boolean {

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { TransactionEndedError } from '../../support/errors.js';
-import { describeError } from '../../support/log-text.js';
+import { withStack } from '../../support/log-text.js';
 import { enclosingEntries } from '../ambient-context.js';
 import { hasHooks, markHookedOnce, processWide } from '../process-state.js';
 
@@ -72,5 +72,5 @@ export function leaveToNode(error: unknown): void {
 }
 
 export function logUnawaited(error: unknown): void {
-  new Logger('Outbox').error(`work that was not awaited has failed: ${describeError(error)}`, Object(error).stack);
+  new Logger('Outbox').error(...withStack('work that was not awaited has failed', error));
 }

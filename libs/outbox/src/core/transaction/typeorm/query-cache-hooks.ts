@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { describeError } from '../../support/log-text.js';
+import { describeError, printable } from '../../support/log-text.js';
 import type { Method } from '../../support/wrap-method.js';
 import { afterCommitOf } from '../after-commit.js';
 import { outsideTransaction } from '../ambient-context.js';
@@ -96,7 +96,9 @@ class QueryCacheHooks {
     // Invalidate again after the commit, because until then other connections can cache the old value.
     const onCommit = inCallerContext(() => {
       Promise.resolve(send(args)).catch((error: unknown) => {
-        new Logger('Outbox').warn(`the query cache was not invalidated after the commit: ${describeError(error)}`);
+        new Logger('Outbox').warn(
+          `the query cache was not invalidated after the commit: ${printable(describeError(error))}`,
+        );
       });
     });
     scope.transaction.onOutcome(scope.currentSavepoint, { onCommit });

@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { DataSource, QueryRunner } from 'typeorm';
-import { describeError } from '../../support/log-text.js';
+import { withStack } from '../../support/log-text.js';
 import { wrapMethod } from '../../support/wrap-method.js';
 import { countAtomicWrite, currentContext } from '../ambient-context.js';
 import { hasSingleConnection } from '../connection/check-out.js';
@@ -249,8 +249,7 @@ async function commit(runner: QueryRunner, commitTransaction: Send): Promise<unk
 /** The server has committed, but `query()` threw afterwards. A caller that got the error would repeat the transaction. */
 async function finishCommit({ runner, order }: TrackedTransaction, error: unknown): Promise<void> {
   new Logger('Outbox').error(
-    `a transaction has committed, but code around its COMMIT then failed: ${describeError(error)}`,
-    Object(error).stack,
+    ...withStack('a transaction has committed, but code around its COMMIT then failed', error),
   );
   Object.assign(runner, { isTransactionActive: false, transactionDepth: 0 });
   await order.asCommand(() => runner.broadcaster.broadcast('AfterTransactionCommit'));
