@@ -1,7 +1,7 @@
 import { context, metrics, propagation, type Span, trace } from '@opentelemetry/api';
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
 import { CompositePropagator, W3CBaggagePropagator, W3CTraceContextPropagator } from '@opentelemetry/core';
-import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics';
+import { MeterProvider, type MetricData, MetricReader } from '@opentelemetry/sdk-metrics';
 import {
   BasicTracerProvider,
   InMemorySpanExporter,
@@ -71,12 +71,16 @@ export class Telemetry {
     return trace.getTracer('test').startActiveSpan(name, (span) => work(span).finally(() => span.end()));
   }
 
-  /** What a metric says now. @throws what an observation failed of. */
-  async points(metric: string): Promise<Point[]> {
+  /** All metrics as they are now. @throws what an observation failed of. */
+  async metrics(): Promise<MetricData[]> {
     const { resourceMetrics, errors } = await this.reader.collect();
     if (errors.length > 0) throw new AggregateError(errors, 'an observation failed');
-    const all = resourceMetrics.scopeMetrics.flatMap((scope) => scope.metrics);
-    return all
+    return resourceMetrics.scopeMetrics.flatMap((scope) => scope.metrics);
+  }
+
+  /** What a metric says now. */
+  async points(metric: string): Promise<Point[]> {
+    return (await this.metrics())
       .filter(({ descriptor }) => descriptor.name === metric)
       .flatMap<Point>(({ dataPoints }) =>
         dataPoints.map(({ attributes, value }) => ({
