@@ -23,7 +23,6 @@ import { defer, lastValueFrom } from 'rxjs';
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { attachOutbox } from '../../../libs/outbox/src/core/emit/emits-event.decorator.js';
-import { captureLog } from '../../support/capture-log.js';
 import type { TestDatabase } from '../../support/database.js';
 import { gate } from '../../support/gate.js';
 import { ModuleHarness, outboxOptions } from '../../support/module-harness.js';
@@ -63,7 +62,6 @@ let app: TestingModule;
 let dataSource: DataSource;
 let other: DataSource;
 let outbox: OutboxService;
-let warnings: string[];
 
 beforeAll(async () => {
   database = await harness.database();
@@ -83,9 +81,6 @@ beforeAll(async () => {
   });
   dataSource = app.get(DataSource);
   outbox = app.get(OutboxService);
-});
-beforeEach(() => {
-  warnings = captureLog('warn');
 });
 afterEach(() => {
   vi.restoreAllMocks();
@@ -335,9 +330,9 @@ describe('a managed transaction still allows', () => {
 });
 
 describe('a method without a mapping', () => {
-  function returning(result: () => Promise<unknown>, on = outbox): Work {
+  function returning(result: () => Promise<unknown>, on = outbox, eventClass: new () => object = OrderSaved): Work {
     class Orders {
-      @EmitsEvent(OrderSaved)
+      @EmitsEvent(eventClass)
       place(): Promise<OrderSaved> {
         return result() as Promise<OrderSaved>;
       }
@@ -351,24 +346,28 @@ describe('a method without a mapping', () => {
     ['an entity', async () => Object.assign(new Order(), order())],
     ['a list of entities', async () => [Object.assign(new Order(), order())]],
     ['an object that it has saved', () => save(dataSource.manager)],
-  ])('that returns %s stores it, and gets one warning with the names of its fields', async (_, result) => {
-    const place = returning(result);
-    await place();
-    await place();
-    expect(warnings).toEqual([
-      'Orders.place() returns an entity, and its @EmitsEvent has no mapping. The event log therefore stores these fields: id, amountCents. Choose the fields of the event: @EmitsEvent(OrderSaved, (entity) => ({ id: entity.id })).',
-    ]);
-    expect(await database.query('select payload from outbox_event')).toMatchObject(
-      Array(2).fill({ payload: { amountCents: 4711 } }),
+  ])('that returns %s with a field that the event lacks is refused', async (_, result) => {
+    await expect(returning(result)()).rejects.toThrow(
+      /^Orders.place\(\) returns fields that OrderSaved does not declare: amountCents\..* with a mapping/,
     );
+    expect(await stored()).toEqual(NOTHING);
   });
 
-  it('that returns its event, the fields of its event or nothing gets no warning', async () => {
+  it('may return its event, the fields of its event or nothing', async () => {
     await returning(async () => Object.assign(new OrderSaved(), { id: 'a' }))();
     await returning(async () => ({ id: (await save(dataSource.manager)).id }))();
+    await returning(async () => Object.assign(new Order(), { id: 'a' }))();
     await returning(async () => undefined)();
     await returning(async () => ({ id: 'a' }), new RecordingOutbox())();
-    expect(warnings).toEqual([]);
+    expect(await stored()).toMatchObject({ events: 3 });
+  });
+
+  it('may return undeclared fields, but no entity, if the compiler has removed the fields of its event', async () => {
+    @OutboxEvent('order.saved', { aggregate: 'order', aggregateId: 'id' })
+    class Compiled {}
+    const place = (result: object) => returning(async () => result, new RecordingOutbox(), Compiled)();
+    await place(order());
+    await expect(place(Object.assign(new Order(), order()))).rejects.toThrow('does not declare: ');
   });
 });
 

@@ -1,5 +1,13 @@
 import { Exclude, Expose, instanceToPlain, Type } from 'class-transformer';
-import { AggregateId, createEvent, EmitsEvent, OutboxEvent, OutboxService } from 'nestjs-transactional-outbox';
+import {
+  AggregateId,
+  createEvent,
+  EmitsEvent,
+  InboxService,
+  OutboxEvent,
+  OutboxService,
+} from 'nestjs-transactional-outbox';
+import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { webhook } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
@@ -26,45 +34,70 @@ class Account {
 
 const userWith = (fields: object) => Object.assign(new User(), fields);
 const withToJson = (convert: (user: User) => object) =>
-  new (class extends User {
+  new (class Converted extends User {
     toJSON() {
       return convert(this);
     }
   })();
-const warningsIn = (logs: string[]) => logs.filter((line) => line.includes('@Exclude()'));
+const withGetter = () => Object.defineProperty({}, 'owner', { get: () => new User(), enumerable: true });
+const harmless = () => [
+  userWith({ passwordHash: undefined }),
+  userWith({ passwordHash: null }),
+  instanceToPlain(new User()),
+  withToJson((user) => instanceToPlain(user)),
+  withToJson((user) => ({ ...user, passwordHash: '***' })),
+  Object.create({ constructor: () => undefined }),
+];
+const refusal = (path: string) => ({ code: 'OUTBOX_UNSERIALIZABLE_PAYLOAD', path });
+
+@OutboxEvent('user.changed', { aggregate: 'user' })
+class UserChanged {
+  @AggregateId() id = '1';
+  value?: unknown;
+  @Type(() => Session) session?: Session;
+}
+
+const changed = (fields: Partial<UserChanged>) => Object.assign(new UserChanged(), fields);
 
 describe('an emit', () => {
-  const { start, logs } = useApplications();
+  const { start } = useApplications();
 
-  async function emitTwice(fields: { value?: unknown; session?: Session }) {
-    @OutboxEvent('user.changed', { aggregate: 'user' })
-    class UserChanged {
-      @AggregateId() id!: string;
-      value?: unknown;
-      @Type(() => Session) session?: Session;
-    }
-    const app = await start({ outbox: { routes: [{ events: [UserChanged], to: [] }] } });
-    const outbox = app.get(OutboxService);
-    for (const id of ['1', '2'])
-      await outbox.transaction(() => outbox.emit(createEvent(UserChanged, { id, ...fields })));
-    const [{ payload }] = await app.get(DataSource).query('select payload from outbox_event');
-    return payload;
-  }
-
-  it.each([
-    ['an entity', { value: new User() }, 'value.passwordHash'],
-    ['a list of a subclass', { value: { admins: [new Admin(), new Admin()] } }, 'value.admins.*.passwordHash'],
-    ['a dictionary', { value: { 'ann@example.com': new User() } }, 'value.*.passwordHash'],
-    ['a class that excludes all but some properties', { value: new Account() }, 'value.key'],
-    ['a class with toPlainOnly', { session: new Session() }, 'session.token'],
-    ['an entity whose toJSON() keeps it', { value: withToJson((user) => ({ ...user })) }, 'value.passwordHash'],
-  ])('stores an excluded property of %s, and warns once', async (_, fields, path) => {
-    expect(await emitTwice(fields)).toMatchObject(JSON.parse(JSON.stringify(fields)));
-    expect(warningsIn(logs).map((line) => /property="?([^"\n]+)/.exec(line)?.[1])).toEqual([path]);
-    expect(logs.join()).not.toMatch(/the-(hash|token|key)|ann@/);
+  it.each<[string, Partial<UserChanged>, string]>([
+    ['an entity', { value: new User() }, 'User.passwordHash'],
+    ['a list of a subclass', { value: { admins: [new Admin(), new Admin()] } }, 'Admin.passwordHash'],
+    ['a dictionary', { value: { 'ann@example.com': new User() } }, 'User.passwordHash'],
+    ['a class that excludes all but some properties', { value: new Account() }, 'Account.key'],
+    ['a class with toPlainOnly', { session: new Session() }, 'Session.token'],
+    ['an entity whose toJSON() keeps it', { value: withToJson((user) => ({ ...user })) }, 'Converted.passwordHash'],
+    ['an entity that a toJSON() returns', { value: { toJSON: () => ({ owner: new User() }) } }, 'User.passwordHash'],
+    ['an entity behind a getter', { value: withGetter() }, 'User.passwordHash'],
+  ])('refuses an excluded property of %s, and quotes no data', async (_, fields, path) => {
+    const error = await new RecordingOutbox().emit(changed(fields)).catch((thrown) => thrown);
+    expect(error).toMatchObject(refusal(path));
+    expect(error.message).not.toMatch(/the-(hash|token|key)|ann@/);
   });
 
-  it.each(['created', 'mapped'] as const)('warns about an event that is %s from a whole entity', async (method) => {
+  it.each([{}, { delayMs: 1000 }])('with the options %o stores no event of a list that has one', async (options) => {
+    const app = await start({ outbox: { routes: [{ events: [UserChanged], to: [] }] } });
+    const outbox = app.get(OutboxService);
+    const events = [changed({}), changed({ value: new User() })];
+    await outbox.transaction(() =>
+      expect(outbox.emit(events, options)).rejects.toMatchObject(refusal('User.passwordHash')),
+    );
+    const stored = 'select id from outbox_event union all select id from outbox_event_scheduled';
+    expect(await app.get(DataSource).query(stored)).toEqual([]);
+  });
+
+  it("refuses an excluded field of the event's own class", async () => {
+    @OutboxEvent('user.invited', { aggregate: 'user' })
+    class UserInvited {
+      @AggregateId() id = '1';
+      @Exclude() token = 'the-token';
+    }
+    await expect(new RecordingOutbox().emit(new UserInvited())).rejects.toMatchObject(refusal('UserInvited.token'));
+  });
+
+  it.each(['created', 'mapped'] as const)('refuses an event that is %s from a whole entity', async (method) => {
     @OutboxEvent('user.created', { aggregate: 'user' })
     class UserCreated {
       @AggregateId() name!: string;
@@ -85,65 +118,64 @@ describe('an emit', () => {
       }
     }
     const app = await start({ outbox: { routes: [{ events: [UserCreated], to: [] }] }, providers: [Users] });
-    await app.get(Users)[method]();
-    expect(warningsIn(logs)).toEqual([expect.stringContaining('property="passwordHash"')]);
+    await expect(app.get(Users)[method]()).rejects.toMatchObject(refusal('User.passwordHash'));
   });
 
-  it.each(['with', 'without'])(
-    'does not warn about an excluded field that the event declares %s type metadata',
-    async (form) => {
-      @OutboxEvent('session.opened', { aggregate: 'session' })
-      class SessionOpened {
-        @AggregateId() id = '1';
-        @Expose() token!: string;
-      }
-      if (form === 'without') Reflect.deleteMetadata('design:type', SessionOpened.prototype, 'token');
-      const outbox = (await start({ outbox: { routes: [{ events: [SessionOpened], to: [] }] } })).get(OutboxService);
-      await outbox.transaction(() => outbox.emit(createEvent(SessionOpened, new Session() as never)));
-      expect(warningsIn(logs)).toEqual([]);
-    },
-  );
+  it.each(['with', 'without'])('accepts an excluded field that the event declares %s type metadata', async (form) => {
+    @OutboxEvent('session.opened', { aggregate: 'session' })
+    class SessionOpened {
+      @AggregateId() id = '1';
+      @Expose() token!: string;
+    }
+    if (form === 'without') Reflect.deleteMetadata('design:type', SessionOpened.prototype, 'token');
+    expect(await new RecordingOutbox().emit(createEvent(SessionOpened, new Session() as never))).toHaveLength(1);
+  });
 
-  it('does not warn about a field that the event has not taken from its entity', async () => {
-    const app = await start({ outbox: { routes: [{ events: [ItemSold], to: [] }] } });
+  it('accepts a field that the event has not taken from its entity', async () => {
     const events = [new User(), new Account()].map((entity) =>
       Object.assign(createEvent(ItemSold, entity as never), { sku: 'lamp', passwordHash: '***', key: '***' }),
     );
-    const outbox = app.get(OutboxService);
-    expect(await outbox.transaction(() => outbox.emit(events))).toHaveLength(2);
-    expect(warningsIn(logs)).toEqual([]);
+    expect(await new RecordingOutbox().emit(events)).toHaveLength(2);
   });
 
-  it('does not warn if the JSON has no excluded value', async () => {
-    const value = [
-      userWith({ passwordHash: undefined }),
-      userWith({ passwordHash: null }),
-      instanceToPlain(new User()),
-      withToJson((user) => instanceToPlain(user)),
-      withToJson((user) => ({ ...user, passwordHash: '***' })),
-      Object.create({ constructor: () => undefined }),
-    ];
-    expect((await emitTwice({ value, session: { token: '***' } })).value).toHaveLength(6);
-    expect(warningsIn(logs)).toEqual([]);
+  it('accepts entities if the JSON has no excluded value', async () => {
+    expect(await new RecordingOutbox().emit(changed({ value: harmless(), session: { token: '***' } }))).toHaveLength(1);
+  });
+
+  it('and a result that the inbox keeps follow the same rule', async () => {
+    const inbox = (await start({})).get(InboxService);
+    const message = { consumer: 'users', event: { id: '1', type: 'user.changed', payload: {} }, keepResult: true };
+    await expect(inbox.process(message, async () => new User())).rejects.toMatchObject(refusal('User.passwordHash'));
+    expect(await inbox.process(message, async () => instanceToPlain(new User()))).toMatchObject({
+      outcome: 'processed',
+    });
   });
 });
 
 describe.each([false, true])('a webhook with batch: %s', (batch) => {
   const start = useEndpoint();
+  const sending = (data: unknown) => ({ batch, events: [webhook('a', InvoicePaid, () => ({ tenant: 'acme', data }))] });
 
-  it('sends an excluded property, warns once for each type, and calls no further getter', async () => {
+  it.each([
+    ['an entity', new User(), 'User'],
+    ['an entity behind a getter', [withGetter()], 'User'],
+    ['an entity whose toJSON() keeps it', withToJson((user) => ({ ...user })), 'Converted'],
+  ])('does not send the excluded property of %s', async (_, data, name) => {
+    const { pay, logs, requests } = await start(204, sending(data));
+    await pay('1');
+    expect(requests).toEqual([]);
+    expect(logs.join()).toContain(`${name}.passwordHash: @Exclude()`);
+  });
+
+  it('sends entities without an excluded value, and calls no further getter', async () => {
     let reads = 0;
     const get = () => ({ reads: ++reads });
-    const data = Object.defineProperties(new User(), { stored: { get, enumerable: true }, lazy: { get } });
-    const events = ['a', 'b'].map((type) => webhook(type, InvoicePaid, () => ({ tenant: 'acme', data })));
-    const { pay, logs, requests } = await start(204, { batch, events });
+    const user = Object.defineProperties(userWith({ passwordHash: null }), {
+      stored: { get, enumerable: true },
+      lazy: { get },
+    });
+    const { pay, requests } = await start(204, sending([user, ...harmless()]));
     await pay('1');
-    await pay('2');
-    expect(requests.map(({ body }) => JSON.parse(String(body)).data.passwordHash)).toEqual(Array(4).fill('the-hash'));
-    expect(warningsIn(logs)).toEqual([
-      expect.stringMatching(/webhook="?a"? property="?data.passwordHash/),
-      expect.stringMatching(/webhook="?b"? property="?data.passwordHash/),
-    ]);
-    expect(reads).toBe(4);
+    expect([requests.length, reads]).toEqual([1, 1]);
   });
 });

@@ -153,7 +153,8 @@ describe('a field of a class with a schema', () => {
       }
     }
     const { emit } = await listen(UserCreated);
-    await expect(emit({ name: 'Ann', passwordHash: 'x', token: 'x' })).rejects.toThrow('passwordHash, token');
+    await expect(emit({ name: 'Ann', passwordHash: 'x' })).rejects.toThrow('UserCreated.passwordHash');
+    await expect(emit({ name: 'Ann', token: 'x' })).rejects.toThrow('does not declare token');
   });
 
   it('is not set from the payload if it has no decorator, in a class from eventSchema()', async () => {
@@ -174,17 +175,14 @@ describe('a field of a class with a schema', () => {
       @Transform(({ value }) => value.toFixed()) override name = '';
       @Sensitive() card?: string;
     }
-    const { emit, warnings } = await listen(UserCreated);
+    const { emit } = await listen(UserCreated);
     expect(await emit({ name: 'Ann', card: '42' })).toEqual({ name: 'Ann', last: '2' });
-    expect(warnings()).toEqual([expect.stringContaining('property="card"')]);
   });
 
   it('is not declared by the option "sensitive"', async () => {
     @OutboxEvent(TYPE, { aggregate: 'user', aggregateId: 'name', sensitive: ['password'] })
     class UserCreated extends eventSchema(user) {}
-    const { emit, queue } = await listen(UserCreated);
-    await expect(emit({ name: 'Ann', password: 'x' })).rejects.toThrow('does not declare password');
-    expect(await queue({ name: 'Ann', password: 'x' })).toEqual({ name: 'Ann' });
+    await expect(listen(UserCreated)).rejects.toThrow('marks "password" as sensitive');
   });
 });
 

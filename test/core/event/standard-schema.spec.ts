@@ -27,7 +27,6 @@ import { DataSource } from 'typeorm';
 import * as v from 'valibot';
 import { describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { captureLog, captureLogWithArguments } from '../../support/capture-log.js';
 import { useApplications } from '../listeners/listener-app.js';
 
 const withZod = z.object({
@@ -151,10 +150,13 @@ describe.each(Object.entries(BASES))('an event class from %s', (_, Base) => {
 });
 
 describe('a schema at the emit', () => {
-  function emit(schema: z.ZodType, value: unknown) {
+  /** Resolves with the value as it is stored. */
+  async function emit(schema: z.ZodType, value: unknown) {
     @OutboxEvent('order.noted', AGGREGATE)
     class Noted extends eventSchema(z.object({ id: z.string(), value: schema })) {}
-    return new RecordingOutbox().emit(createEvent(Noted, { id: '7', value }));
+    const outbox = new RecordingOutbox();
+    await outbox.emit(createEvent(Noted, { id: '7', value }));
+    return Object(outbox.events[0]?.payload).value;
   }
   const named = z.object({ name: z.string() });
   const renamed = named.transform(({ name }) => ({ title: name }));
@@ -173,36 +175,94 @@ describe('a schema at the emit', () => {
     ['allows in a loose object', named.loose(), { ...user, more: user }],
     ['allows in a record', z.record(z.string(), z.string()), user],
   ])('accepts keys that it %s', async (_, schema, value) => {
-    expect(await emit(schema, value)).toHaveLength(1);
+    expect(await emit(schema, value)).toEqual(value);
   });
 
-  it('warns about a key that it reads and then drops', async () => {
-    const warnings = captureLog('warn');
-    await emit(
-      z.preprocess((value) => ({ ...Object(value) }), named),
+  const either = z.union([z.object({ login: z.string(), password: z.string() }), named]);
+  const copied = z.preprocess((value) => ({ ...Object(value) }), named);
+  const optional = named.extend({ password: z.string().optional() });
+  const ann = { name: 'Ann' };
+  const login = { login: 'ann', password: 'kept' };
+
+  it.each<[string, z.ZodType, unknown, unknown]>([
+    ['a copy', copied, user, ann],
+    [
+      'a union, beside a renamed key',
+      z.object({ renamed, either }),
+      { renamed: ann, either: user },
+      { renamed: ann, either: ann },
+    ],
+    ['a union, in some items of a list', z.array(either), [user, login, user], [ann, login, ann]],
+    ['a transform', optional.transform(({ password: _, ...rest }) => rest), user, ann],
+    [
+      'a union below a renamed key',
+      z.object({ either }).transform(({ either }) => ({ who: either })),
+      { either: user },
+      { either: ann },
+    ],
+  ])('does not store a key that is dropped by %s', async (_, schema, value, stored) => {
+    expect(await emit(schema, value)).toEqual(stored);
+  });
+
+  class Secret {
+    readonly #text: string | undefined;
+    constructor(text?: string) {
+      this.#text = text;
+    }
+    get text() {
+      return this.#text;
+    }
+  }
+  const spare = z.object({ a: z.number().optional(), b: z.number().optional() });
+
+  it.each<[string, z.ZodType, unknown, unknown?]>([
+    ['an optional key that it renames', optional.transform(({ name, password }) => ({ name, key: password })), user],
+    [
+      'a key without which it throws',
+      optional.transform(({ name, password }) => [name, (password as string).length]),
       user,
-    );
-    expect(warnings).toContainEqual(expect.stringContaining('value.password'));
+    ],
+    [
+      'a key that goes into a private field',
+      optional.transform(({ name, password }) => ({ name, key: new Secret(password) })),
+      user,
+    ],
+    [
+      'one of two keys that replace each other',
+      spare.transform(({ a, b }) => ({ n: a ?? b })),
+      { a: 1, b: 1 },
+      { b: 1 },
+    ],
+    ['a default', z.object({ unit: z.string().default('m') }).transform(({ unit }) => ({ in: unit })), { unit: 'm' }],
+  ])('stores the input of a transform: %s', async (_, schema, value, stored = value) => {
+    expect(await emit(schema, value)).toEqual(stored);
   });
 
-  it('names a key that a union strips, even after a renamed key', async () => {
-    const warnings = captureLog('warn');
-    const either = z.union([z.object({ login: z.string(), password: z.string() }), named]);
-    await emit(z.object({ renamed, either }), { renamed: { name: 'Ann' }, either: user });
-    expect(warnings).toContainEqual(expect.stringContaining('value.either.password'));
+  it('runs once if its output has every key', async () => {
+    let runs = 0;
+    await emit(
+      named.refine(() => ++runs),
+      ann,
+    );
+    expect(runs).toBe(1);
   });
 
   it('does not reveal the keys of a sensitive record', async () => {
-    const warnings = captureLogWithArguments('warn');
     const roles = z.record(z.string(), named).transform((byEmail) => Object.values(byEmail));
     @OutboxEvent('team.changed', { ...AGGREGATE, sensitive: ['roles'] })
     class Changed extends eventSchema(z.object({ id: z.string(), roles })) {}
     const change = (role: { name: string }) =>
       new RecordingOutbox().emit(createEvent(Changed, { id: '7', roles: { 'ann@example.com': role } }));
     await change({ name: 'owner' });
-    expect(warnings.join()).toContain('roles');
-    expect(warnings.join()).not.toContain('ann@');
     await expect(change(user)).rejects.toThrow('does not declare roles.*.');
+  });
+
+  it('rejects a key that no option of a union has in parsed values', async () => {
+    @OutboxEvent('order.noted', { ...AGGREGATE, parsed: true })
+    class Noted extends eventSchema(z.object({ id: z.string(), value: either })) {}
+    const note = (value: z.output<typeof either>) => new RecordingOutbox().emit(createEvent(Noted, { id: '7', value }));
+    await note(login);
+    await expect(note(user)).rejects.toThrow('does not declare value.');
   });
 
   it('types the emit with its input, and the handler with its output', () => {

@@ -58,7 +58,7 @@ class Changes {
 }
 
 class Account {
-  @Exclude() isDeleted = false;
+  @Exclude({ toClassOnly: true }) isDeleted = false;
 }
 
 class Serializable extends Hidden {
@@ -256,7 +256,7 @@ it.each<[string, object, unknown]>([
   ['a constant fallback', eventWith(null, [Transform(({ value }) => value ?? 'none')]), 'none'],
   ['a number that is rounded to two places', eventWith(0.1 + 0.2, [toTwoPlaces]), 0.3],
   ['a blank that a transform removes', eventWith('', [Transform(({ value }) => value || undefined)]), undefined],
-  ['an excluded field with a transform', eventWith('u-7', [toNothing, Exclude()]), undefined],
+  ['an excluded field with a transform', eventWith('u-7', [toNothing, Exclude({ toClassOnly: true })]), undefined],
   ['an empty object with toJSON()', eventWith(new Changes(), [Type(() => Changes)]), expect.any(Changes)],
   [
     'a Set that toJSON() writes and a transform restores',
@@ -268,14 +268,18 @@ it.each<[string, object, unknown]>([
     eventWith(Object.assign(new Account(), { isDeleted: true }), [Type(() => Account)]),
     new Account(),
   ],
-  ['an excluded object with only private fields', eventWith(new Opaque(5), [Exclude()]), undefined],
+  [
+    'an excluded object with only private fields',
+    eventWith(new Opaque(5), [Exclude({ toClassOnly: true })]),
+    undefined,
+  ],
   [
     'a private field that is restored',
     eventWith(new Serializable(5), [Transform(({ value }) => new Serializable(value.cents))]),
     expect.objectContaining({ cents: 5 }),
   ],
   ['a transform that does no harm twice', eventWith(' A ', [Transform(({ value }) => value.trim())]), 'A'],
-  ['an excluded field', eventWith(AT, [Exclude()]), undefined],
+  ['an excluded field', eventWith(AT, [Exclude({ toClassOnly: true })]), undefined],
   ['a toJSON() that omits a field', eventWith(AT, [], () => ({})), undefined],
   ['a toJSON() that masks a field', eventWith('secret', [], () => ({ value: '***' })), '***'],
 ])('%s is delivered', async (_, event, value) => {

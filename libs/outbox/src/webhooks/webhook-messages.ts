@@ -1,4 +1,4 @@
-import { warnAboutExcludedData } from '../core/event/diagnostics/excluded-properties.js';
+import { refusingExcluded } from '../core/event/excluded-properties.js';
 import { INHERITS_AGGREGATE } from '../core/event/handlers.js';
 import {
   AggregateId,
@@ -40,8 +40,9 @@ export interface AddressedWebhook {
   readonly endpointIds: readonly string[];
 }
 
+/** @throws UnserializablePayloadError if `data` has a property with `@Exclude()`. */
 export function bodyOf({ type, timestamp, data }: MessageSource): string {
-  return JSON.stringify({ type, timestamp, data });
+  return JSON.stringify({ type, timestamp, data }, refusingExcluded);
 }
 
 /**
@@ -55,9 +56,7 @@ export class WebhookMessages {
 
   /** @returns the id of the message, which the customer receives as `webhook-id`. */
   async emit(endpointId: string, source: MessageSource): Promise<string> {
-    const body = bodyOf(source);
-    warnAboutExcludedData(this.classFor(source), source, body);
-    const { message, headers } = this.messageFor(endpointId, source, body);
+    const { message, headers } = this.messageFor(endpointId, source, bodyOf(source));
     const [id] = await this.outbox.emit(message, { headers });
     return String(id);
   }
@@ -68,7 +67,6 @@ export class WebhookMessages {
     const each: PerEventOptions[] = [];
     let characters = 0;
     for (const { source, body, cause, endpointIds } of webhooks) {
-      if (endpointIds.length > 0) warnAboutExcludedData(this.classFor(source), source, body);
       for (const endpointId of endpointIds) {
         const { message, headers } = this.messageFor(endpointId, source, body);
         messages.push(message);

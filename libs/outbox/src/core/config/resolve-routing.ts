@@ -4,8 +4,8 @@ import {
   findEventDefinition,
   requireEventDefinition,
 } from '../event/definition.js';
-import { warnAboutUnknownSensitivePaths } from '../event/diagnostics/unknown-sensitive-paths.js';
 import { refuseSharedTypes } from '../event/shared-types.js';
+import { refuseUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
 import { ConfigurationError } from '../support/errors.js';
 import type { Transport } from '../transport/transport.js';
 import type {
@@ -93,6 +93,9 @@ export function resolveRouting(
 
   const eventClasses = [...routes, ...listeners, ...unrouted].flatMap(({ events }) => events);
   refuseSharedTypes(eventClasses);
+  const emitted = [...routes, ...listeners.filter((one) => !one.isBackgroundRoute)].flatMap(({ events }) => events);
+  for (const definition of emitted.flatMap((event) => findEventDefinition(event) ?? []))
+    refuseUnknownSensitivePaths(definition);
 
   const shared = listenerOptionsOf(options, listenerTransport);
   const listenerDefaults = shared && resolveDestination('listeners', shared, 'listeners');
@@ -274,7 +277,6 @@ function addDefinition(definitions: Map<string, EventDefinition[]>, definition: 
       `event type "${definition.type}" is declared by two classes, ${other.eventClass.name} and ${definition.eventClass.name}. Give each its own type, or different versions and the same "onDead".`,
     );
   }
-  warnAboutUnknownSensitivePaths(definition);
   definitions.set(definition.type, [...versions, definition]);
   return definition.type;
 }

@@ -1,13 +1,13 @@
 import type { StandardSchema } from '../event/event-schema.js';
 import 'reflect-metadata';
 import { Inject, type InjectionToken } from '@nestjs/common';
-import type { EntityManager } from 'typeorm';
+import { type EntityManager, getMetadataArgsStorage } from 'typeorm';
 import { outboxToken } from '../config/tokens.js';
 import { assignFields, type EventClass, type EventFields, requireEventDefinition } from '../event/definition.js';
+import { namesKey } from '../event/validation/declared-fields.js';
 import { ConfigurationError, InvalidEventError } from '../support/errors.js';
 import { checkOptions, type OptionNames } from '../support/options.js';
 import { refuseLazyResult } from '../transaction/refuse-lazy-result.js';
-import { rememberSavedObjects, warnAboutEntity } from './diagnostics/entity-result.js';
 import { type Emission, OutboxService } from './outbox.service.js';
 import { EMIT_OPTION_NAMES, type EmitOptions, runCallback } from './prepare-event.js';
 
@@ -45,7 +45,7 @@ type EmitsEventDecorator<R> = <M extends AsyncMethod<R>>(
  *
  * It must decorate an instance method that returns a promise.
  *
- * @param map receives the method's result, then its arguments. If omitted, the result is the event.
+ * @param map receives the method's result, then its arguments. If omitted, the result must be the event or have only its fields.
  */
 export function EmitsEvent<E extends object, R = unknown, Schema = never>(
   eventClass: EventClass<E> & { readonly schema?: Schema },
@@ -98,10 +98,7 @@ function wrap(method: Wrapped, property: symbol, specs: EmitsEventSpec[]): Wrapp
   const wrapper: Wrapped = async function (...args) {
     const outbox = requireOutbox(this?.[property], specs);
     return outbox.runEmitting(name, args.filter(isEntityManager), async () => {
-      const storing = specs.filter(({ storesResult }) => storesResult);
-      if (storing.length > 0) rememberSavedObjects();
       const result = refuseLazyResult(name, await method.apply(this, args));
-      for (const spec of storing) warnAboutEntity(result, name, spec.eventClass.name, spec);
       return { result, emissions: specs.map((spec) => emissionOf(spec, result, args)) };
     });
   };
@@ -247,7 +244,21 @@ function eventsOf(spec: EmitsEventSpec, result: unknown, args: readonly unknown[
 function toEvent(spec: EmitsEventSpec, value: unknown): object {
   if (value instanceof spec.eventClass) return value;
   if (typeof value !== 'object' || value === null) throw notAnEvent(spec, value === null ? 'null' : typeof value);
+  if (spec.storesResult) refuseOtherFields(spec, value);
   return assignFields(construct(spec.eventClass, spec), value);
+}
+
+/** A method's result is meant for its caller, and `save()` returns the whole row. A schema or `toJSON()` chooses the keys itself. */
+function refuseOtherFields({ eventClass, className, method }: EmitsEventSpec, result: object): void {
+  if ('schema' in eventClass || 'toJSON' in eventClass.prototype) return;
+  const isEntity = (): boolean => getMetadataArgsStorage().tables.some(({ target }) => target === result.constructor);
+  const others = Object.entries(result).flatMap(([key, value]) =>
+    value === undefined || (namesKey(eventClass, key) ?? !isEntity()) ? [] : key,
+  );
+  if (others.length === 0) return;
+  throw new InvalidEventError(
+    `${className}.${method}() returns fields that ${eventClass.name} does not declare: ${others.join(', ')}. Nothing was stored. Choose the event's fields with a mapping: @EmitsEvent(${eventClass.name}, (result) => ({ … })).`,
+  );
 }
 
 function notAnEvent(spec: EmitsEventSpec, given: string): InvalidEventError {

@@ -3,8 +3,13 @@ import { inspect, types } from 'node:util';
 import type { RouteOptions } from '../config/module-options.js';
 import { orderedFor } from '../config/order.js';
 import type { ResolvedOptions } from '../config/resolved-options.js';
-import { aggregateIdProperty, definitionOf, type EventClass, type EventDefinition } from '../event/definition.js';
-import { warnAboutExcludedFields } from '../event/diagnostics/excluded-properties.js';
+import {
+  aggregateIdProperty,
+  definitionOf,
+  type EventClass,
+  type EventDefinition,
+  fieldSourceOf,
+} from '../event/definition.js';
 import { warnAboutRenamedSensitiveFields } from '../event/diagnostics/renamed-sensitive-fields.js';
 import {
   causationHeaders,
@@ -16,10 +21,12 @@ import {
   type ReceivedEvent,
 } from '../event/envelope.js';
 import { runForEvent } from '../event/event-context.js';
+import { refuseExcluded } from '../event/excluded-properties.js';
 import { INHERITS_AGGREGATE } from '../event/handlers.js';
 import { isObject } from '../event/json.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
+import { namesKey } from '../event/validation/declared-fields.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import type { OptionNames } from '../support/options.js';
@@ -268,7 +275,7 @@ function contentOf(
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
-  warnAboutExcludedFields(definition, event, payload.value);
+  refuseExcluded(fieldSourceOf(event), Object(payload.value), (key) => namesKey(definition.eventClass, key) === true);
   return {
     id,
     type: definition.type,

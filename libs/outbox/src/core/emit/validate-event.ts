@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EventDefinition } from '../event/definition.js';
-import { warnAboutUnknownSensitivePaths } from '../event/diagnostics/unknown-sensitive-paths.js';
 import type { StandardSchema } from '../event/event-schema.js';
 import { isComposite, isPlainObject } from '../event/json.js';
+import { refuseUnknownSensitivePaths } from '../event/unknown-sensitive-paths.js';
 import { declaresField } from '../event/validation/declared-fields.js';
 import { type Instantiated, instantiate, mayConvert } from '../event/validation/instantiate.js';
 import { withDeclaredDates } from '../event/validation/schema-dates.js';
@@ -14,7 +14,7 @@ import { checkParsedKeys, validateWithSchema } from './validate-with-schema.js';
 
 interface AsReceived {
   readonly received?: object;
-  /** Resolves with another payload to store, if the schema has added defaults. */
+  /** Resolves with another payload to store, if the schema has added defaults or does not use a key. */
   readonly validate?: () => Promise<unknown>;
 }
 
@@ -47,7 +47,7 @@ export function readAsReceived(
   const { schema, parsed } = definition;
   const { hasListener } = options;
   // Startup has not seen a class that is routed by the name of its type.
-  warnAboutUnknownSensitivePaths(definition);
+  refuseUnknownSensitivePaths(definition);
   if (schema !== undefined && !parsed) return readWithSchema(schema, event, json, definition, options);
   if (schema !== undefined) checkParsedKeys(schema, json, definition);
   if (!Object.values(event).some(isComposite) && !(hasListener && mayLoseValues(event))) return {};

@@ -3,18 +3,18 @@ import type { StandardSchema } from '../event/event-schema.js';
 import { type AppliedSchema, applySchema } from '../event/validation/apply-schema.js';
 import { declaresField } from '../event/validation/declared-fields.js';
 import { keysOutsideOutput } from '../event/validation/schema-shape.js';
-import { droppedKeys, PropertyWarning, shownPath } from '../event/validation/schema-warnings.js';
+import { shownPath } from '../event/validation/schema-warnings.js';
 import { InvalidEventError } from '../support/errors.js';
 import { changedPaths } from './repeated-transform.js';
 import { fallbacksOf, refuseUnstableFallbacks, withDefaults } from './schema-defaults.js';
+import { objectsIn, withoutUnusedKeys } from './unused-keys.js';
 
 const MOST_LISTED = 10;
-const DROPPED_KEY = new PropertyWarning('a key that the schema removes from its output is stored and sent');
 
 interface Validated {
   /** The keys that belong to the class and not to the schema. */
   readonly added: readonly string[];
-  /** The payload with the schema's defaults. Undefined if it lacks none. */
+  /** The payload with the schema's defaults, and without unused keys. Undefined if that changes nothing. */
   readonly completed: unknown;
 }
 
@@ -22,8 +22,8 @@ interface Validated {
  * Validates the JSON that will be stored. Of the schema's output it keeps only the defaults, so that a handler's transforms
  * apply once, and every handler gets the same values.
  *
- * A key that the schema strips would still be stored. The output alone does not show which keys those are, because a
- * transform can rename them. So a key counts as stripped if the schema has neither read it nor passed it on.
+ * The output alone does not show which keys the schema strips, because a transform can rename them. A key that the schema has
+ * neither read nor passed on is refused. One that it has read is left out if the output does not depend on it.
  *
  * @throws InvalidEventError for an issue, a stripped key, or a value that handlers may get wrong.
  */
@@ -38,7 +38,7 @@ export async function validateWithSchema(
   const hasFallbacks = fallbacksOf(emitted, first.output).length > 0;
   const payload = hasFallbacks ? await withDefaults(schema, emitted) : emitted;
   const { output, added, input, unread } = payload === emitted ? first : await apply(payload);
-  readEverything([output, ...added.map((key) => input[key])]);
+  objectsIn([output, ...added.map((key) => input[key])]); // reads what the schema has passed on unchecked
   const isOfSchema = (path: string): boolean => !added.includes(path);
   rejectStrayKeys(definition, [...unread].filter(isOfSchema));
   const [changed] = definition.parsed === undefined ? changedPaths(payload, output) : [];
@@ -51,8 +51,13 @@ export async function validateWithSchema(
   }
   if (hasFallbacks)
     await refuseUnstableFallbacks(definition, payload, output, async () => (await apply(payload)).output);
-  DROPPED_KEY.logOnce(definition, droppedKeys(input, output).filter(isOfSchema));
-  return { added, completed: payload === emitted ? undefined : payload };
+  const used = await withoutUnusedKeys(payload, output, {
+    run: async (trial) => (await apply(trial)).output,
+    isOfClass: (key) => declaresField(definition.eventClass, key),
+  });
+  // The output does not depend on a value that equals its default, but another receiver may have no such default.
+  const completed = used === payload ? payload : await withDefaults(schema, used);
+  return { added, completed: completed === emitted ? undefined : completed };
 }
 
 async function requireValid(
@@ -97,13 +102,4 @@ function rejectStrayKeys(definition: EventDefinition, paths: readonly string[]):
 
 function invalid({ type }: EventDefinition, problem: string, advice: string): InvalidEventError {
   return new InvalidEventError(`event ${type} is not valid: ${problem}. Nothing was stored.${advice}`);
-}
-
-/** Reads the parts of the input that the schema has passed on unchecked. */
-function readEverything(output: object): void {
-  const found = new Set<object>([output]);
-  for (const value of found) {
-    const members = value instanceof Map || value instanceof Set ? value.values() : Object.values(value);
-    for (const member of members) if (typeof member === 'object' && member !== null) found.add(member);
-  }
 }

@@ -1,4 +1,5 @@
 import { LimitExceededError, UnserializablePayloadError } from '../support/errors.js';
+import { refuseExcluded } from './excluded-properties.js';
 
 /** Deeper values would exhaust the stack of this process, at about 1,300 levels, or that of a consumer. */
 export const MAX_DEPTH = 500;
@@ -26,8 +27,8 @@ interface Copying {
  * Follows JSON.stringify for `toJSON` (so a valid Date becomes ISO text) and leaves out object properties that are
  * `undefined`, which is what an absent optional field is. Refuses: BigInt, symbols, functions, NaN and infinities,
  * `undefined` inside an array, Map, Set, Error, RegExp and other built-in objects, invalid dates, circular references,
- * NUL (PostgreSQL 22P05), lone surrogates in keys, getters that throw, more than 500 levels. In a string value, a lone
- * surrogate becomes U+FFFD, as it does when node-postgres writes a text column.
+ * NUL (PostgreSQL 22P05), lone surrogates in keys, getters that throw, more than 500 levels, properties with `@Exclude()`.
+ * In a string value, a lone surrogate becomes U+FFFD, as it does when node-postgres writes a text column.
  *
  * @param name what the value is called in errors, the root of the path.
  * @throws UnserializablePayloadError with the path of the offending value.
@@ -97,6 +98,7 @@ function copyObject(value: object, path: string, key: string, copying: Copying):
       const replaced: unknown = guarded(path, () => toJson.call(value, key));
       if (typeof replaced !== 'object' || replaced === null) return plainCopy(replaced, path, key, copying);
       if (replaced !== value && ancestors.has(replaced)) throw circularReference(path);
+      refuseExcluded(value, replaced);
       // Like JSON.stringify, call toJSON only once: it may return another instance of the same class.
       return copyMembers(replaced, path, copying);
     }
@@ -127,6 +129,7 @@ function copyMembers(value: object, path: string, copying: Copying): unknown {
     if (key in copy) Object.defineProperty(copy, key, { value: copied, enumerable: true });
     else copy[key] = copied;
   }
+  refuseExcluded(value, value);
   return copy;
 }
 

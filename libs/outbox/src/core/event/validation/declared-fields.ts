@@ -45,7 +45,14 @@ export function isFieldOf(type: EventClass, key: string): boolean | undefined {
   return showsFields && !('schema' in type) ? false : undefined;
 }
 
-export function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
+/** Whether the class names this key itself, so that it is meant for receivers. Undefined as for `isFieldOf`. */
+export function namesKey(type: EventClass, key: string): boolean | undefined {
+  return (
+    key in type.prototype || defaultMetadataStorage.findExposeMetadata(type, key) !== undefined || isFieldOf(type, key)
+  );
+}
+
+function isDecorated(eventClass: EventClass, key: string | symbol): boolean {
   return Reflect.getMetadataKeys(eventClass.prototype, key).length > 0;
 }
 

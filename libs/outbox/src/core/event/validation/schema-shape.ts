@@ -43,6 +43,10 @@ export function keysOutsideOutput(schema: unknown, json: unknown): string[] {
     keysOutsideOutput(part, value).map((path) => `${key}.${path}`);
   if (shape.kind === 'array' && Array.isArray(json))
     return json.flatMap((item, index) => below(index, shape.items, item));
+  if (shape.kind === 'union') {
+    const outside = [shape.options].flat().map((option) => keysOutsideOutput(option, json));
+    return outside.reduce((fewest, keys) => (keys.length < fewest.length ? keys : fewest), outside[0] ?? []);
+  }
   if (shape.kind !== 'object' || !isPlainObject(json)) return [];
   return Object.entries(json).flatMap(([key, value]) => {
     const member = memberAt(shape.members, key);

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { InjectionToken } from '@nestjs/common';
 import type { ListenerForm } from '../../config/module-options.js';
 import { type EventClass, type EventDefinition, findEventDefinition } from '../../event/definition.js';
-import { warnAboutUnknownSensitivePaths } from '../../event/diagnostics/unknown-sensitive-paths.js';
 import { BEFORE_CALL } from '../../event/handlers.js';
 import { ConfigurationError, UnexpectedStateError } from '../../support/errors.js';
 import { describeError } from '../../support/log-text.js';
@@ -46,7 +45,6 @@ export function describeHandler(handler: HandlerMethod, inbox: InboxServices, fi
   }
   const named = declaration.events?.flatMap((event) => findEventDefinition(event) ?? []) ?? [];
   const knownClasses = [...new Set([...[...classes.values()].flat(), ...named])];
-  for (const known of knownClasses) warnAboutUnknownSensitivePaths(known);
   const types = declared ?? (classes.size === 0 ? undefined : [...classes.keys()]);
   const isUnordered = (declaration.ordered ?? declaration.form?.settings.ordered) === false;
   return {

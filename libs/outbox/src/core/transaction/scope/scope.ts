@@ -69,8 +69,6 @@ export class Scope {
   hasOwnSettings = false;
   /** Undefined for a nested `dataSource.transaction()`, and for a transaction of the application, a test or the library. */
   call: ManagedCall | undefined;
-  /** If it is set, it collects the objects that are saved in this scope. */
-  saved: WeakSet<object> | undefined;
   /** The newest call inside this scope, until it ends. The next call waits for it. */
   private lastCall: { readonly mayStart: Promise<unknown>; readonly ended: Promise<void> } | undefined;
   private resolveEnded: () => void = () => undefined;

@@ -145,9 +145,6 @@ function withoutAmbientRunner(method: Method<Manager>, manager: Manager, args: u
 function asOperation(method: Method<Manager>, manager: Manager, args: unknown[]): unknown {
   const scope = scopeOf(manager);
   if (scope === undefined) return method.apply(manager, args);
-  for (let outer: Scope | undefined = scope; outer; outer = outer.parent) {
-    if (outer.saved) for (const value of args.flat()) outer.saved.add(Object(value));
-  }
   const options = args.length < 2 ? {} : Object(args.at(-1));
   const isOnOwnRunner = manager[OWN_RUNNER] !== undefined;
   const isAtomic = !isOnOwnRunner && options.transaction !== false;
