@@ -24,7 +24,7 @@ const PARTS = {
     'core/listeners/transport/index.ts',
     'core/database/hidden-endpoints.ts',
     'core/database/sql-state.ts',
-    'core/event/diagnostics/excluded-properties.ts',
+    'core/event/excluded-properties.ts',
     'core/event/handlers.ts',
     'core/support/options.ts',
   ],
