@@ -173,6 +173,7 @@ create table outbox_event (
   created_at timestamp with time zone not null default clock_timestamp(),
   wal_xid xid8,
   ordered_for text[],
+  is_private boolean,
   PRIMARY KEY (id)
 );
 CREATE INDEX outbox_event_created_at ON outbox_event USING brin (created_at);
@@ -203,6 +204,7 @@ create table outbox_event_scheduled (
   destinations text[] not null,
   created_at timestamp with time zone not null default clock_timestamp(),
   ordered_for text[],
+  is_private boolean,
   PRIMARY KEY (id)
 ) with (autovacuum_vacuum_scale_factor=0.02);
 CREATE INDEX outbox_event_scheduled_due ON outbox_event_scheduled USING btree (due_at, place);

@@ -8,6 +8,8 @@ import type { SchemaStep } from '../component.js';
  * `ordered_for` lists the destinations at which an event keeps its order. Null means all if it has a sequence, and
  * otherwise none. A trigger gives a delivery its place at the commit, and a function tells a claim whether an aggregate is free.
  *
+ * `is_private` is for the row filter of Debezium's publication. It is null if the writer does not know the column.
+ *
  * `allows_out_of_order` is an operator's permission to apply the event after newer ones.
  *
  * `missed_types` is set while a listener lacks events of these types. It is expected to have all from `expected_since` on.
@@ -21,8 +23,8 @@ export function orderByDefault(names: OutboxNames): SchemaStep {
     name: 'order-by-default',
     compatibleFrom: 1,
     up: [
-      `alter table ${event} add column ordered_for text[]`,
-      `alter table ${scheduled} add column ordered_for text[]`,
+      `alter table ${event} add column ordered_for text[], add column is_private boolean`,
+      `alter table ${scheduled} add column ordered_for text[], add column is_private boolean`,
       `alter table ${delivery} add column is_checked boolean not null default false,
   add column allows_out_of_order boolean not null default false`,
       `alter table ${destination} add column missed_types text[], add column expected_since timestamptz`,
@@ -43,8 +45,8 @@ when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= no
       `drop function ${place} cascade`,
       `alter table ${destination} drop column missed_types, drop column expected_since`,
       `alter table ${delivery} drop column is_checked, drop column allows_out_of_order`,
-      `alter table ${scheduled} drop column ordered_for`,
-      `alter table ${event} drop column ordered_for`,
+      `alter table ${scheduled} drop column ordered_for, drop column is_private`,
+      `alter table ${event} drop column ordered_for, drop column is_private`,
     ],
   };
 }
