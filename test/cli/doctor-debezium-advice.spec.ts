@@ -67,13 +67,13 @@ describe('the advice of outbox doctor --debezium, followed on a database with a 
   it('keeps the row filter when it adds columns', async () => {
     await publish(`table outbox_event (id, type) where (type <> 'private') with (publish = 'insert', ${VIA_ROOT})`);
     await follow('publication');
-    expect((await ask('publication'))?.found).toMatch(/only the events for which .*private/);
+    expect((await ask('filter'))?.found).toMatch(/only the events for which .*private/);
   });
 
   it("keeps a partition's row filter when it adds the event log", async () => {
     await publish(`table ${partitionOf(0)} where (type <> 'private') with (publish = 'insert', ${VIA_ROOT})`);
     await follow('publication');
-    expect((await ask('publication'))?.found).toMatch(/only the events for which .*private/);
+    expect((await ask('filter'))?.found).toMatch(/only the events for which .*private/);
   });
 
   it('asks for a row filter wherever its statement would publish every event', async () => {

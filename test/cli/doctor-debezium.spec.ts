@@ -165,12 +165,6 @@ describe('outbox doctor --debezium', () => {
         run(`alter publication ${PUBLICATION} set table outbox_event (id, aggregatetype, type, payload, created_at)`),
     ],
     [
-      'publication',
-      'warning',
-      "only the events for which ((type)::text = 'order.noted'::text)",
-      () => run(`alter publication ${PUBLICATION} set table outbox_event where (type = 'order.noted')`),
-    ],
-    [
       'operations',
       'warning',
       'updates, deletes, truncates are published too',
@@ -306,6 +300,15 @@ describe('outbox doctor --debezium', () => {
       failover,
       role: 'ok',
     });
+  });
+
+  it.each([
+    ['', 'warning', 'has all events'],
+    ["where (type = 'order.noted')", 'warning', "only the events for which ((type)::text = 'order.noted'::text)"],
+    ['where (not is_private)', 'ok', 'only the events for which (NOT is_private)'],
+  ])('reports the filter "%s" as %s', async (filter, status, found) => {
+    await run(`alter publication ${PUBLICATION} set table outbox_event ${filter}`);
+    expect(await ask('filter')).toMatchObject({ status, found: expect.stringContaining(found) });
   });
 
   it('accepts a partitioned log with publish_via_partition_root, and a member of rds_replication', async () => {

@@ -38,6 +38,10 @@ class ResetRequested {
   token: string;
 }
 
+/** The guide's filter does not name this type. */
+@OutboxEvent('user.link-sent', { aggregate: 'user' })
+class LinkSent extends UserRegistered {}
+
 // These two stand in for the events of WebhooksModule.
 @OutboxEvent(`${MESSAGE_PREFIX}user.registered`, { aggregate: 'user' })
 class WebhookMessage extends UserRegistered {}
@@ -63,7 +67,12 @@ export interface Shop {
  * @param brokers those of the destination `shipping`; undefined for a release without it.
  * @param to the destinations of `OrderStep`.
  */
-export async function startShop(database: TestDatabase, brokers: string[] | undefined, to: string[]): Promise<Shop> {
+export async function startShop(
+  database: TestDatabase,
+  brokers: string[] | undefined,
+  to: string[],
+  { debezium = true } = {},
+): Promise<Shop> {
   const handled: string[] = [];
 
   @Injectable()
@@ -86,8 +95,9 @@ export async function startShop(database: TestDatabase, brokers: string[] | unde
           ? { shipping: { transport: new KafkaTransport({ kafka: { brokers }, source: '/orders' }) } }
           : {},
         routes: [
-          { events: [OrderStep], to },
-          { events: [ReportFiled, UserRegistered, WebhookMessage, EndpointNoted], to: [] },
+          { events: [OrderStep], to, debezium },
+          { events: [ReportFiled, UserRegistered], to: [], debezium },
+          { events: [LinkSent, WebhookMessage, EndpointNoted], to: [] },
         ],
         dispatcher: { pollIntervalMs: 200 },
       }),
@@ -113,7 +123,12 @@ export async function startShop(database: TestDatabase, brokers: string[] | unde
       const user = { userId: 'ada' };
       const reset = createEvent(ResetRequested, { ...user, token: 'secret' });
       await outbox.transaction(() =>
-        outbox.emit([reset, createEvent(WebhookMessage, user), createEvent(EndpointNoted, user)]),
+        outbox.emit([
+          reset,
+          createEvent(LinkSent, user),
+          createEvent(WebhookMessage, user),
+          createEvent(EndpointNoted, user),
+        ]),
       );
       await receiveWebhook();
     },

@@ -6,6 +6,7 @@ import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { codeBlocks, pages, wordsOf } from '../../docs/pages.js';
+import { emitByLastRelease } from '../../release/rolling-upgrade/last-release-emitter.js';
 import { endAllChildren, startChild } from '../../support/child-process.js';
 import { serverVersion, type TestDatabase } from '../../support/database.js';
 import { type ConnectorSettings, mayLackDebezium, prepareKafkaConnect } from '../../support/kafka-connect.js';
@@ -91,6 +92,13 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     }
   }
 
+  /** A process of the last release emits the next step of every order, and a private event. */
+  function emitByOldRelease(to: string[]): Promise<void> {
+    steps += 1;
+    const next = orderIds.map((orderId) => ({ orderId, step: steps }));
+    return emitByLastRelease(orders.url, { schema: SCHEMA, to, steps: next, resets: ['ada'] });
+  }
+
   const emit = ({ outbox }: Shop, events: object[], delayMs?: number): Promise<readonly string[]> =>
     outbox.transaction(() => outbox.emit(events, { delayMs }));
   const scheduleBy = (release: Shop, delayMs: number): Promise<readonly string[]> =>
@@ -142,8 +150,11 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     expect.poll(() => orders.query(`select 1 from ${SCHEMA}.outbox_delivery`), PATIENT).toEqual([]);
 
   it('the cut-over from the dispatcher keeps every event and its order', async () => {
-    await emitBy(routed);
-    const reminders = await scheduleBy(routed, DAY_MS);
+    const unmarked = await startShop(orders, kafka.brokers, ['shipping'], { debezium: false });
+    await emitBy(unmarked, routed);
+    const reminders = [...(await scheduleBy(unmarked, DAY_MS)), ...(await scheduleBy(routed, DAY_MS))];
+    await unmarked.close();
+    await run('mark');
     const hasFailover = (await serverVersion(orders)) >= 17;
     const [publication = '', slot = ''] = statements('setup');
     await orders.query(publication);
@@ -156,6 +167,7 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await emitBy(routed);
     version = await connect.start();
     await expectEachAppliedOnceInOrder();
+    await emitByOldRelease(['shipping']);
     await emitBy(unrouted, routed, unrouted);
     await run('unroute');
     await waitForConfirmation();
@@ -171,7 +183,7 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     expect(await orders.query(`select destination from ${SCHEMA}.outbox_delivery`)).toEqual([]);
   });
 
-  it('private events reach only their handlers, and a type that the filter does not name is published', async () => {
+  it('private events reach only their handlers, even if the filter does not name their type', async () => {
     await expectOnlyPublicEvents();
     await expect.poll(() => [...unrouted.handled].sort(), PATIENT).toEqual(['github', 'reset-mail']);
   });
@@ -184,11 +196,9 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     expect([...new Set(keys)]).toEqual([expect.stringContaining('heartbeat')]);
   });
 
-  it('the doctor warns only about the filter, and advises keeping it', async () => {
+  it('the doctor accepts the setup', async () => {
     const findings: { check: string; status: string }[] = JSON.parse(await runCommand('doctor', '--json')).findings;
-    expect(findings.filter(({ check, status }) => check.startsWith('debezium') && status !== 'ok')).toMatchObject([
-      { found: expect.stringContaining('user.reset-requested'), advice: expect.stringContaining('Keep the filter') },
-    ]);
+    expect(findings.filter(({ check, status }) => check.startsWith('debezium') && status !== 'ok')).toEqual([]);
   });
 
   it('a record has the key, value and headers that the guide lists, and neither a rollback nor an erasure publishes one', async () => {
@@ -290,6 +300,7 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await unrouted.receiveWebhook();
     await expect.poll(connect.output, PATIENT).toContain('inbox.github=UNKNOWN_TOPIC_OR_PARTITION');
     await unrouted.emitPrivateEvents();
+    await emitByOldRelease([]);
     await emitBy(unrouted, unrouted);
     // Moves the earlier step behind the later one in the table, as the reuse of free space does.
     await orders.query(`update ${SCHEMA}.outbox_event set version = version where sequence = $1`, [steps - 1]);
@@ -329,6 +340,7 @@ describe.skipIf(mayLackDebezium)('Kafka Connect with Debezium', { timeout: 400_0
     await runCommand('pause');
     routed = await startShop(orders, kafka.brokers, ['shipping']);
     const alreadyRouted = await scheduleBy(routed, DAY_MS * 2);
+    await emitByOldRelease([]);
     await emitBy(routed, unrouted, routed);
     await unrouted.close();
     await advanceSchedule(routed.app, DAY_MS);

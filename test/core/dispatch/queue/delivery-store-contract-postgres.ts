@@ -167,6 +167,7 @@ function toStorable({ aggregate, isNumbered = true, bytes = 10, destination = DE
     orderingKey: aggregate !== undefined && isNumbered ? orderingKey('test', aggregate) : undefined,
     orderedFor: aggregate !== undefined && !isNumbered ? [destination] : undefined,
     destinations: [destination],
+    isPrivate: true,
   };
 }
 

@@ -28,6 +28,7 @@ const STORABLE: StorableEvent = {
   version: 1,
   orderingKey: undefined,
   destinations: [],
+  isPrivate: true,
 };
 
 interface Client {

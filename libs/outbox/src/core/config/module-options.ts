@@ -150,8 +150,10 @@ export interface DestinationOptions {
 export interface RouteOptions {
   /** Event classes or type names. */
   readonly events: readonly (EventClass | string)[];
-  /** Names of destinations. An empty list keeps the event in the event log only, for CDC or replay. */
+  /** Names of destinations. An empty list keeps the event in the event log only. */
   readonly to: readonly string[];
+  /** Lets Debezium publish these events. Any other event is marked as private, which its filter drops. Default false. */
+  readonly debezium?: boolean;
   /** Applies the route only if it returns true. Called during emit; an event that matches no route stays in the event log. */
   when?(event: object, headers: Readonly<Record<string, string>>): boolean;
 }

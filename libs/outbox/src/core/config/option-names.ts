@@ -35,7 +35,7 @@ export const SETTING_NAMES: OptionNames<DestinationSettings> = {
 
 export const DESTINATION_NAMES: OptionNames<DestinationOptions> = { transport: 'opaque', ...SETTING_NAMES };
 
-const ROUTE_NAMES: OptionNames<RouteOptions> = { events: 'opaque', to: 'opaque', when: true };
+const ROUTE_NAMES: OptionNames<RouteOptions> = { events: 'opaque', to: 'opaque', debezium: 'boolean', when: true };
 
 export const FEATURE_OPTION_NAMES: OptionNames<OutboxFeatureOptions> = {
   destinations: 'opaque',

@@ -207,6 +207,8 @@ export interface RouteTable {
   destinationsOf(type: string): readonly string[] | undefined;
   /** All routes of a type if any of them has `when`; otherwise undefined. */
   conditionalRoutesOf(type: string): readonly RouteOptions[] | undefined;
+  /** Whether a route of the type has `debezium`, whatever its `when` returns. */
+  isForDebezium(type: string): boolean;
   typesTo(destination: string): readonly string[];
   /** Definitions of the event classes that routes name; types given as text have none. Prefers the class of `version`. */
   definitionOf(type: string, version?: number): EventDefinition | undefined;
@@ -222,6 +224,7 @@ export function resolveRoutes(
   const definitionsByType = new Map<string, EventDefinition[]>();
   const routesByType = new Map<string, RouteOptions[]>();
   const conditionalTypes = new Set<string>();
+  const debeziumTypes = new Set<string>();
   if (!Array.isArray(routes)) throw new ConfigurationError('"routes" must be an array of { events, to }.');
   for (const [index, route] of routes.entries()) {
     const where = `${label}[${index}]`;
@@ -234,11 +237,13 @@ export function resolveRoutes(
       destinationsByType.set(type, [...new Set([...known, ...route.to])]);
       routesByType.set(type, [...new Set([...(routesByType.get(type) ?? []), route])]);
       if (route.when !== undefined) conditionalTypes.add(type);
+      if (route.debezium === true) debeziumTypes.add(type);
     }
   }
   return {
     destinationsOf: (type) => destinationsByType.get(type),
     conditionalRoutesOf: (type) => (conditionalTypes.has(type) ? routesByType.get(type) : undefined),
+    isForDebezium: (type) => debeziumTypes.has(type),
     typesTo: (destination) =>
       [...destinationsByType].flatMap(([type, destinations]) => (destinations.includes(destination) ? [type] : [])),
     definitionOf(type, version) {

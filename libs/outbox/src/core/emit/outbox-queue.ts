@@ -32,6 +32,7 @@ export class OutboxQueue implements EventQueue {
         orderingKey: ordered ? orderingKey(event.aggregateType, event.aggregateId) : undefined,
         orderedFor: orderedFor({ ordered }, [destination], this.options.destinations),
         destinations: [destination],
+        isPrivate: true,
       },
       { dedupe },
     );

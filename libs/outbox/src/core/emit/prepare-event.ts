@@ -247,11 +247,15 @@ async function prepareEvent(
     const conditional = options.routes.conditionalRoutesOf(definition.type);
     const marks = sensitivePaths(event, received);
     warnAboutRenamedSensitiveFields(definition, event, content.payload, marks);
-    const routed = conditional === undefined ? destinations : matchRoutes(conditional, event, JSON.parse(headers));
+    const matching = conditional && matchRoutes(conditional, event, JSON.parse(headers));
+    const routed = matching === undefined ? destinations : [...new Set(matching.flatMap(({ to }) => to))];
     const storable = {
       ...content,
       headers: withMarks(headers, marks, currentOrigin(headers)),
       destinations: routed,
+      isPrivate: !(
+        matching?.some(({ debezium }) => debezium === true) ?? options.routes.isForDebezium(definition.type)
+      ),
       orderedFor: orderedFor(definition, routed, options.destinations),
     };
     await validation;
@@ -270,7 +274,7 @@ function contentOf(
   definition: EventDefinition,
   options: ResolvedOptions,
   id: string,
-): Omit<StorableEvent, 'headers' | 'destinations'> {
+): Omit<StorableEvent, 'headers' | 'destinations' | 'isPrivate'> {
   const aggregateId = aggregateIdOf(event, definition);
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
@@ -367,19 +371,18 @@ function toCheckedJson(headers: EventHeaders): string {
 }
 
 /**
- * Returns the destinations of the routes that accept an event.
+ * Returns the routes that accept an event.
  *
  * @throws InvalidEventError unless each `when` returns a boolean, so that a missing `return` cannot drop events.
  */
-function matchRoutes(routes: readonly RouteOptions[], event: object, headers: EventHeaders): string[] {
-  const matching = routes.filter((route) => {
+function matchRoutes(routes: readonly RouteOptions[], event: object, headers: EventHeaders): RouteOptions[] {
+  return routes.filter((route) => {
     if (route.when === undefined) return true;
     const name = `The "when" function of the route from ${event.constructor.name} to ${JSON.stringify(route.to)}`;
     const result = runCallback(name, () => route.when?.(event, headers));
     if (typeof result === 'boolean') return result;
     throw new InvalidEventError(`${name} returned ${typeof result}, so nothing was stored. Return true or false.`);
   });
-  return [...new Set(matching.flatMap(({ to }) => to))];
 }
 
 export function adviseOnRoute({ listenerDefaults }: ResolvedOptions): string {

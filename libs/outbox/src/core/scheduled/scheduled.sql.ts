@@ -85,7 +85,7 @@ function takeDueEvents(names: OutboxNames, condition: string): string {
   delete from ${names.scheduled} where id = any (array(select id from ready where bytes_before < $2)) returning *
 )
 select id, type, aggregatetype as "aggregateType", aggregateid as "aggregateId", payload::text, payload_bytes as "payloadBytes",
-  headers::text, version, ordering_key::text as "orderingKey", destinations, ordered_for as "orderedFor",
+  headers::text, version, ordering_key::text as "orderingKey", destinations, ordered_for as "orderedFor", is_private as "isPrivate",
   to_json(due_at) #>> '{}' as "dueAt", place::text, held.chain::text as "heldChain"
 from taken full join (select distinct chain from seen where is_held) held on false order by taken.due_at, taken.place`;
 }

@@ -20,6 +20,7 @@ const SNAPSHOT_ADVICE =
 export const DEBEZIUM_CHECKS: readonly Check[] = Object.entries({
   'debezium server': checkServer,
   'debezium publication': checkPublication,
+  'debezium filter': checkFilter,
   'debezium operations': checkOperations,
   'debezium identity': checkIdentity,
   'debezium slot': checkSlot,
@@ -109,13 +110,20 @@ async function checkPublication(debezium: ExaminedDebezium, log: string): Promis
       `Run \`begin; alter publication "${name}" drop table ${log}; alter publication "${name}" add table ${log}${filter}; commit\`, which publishes all columns.`,
     );
   }
-  if (publication.rowFilter !== undefined) {
-    return warning(
-      `the publication "${name}" has only the events for which ${publication.rowFilter}`,
-      'Keep the filter if it excludes only private events, or events that are delivered another way.',
-    );
-  }
   return ok(`"${name}" publishes inserts into the event log`);
+}
+
+/** Only the publication keeps an event that is marked as private out of Kafka. */
+async function checkFilter(debezium: ExaminedDebezium, log: string): Promise<CheckResult | undefined> {
+  const publication = await debezium.replication.publication(debezium.publication, log);
+  if (!publication?.hasTable) return undefined;
+  const { rowFilter } = publication;
+  const found = `the publication has ${rowFilter === undefined ? 'all events' : `only the events for which ${rowFilter}`}`;
+  if (rowFilter?.includes('is_private')) return ok(found);
+  return warning(
+    `${found}, even if no route has "debezium: true" for them`,
+    'Follow "An existing publication" in docs/guides/debezium.md.',
+  );
 }
 
 function otherOperationsOf({ hasUpdates, hasDeletes, hasTruncates }: PublicationState): string[] {

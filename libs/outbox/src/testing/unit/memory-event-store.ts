@@ -134,7 +134,7 @@ export class MemoryEventStore implements EventStore, EventErasure {
   }
 
   private append(
-    { orderingKey, orderedFor: _orderedFor, payloadBytes: _bytes, ...event }: StorableEvent,
+    { orderingKey, orderedFor: _orderedFor, isPrivate: _isPrivate, payloadBytes: _bytes, ...event }: StorableEvent,
     deliverAt: Date | undefined,
   ): void {
     const isNumbered = orderingKey !== undefined && deliverAt === undefined;

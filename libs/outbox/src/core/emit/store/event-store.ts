@@ -17,6 +17,8 @@ export interface StorableEvent {
   /** The destinations at which it keeps its order. Undefined: all if it gets a sequence, and otherwise none. */
   readonly orderedFor?: readonly string[] | undefined;
   readonly destinations: readonly string[];
+  /** Whether Debezium must not publish it. Null for a scheduled event that was stored without this mark. */
+  readonly isPrivate: boolean | null;
 }
 
 /** When events are due: exactly one of `deliverAt` and `delayMs` is set. */

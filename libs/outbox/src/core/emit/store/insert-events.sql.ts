@@ -46,8 +46,8 @@ export function insertEventsSql(names: OutboxNames, emitted = ALL_EMITTED): stri
     payload_bytes: 'i.payload_bytes',
   });
   return `with ${relayAndInput(names, emitted, 'true')}, stored as (
-  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ordered_for, ${RELAYED_XID})
-  select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations, i.ordered_for,
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ordered_for, is_private, ${RELAYED_XID})
+  select i.id, i.aggregatetype, i.aggregateid, i.type, i.payload, i.headers, i.version, i.destinations, i.ordered_for, i.is_private,
     case when ${isRelayed} then pg_current_xact_id() end
   from input i order by i.place
 ), queued as (
@@ -74,8 +74,8 @@ export function insertOneEventSql(names: OutboxNames): string {
   select takeover, ${IS_SAME_TRANSACTION} is true as stores
   from (${selectTakeover(names)}) mode
 ), stored as (
-  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ordered_for, ${RELAYED_XID})
-  select $1::uuid, $3::text, $4::text, $5::text, $6::jsonb, $7::jsonb, $8::int, $9::text[], $11::text[],
+  insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, destinations, ordered_for, is_private, ${RELAYED_XID})
+  select $1::uuid, $3::text, $4::text, $5::text, $6::jsonb, $7::jsonb, $8::int, $9::text[], $11::text[], $13::boolean,
     case when takeover = 'deliveries' then pg_current_xact_id() end
   from relay where stores
 ), queued as (
@@ -122,9 +122,9 @@ export function insertNumberedEventsSql(names: OutboxNames, emitted = ALL_EMITTE
   order by i.place
 ), stored as (
   insert into ${names.event} (id, aggregatetype, aggregateid, type, payload, headers, version, sequence, destinations,
-    ordered_for, ${RELAYED_XID})
+    ordered_for, is_private, ${RELAYED_XID})
   select n.id, n.aggregatetype, n.aggregateid, n.type, n.payload, n.headers, n.version, n.sequence, n.destinations,
-    n.ordered_for, case when ${isRelayed} then pg_current_xact_id() end
+    n.ordered_for, n.is_private, case when ${isRelayed} then pg_current_xact_id() end
   from numbered n
 ), queued as (
   ${insert}
@@ -154,10 +154,10 @@ export function scheduleEventsSql(names: OutboxNames): string {
   on conflict do nothing
 ), stored as (
   insert into ${names.scheduled} (id, due_at, cancel_key, dedupe_digest, aggregatetype, aggregateid, type, payload,
-    payload_bytes, headers, version, ordering_key, destinations, ordered_for)
+    payload_bytes, headers, version, ordering_key, destinations, ordered_for, is_private)
   select i.id, ${dueAt}, $7::text, $3,
     i.aggregatetype, i.aggregateid, i.type, i.payload, i.payload_bytes, i.headers, i.version,
-    case when i.behind is not null then i.ordering_key end, i.destinations, i.ordered_for
+    case when i.behind is not null then i.ordering_key end, i.destinations, i.ordered_for, i.is_private
   from input i order by i.place
 )
 select count(*)::int as stored, pg_backend_pid() as backend_pid${emitted.columns} from input`;

@@ -114,7 +114,7 @@ async function queryRow(
 function valuesOfOne(event: StorableEvent, transactionId: string | null): unknown[] {
   const { id, aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes } = event;
   const content = [aggregateType, aggregateId, type, payload, headers, version, destinations, payloadBytes];
-  return [id, transactionId, ...content, event.orderedFor, keyOf(event)];
+  return [id, transactionId, ...content, event.orderedFor, keyOf(event), event.isPrivate];
 }
 
 /** The parameters from $3 on. */
@@ -185,6 +185,7 @@ function rowOf(event: StorableEvent, place: number, order: string): string {
     payload_bytes: event.payloadBytes,
     destinations: event.destinations,
     ordered_for: event.orderedFor,
+    is_private: event.isPrivate,
     ordering_key: keyOf(event),
   });
   return `${head.slice(0, -1)},"headers":${event.headers},"payload":${event.payload}${order}}`;
