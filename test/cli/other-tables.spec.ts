@@ -50,11 +50,11 @@ describe.each([
 ])('an outbox that has renamed %s', (_, tables, code) => {
   beforeEach(() => emitTo({ tables }));
 
-  it('makes erase fail after its inbox part, until it gets the configuration', async () => {
+  it('makes erase fail before any change, until it gets the configuration', async () => {
     expect(await cli(ERASE)).toEqual({
       code: 1,
-      out: expect.stringContaining('Inbox: erased'),
-      err: expect.stringContaining('--config'),
+      out: '',
+      err: expect.stringMatching(/--config.*Nothing was changed/),
     });
     expect(await cli(`${ERASE} --dry-run`)).toMatchObject({ code: 1 });
     expect(await cli(`${ERASE} ${configWith({ outbox: { tables, listeners: true } })}`)).toMatchObject({ code: 0 });
@@ -85,9 +85,14 @@ describe.each([
 describe('an outbox in another schema, which may belong to another application', () => {
   beforeEach(() => emitTo({ schema: 'messaging' }));
 
-  it('is named, and changes no exit code', async () => {
+  it('is named, and stops only an erasure', async () => {
     const err = expect.stringMatching(/"messaging".*both "outbox" and "inbox"/);
-    for (const command of FOR_BOTH) expect(await cli(command)).toMatchObject({ code: 0, err });
+    for (const command of FOR_BOTH.slice(1)) expect(await cli(command)).toMatchObject({ code: 0, err });
+    expect(await cli(ERASE)).toEqual({
+      code: 1,
+      out: '',
+      err: expect.stringMatching(/"messaging".*Nothing was changed/),
+    });
     expect(await cli('status')).toMatchObject({
       code: 1,
       err: expect.stringMatching(/"messaging".*--schema.*outbox migrate/),
@@ -117,10 +122,18 @@ describe('an outbox in another schema, which may belong to another application',
   });
 });
 
-it('warns that it leaves out an inbox with another table name', async () => {
+it('refuses an erasure that would leave out an inbox with another table name', async () => {
   await database.query(outboxSchemaSql({ schema: 'shop' }) + inboxSchemaSql({ schema: 'shop', table: 'seen' }));
-  const err = expect.stringMatching(/inbox with other table names.*both "outbox" and "inbox"/);
-  expect(await cli(`${ERASE} --schema shop`)).toMatchObject({ code: 0, err });
+  const err = expect.stringMatching(/inbox with other table names.*"outbox" and "inbox"/);
+  expect(await cli(`${ERASE} --schema shop`)).toEqual({ code: 1, out: '', err });
+});
+
+it('refuses an erasure that would leave out an inbox in another schema, and keeps the events', async () => {
+  await emitTo({ schema: 'shop' });
+  const config = configWith({ outbox: { schema: 'shop' } });
+  await database.query(`alter schema public rename to received; create schema public`);
+  expect(await cli(`${ERASE} ${config}`)).toMatchObject({ code: 1, err: expect.stringContaining('"received"') });
+  expect(await database.query('select from shop.outbox_event')).toHaveLength(1);
 });
 
 it("ignores an application's table that has the name of the version table", async () => {

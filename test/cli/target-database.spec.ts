@@ -2,10 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { InboxModule } from 'nestjs-transactional-outbox';
+import { InboxModule, inboxMigrations, outboxMigrations } from 'nestjs-transactional-outbox';
+import { emittedEvents } from 'nestjs-transactional-outbox/testing';
+import { webhookMigrations } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { captureLog } from '../support/capture-log.js';
 import { createMigratedDatabase, createTestDatabase, type TestDatabase } from '../support/database.js';
 import { Order, startOutboxApp } from '../support/outbox-app.js';
 import { outboxHere } from './outbox-cli.js';
@@ -107,30 +108,56 @@ describe.each([
   ["TypeORM's schema option", { schema: 'billing' }],
   ['search_path', { extra: { options: '-c search_path=billing' } }],
 ])('an application that selects its schema with %s', (_, separation) => {
-  async function startupWarnings(chosen: { schema?: string }): Promise<string[]> {
-    const warnings = captureLog('warn');
-    const dataSource = await new DataSource({
+  async function connect(options = {}): Promise<DataSource> {
+    const dataSource = new DataSource({
       type: 'postgres',
       url: database.url,
       entities: [Order],
       ...separation,
-    }).initialize();
-    const imports = [InboxModule.forRoot({ allowUnsigned: true, ...chosen })];
-    const app = await startOutboxApp({ database, dataSource, outbox: chosen, imports });
-    await app.close();
-    return warnings.filter((line) => line.includes("schema: 'billing'"));
+      ...options,
+    });
+    onTestFinished(() => (dataSource.isInitialized ? dataSource.destroy() : undefined));
+    return dataSource.initialize();
   }
 
-  it('gets a startup warning that the outbox and the inbox use the public schema', async () => {
-    expect(await startupWarnings({})).toHaveLength(2);
+  async function start(outbox: { schema?: string }, inbox: { schema?: string }): Promise<void> {
+    const imports = [InboxModule.forRoot({ allowUnsigned: true, ...inbox })];
+    const app = await startOutboxApp({ database, dataSource: await connect(), outbox, imports });
+    await app.close();
+  }
+
+  const PUBLIC = { schema: 'public' };
+
+  it.each([
+    ['OutboxModule', {}, PUBLIC],
+    ['InboxModule', PUBLIC, {}],
+  ])('does not start if %s names no schema', async (name, outbox, inbox) => {
+    await expect(start(outbox, inbox)).rejects.toThrow(new RegExp(`${name} names none.*schema: 'billing'`));
   });
 
-  it('gets no warning if it chose the public schema explicitly', async () => {
-    expect(await startupWarnings({ schema: 'public' })).toEqual([]);
+  it('starts if it chose the public schema explicitly', () => start(PUBLIC, PUBLIC));
+
+  it.each(['doctor', 'migrate --yes', 'inbox parked'])('must name a schema for %s', async (command) => {
+    const args = [...command.split(' '), await configOption({ url: database.url, ...separation })];
+    expect(await outboxHere(args)).toMatchObject({ code: 2, err: expect.stringMatching(/"billing".*--schema/) });
+    expect(await outboxHere([...args, '--schema', 'public'])).toMatchObject({ code: 0 });
   });
 
-  it('gets a doctor finding that names the fix', async () => {
-    const { out } = await outboxHere(['doctor', await configOption({ url: database.url, ...separation })]);
-    expect(out).toContain("schema: 'billing'");
-  });
+  if ('schema' in separation) {
+    it.each([outboxMigrations, inboxMigrations, webhookMigrations])('must name a schema for %o', async (migrations) => {
+      const migrationsTableName = migrations.name;
+      const refused = await connect({ migrations: migrations(), migrationsTableName });
+      await expect(refused.runMigrations()).rejects.toThrow("schema: 'billing'");
+      await (await connect({ migrations: migrations(PUBLIC), migrationsTableName })).runMigrations();
+      await expect(refused.undoLastMigration()).rejects.toThrow("schema: 'billing'");
+    });
+
+    it('must name a schema for emittedEvents()', async () => {
+      const dataSource = await connect();
+      for (const reader of [dataSource, dataSource.manager]) {
+        await expect(emittedEvents(reader)).rejects.toThrow("schema: 'billing'");
+        await emittedEvents(reader, undefined, PUBLIC);
+      }
+    });
+  }
 });

@@ -20,6 +20,10 @@ export const DATABASES: readonly ReleasedDatabase[] = [
   ...RELEASES.map((release) => ({ release, dump: 'database.sql' })),
   ...releasesSince('1187aa8').map((release) => ({ release, dump: 'partitioned.sql' })),
 ];
+/** One release for each combination of schema versions, with each of its dumps. */
+export const EACH_SCHEMA: readonly ReleasedDatabase[] = DATABASES.filter(
+  ({ release }) => !/^0[.][5-9][.]/.test(release),
+);
 export const CHANGE = { by: 'operator', reason: 'upgrade' };
 
 /** The releases whose databases have the data of this release's `write-database.mjs`. */

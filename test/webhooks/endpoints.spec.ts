@@ -177,6 +177,7 @@ it('the migrations create the tables, and reverting them drops the tables', asyn
   await source.runMigrations();
   expect(await source.query('select * from outbox_webhook_endpoint')).toEqual([]);
   await source.undoLastMigration();
+  await source.undoLastMigration();
   await expect(source.query('select * from outbox_webhook_attempt')).rejects.toThrow('does not exist');
   await source.undoLastMigration();
   await expect(source.query('select * from outbox_webhook_endpoint')).rejects.toThrow('does not exist');

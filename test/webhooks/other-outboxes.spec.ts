@@ -8,7 +8,6 @@ import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startReceiver } from '../core/dispatch/retry/receiver-app.js';
 import { blockOf } from '../docs/load-example.js';
-import { captureLog } from '../support/capture-log.js';
 import type { TestDatabase } from '../support/database.js';
 import { ModuleHarness } from '../support/module-harness.js';
 import { withRestrictedRole } from '../support/restricted-role.js';
@@ -50,23 +49,20 @@ function pay(app: TestingModule, outbox: OutboxService = app.get(OutboxService))
 describe('an application with its own schema', () => {
   const shop = { schema: 'shop' };
 
+  const inPublic = { schema: 'public' };
+
   it.each([
-    [{ outbox: { ...shop, startUpChecks: 'refuse' } }, 1],
-    [{ typeOrm: shop }, 1],
-    [{ typeOrm: { extra: { options: '-c search_path=shop' } } }, 1],
-    [{ outbox: shop, webhooks: { schema: 'public' } }, 0],
-    [{ outbox: shop, webhooks: shop }, 0],
-    [{}, 0],
-  ])('is warned only about endpoints that are in public by default: %j', async (setup, count) => {
-    const warnings = captureLog('warn');
-    await start(setup);
-    expect(warnings.filter((line) => line.includes('WebhooksModule'))).toEqual(
-      Array(count).fill(expect.stringContaining("Set schema: 'shop' in WebhooksModule")),
-    );
+    { outbox: shop },
+    { typeOrm: shop, outbox: inPublic },
+    { typeOrm: { extra: { options: '-c search_path=shop' } }, outbox: inPublic },
+  ])('does not start, and creates no table, if WebhooksModule names no schema: %j', async (setup) => {
+    await expect(start(setup)).rejects.toThrow(/WebhooksModule names none.*schema: 'shop'/);
+    expect(await database.query("select from pg_tables where tablename ~ 'webhook'")).toEqual([]);
+    await start({ ...setup, webhooks: inPublic });
   });
 
   it("keeps its endpoints and its waiting events when it follows the guide's steps", async () => {
-    const before = await start({ outbox: shop });
+    const before = await start({ outbox: shop, webhooks: inPublic });
     const requests = await subscribe(before);
     await pay(before).then(() => drain(before));
     await pay(before);

@@ -6,6 +6,7 @@ import {
   createEvent,
   type DispatcherOptions,
   EventLogService,
+  inboxSchemaSql,
   OutboxModule,
   OutboxService,
   outboxSchemaSql,
@@ -32,8 +33,7 @@ import { events, InvoicePaid, KEY } from './webhook-app.js';
 let database: TestDatabase;
 beforeEach(async () => {
   database = await createTestDatabase();
-  await database.query(outboxSchemaSql());
-  for (const name of ['inbox', 'webhooks'] as const) await database.query(releasedScript('4a6c54e3', name));
+  await database.query(outboxSchemaSql() + inboxSchemaSql() + releasedScript('4a6c54e3', 'webhooks'));
   return () => database.drop();
 });
 
@@ -242,7 +242,7 @@ it('default privileges do not open the attempts to a role that cannot read the e
   });
 });
 
-it('a role that erases events may delete the attempts in another schema', async () => {
+it('a role that erases events may delete the attempts in another schema, and erases no webhook until it can', async () => {
   await withRestrictedRole(
     database,
     () => 'create schema hooks',
@@ -252,12 +252,21 @@ it('a role that erases events may delete the attempts in another schema', async 
       expect(await database.query(sql, [new URL(url).username])).toEqual([{ may_delete: true }]);
 
       await migrateTables();
-      const { app, warnings } = await start(url, 'verify');
-      await app
-        .get(OutboxService)
-        .erase({ aggregateType: 'invoice', aggregateId: '1' })
-        .finally(() => app.close());
-      expect(warnings.join()).toContain('could not erase from hooks.outbox_webhook_attempt');
+      const { app, acme, pay } = await start(url, 'verify');
+      try {
+        await acme.create({ url: (await startReceiver()).url });
+        await pay();
+        const outbox = app.get(OutboxService);
+        await outbox.erase({ aggregateType: 'invoice', aggregateId: 'without webhooks' });
+        const erase = () => outbox.erase({ aggregateType: 'invoice', aggregateId: '1', includeCaused: true });
+        const refusal = await erase().then(() => 'erased', String);
+        expect(refusal).toContain('responses to its webhooks in hooks.outbox_webhook_attempt');
+        expect(await database.query('select from outbox_event')).toHaveLength(2);
+        await database.query(refusal.replace(/.*run: /, ''));
+        expect(await erase()).toMatchObject({ events: 2 });
+      } finally {
+        await app.close();
+      }
     },
   );
 });

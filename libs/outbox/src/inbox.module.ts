@@ -356,6 +356,7 @@ function tablesOf(
       return inherited.migrate ?? options.migrate;
     },
     moduleName,
+    usesDefaultSchema: options.tables.schema === undefined,
   };
 }
 

@@ -371,7 +371,13 @@ class OutboxStarter implements OnModuleInit, OnApplicationShutdown {
     private readonly ownership: TableOwnership,
     private readonly startup: SchemaStartup,
   ) {
-    this.tables = { dataSource, component: outboxComponent(names), mode: options.migrate, moduleName: 'OutboxModule' };
+    this.tables = {
+      dataSource,
+      component: outboxComponent(names),
+      mode: options.migrate,
+      moduleName: 'OutboxModule',
+      usesDefaultSchema: options.usesDefaultSchema,
+    };
     startup.expect(this.tables);
     if (inbox) startup.expect({ ...this.tables, component: inbox.internals.database.component });
   }

@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Injectable } from '@nestjs/common';
 import {
   DeadLetterService,
@@ -14,6 +17,14 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../../cli/outbox-cli.js';
 import { type OutboxApp, type OutboxAppOptions, startOutboxApp } from '../../support/outbox-app.js';
 import { CustomerChanged, changed, columnsWith, customer } from './people.js';
+
+function configFlags(): string[] {
+  const folder = mkdtempSync(join(tmpdir(), 'outbox-erase-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'outbox.config.mjs');
+  writeFileSync(file, "export default { dataSource: { type: 'postgres' }, outbox: { listeners: true } }");
+  return ['--config', file];
+}
 
 const SECRET = 'anna+(1)@example.com';
 const DAY_MS = 86_400_000;
@@ -103,7 +114,9 @@ describe('erasing an aggregate whose events caused others', () => {
     await app.database.query("delete from outbox_event where aggregateid = 'a'");
     expect(await app.outbox.erase(request)).toMatchObject({ untraced: 1 });
     const args = 'erase --aggregate-type customer --aggregate-id a --include-caused --dry-run --url'.split(' ');
-    expect((await outboxHere([...args, app.database.url])).out).toContain('1 caused event of unknown origin');
+    expect((await outboxHere([...args, app.database.url, ...configFlags()])).out).toContain(
+      '1 caused event of unknown origin',
+    );
   });
 
   it.each([
@@ -132,7 +145,7 @@ describe('erasing an aggregate whose events caused others', () => {
     const app = await startWithCopies();
     const args = ['erase', '--url', app.database.url, '--aggregate-type', 'customer', '--aggregate-id', 'a'];
     expect((await outboxHere([...args, '--dry-run'])).out).toMatch(/1 event and 0 scheduled.*--include-caused/s);
-    args.push('--include-caused', '--reason', 'request 17');
+    args.push('--include-caused', '--reason', 'request 17', ...configFlags());
     const { outbox } = JSON.parse((await outboxHere([...args, '--dry-run', '--json'])).out);
     expect(outbox).toMatchObject({ events: 2, scheduled: 1, caused: 2 });
     expect((await outboxHere(args, { answers: true })).err).toContain('2 caused events of other aggregates');

@@ -9,7 +9,11 @@ import { type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.j
 import { CustomerChanged, changed } from './people.js';
 
 const ERASE = 'erase --aggregate-type customer --aggregate-id 42 --include-caused --reason asked'.split(' ');
-const WARNING = /would drop 1 waiting delivery of caused events \(1 for memory\).*"retention.aggregateTypes".*--config/;
+const REFUSAL = {
+  code: 2,
+  out: '',
+  err: expect.stringMatching(/"retention.aggregateTypes".*--config.*Nothing was changed/),
+};
 
 let app: OutboxApp;
 let cwd: string;
@@ -22,51 +26,26 @@ beforeEach(async () => {
   };
 });
 
-function emitRequest(options = {}) {
+function emitRequest() {
   return app.outbox.transaction(async () => {
     const [id] = await app.outbox.emit(changed('42'));
-    await app.outbox.emit(step('o', 1), { ...options, headers: { 'causation-id': String(id) } });
+    await app.outbox.emit(step('o', 1), { headers: { 'causation-id': String(id) } });
   });
 }
 
-const run = (args: string[], operator = {}) =>
-  outboxHere(args, { cwd, env: { DATABASE_URL: app.database.url }, ...operator });
+const run = (args: string[]) => outboxHere(args, { cwd, env: { DATABASE_URL: app.database.url } });
 const connection = () => JSON.stringify({ type: 'postgres', url: app.database.url });
 
-it.each(['pending', 'scheduled', 'dead'])('the preview warns about a %s caused event', async (state) => {
-  await emitRequest(state === 'scheduled' ? { delayMs: 3_600_000 } : {});
-  if (state === 'dead') await app.database.query('update outbox_delivery set status = 1');
-  expect(await run([...ERASE, '--dry-run'])).toEqual({
-    code: 0,
-    out: expect.stringContaining('even those that "retention.aggregateTypes" would keep'),
-    err: expect.stringMatching(WARNING),
-  });
-});
+it.each(['--yes', '--dry-run'])(
+  '--include-caused with %s is refused without the options of the outbox',
+  async (flag) => {
+    await emitRequest();
+    expect(await run([...ERASE, flag])).toEqual(REFUSAL);
+    expect(await app.database.query('select from outbox_event')).toHaveLength(2);
+  },
+);
 
-it('the question warns too', async () => {
-  await emitRequest();
-  const { err } = await run(ERASE, { answers: false });
-  expect(err).toMatch(WARNING);
-  expect(err).toContain('"retention.aggregateTypes" would keep. Continue?');
-});
-
-it('with --json and --yes, standard error has the warning and the document has no new key', async () => {
-  await emitRequest();
-  const preview = await run([...ERASE, '--json', '--dry-run']);
-  expect(preview.err).toMatch(WARNING);
-  expect(Object.keys(JSON.parse(preview.out)).join()).toBe(
-    'dryRun,aggregateType,aggregateId,sides,outbox,inbox,waiting',
-  );
-  const { code, out, err } = await run([...ERASE, '--json', '--yes']);
-  expect(err).toMatch(/dropped 1 waiting delivery of caused events.*"retention.aggregateTypes".*--config/);
-  expect([code, Object.keys(JSON.parse(out))]).toEqual([0, ['outbox', 'inbox', 'waiting']]);
-});
-
-it('a request that arrives during the question is reported', async () => {
-  expect((await run(ERASE, { answers: true, whileAsking: emitRequest })).err).toContain('dropped 1 waiting delivery');
-});
-
-it.each(['dataSource', '{ dataSource }'])('a configuration that exports only %s gets the warning', async (exported) => {
+it.each(['dataSource', '{ dataSource }'])('a configuration that exports only %s is refused too', async (exported) => {
   await emitRequest();
   writeFileSync(
     join(cwd, 'data-source.cjs'),
@@ -74,17 +53,10 @@ it.each(['dataSource', '{ dataSource }'])('a configuration that exports only %s 
     const dataSource = new DataSource(${connection()});
     module.exports = ${exported};`,
   );
-  expect((await run([...ERASE, '--dry-run', '--config', 'data-source.cjs'])).err).toMatch(WARNING);
+  expect(await run([...ERASE, '--yes', '--config', 'data-source.cjs'])).toEqual(REFUSAL);
 });
 
-it('there is no warning if only the events of the aggregate itself wait', async () => {
-  await emitRequest();
-  await app.dispatcher.drain();
-  await app.outbox.transaction(() => app.outbox.emit(changed('42')));
-  expect(await run([...ERASE, '--yes'])).toEqual({ code: 0, out: expect.stringContaining('1 for memory'), err: '' });
-});
-
-it('there is no warning with options that have no retention', async () => {
+it('options that have no retention are enough', async () => {
   await emitRequest();
   const config = `module.exports = { dataSource: ${connection()}, outbox: { listeners: true } }`;
   writeFileSync(join(cwd, 'outbox.config.cjs'), config);

@@ -31,7 +31,7 @@ it('a rolling upgrade under load books every event once, and keeps the order tha
   await expectTraffic('old');
 
   const startedAt = performance.now();
-  expect(await runMigrations(database.url)).toHaveLength(1);
+  expect(await runMigrations(database.url)).toHaveLength(3);
   const migrationMs = Math.round(performance.now() - startedAt);
   await expectTraffic('old');
 

@@ -30,7 +30,7 @@ it(
     const failedBeforeUpgrade = await failUnder(original, acme);
 
     // The migration runs beside the old version.
-    expect(await runMigrations(database.url)).toHaveLength(1);
+    expect(await runMigrations(database.url)).toHaveLength(3);
     await expectTraffic('after the migration', original);
 
     // Old and new.

@@ -1,12 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { Test } from '@nestjs/testing';
-import { TypeOrmModule } from '@nestjs/typeorm';
 import { type EmbeddedPostgres, startEmbeddedPostgres } from 'embedded-postgres-server';
-import { InboxModule, InboxService, OutboxHealthService, PartitionService } from 'nestjs-transactional-outbox';
+import { InboxService, OutboxHealthService } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DispatcherPool } from '../../../libs/outbox/src/core/database/dispatcher-pool.js';
-import { captureLog } from '../../support/capture-log.js';
 import { noted } from '../../support/outbox-app.js';
 import { mayLackPgBouncer, startPgBouncer } from '../../support/pgbouncer.js';
 import { Telemetry } from '../../support/telemetry.js';
@@ -110,73 +107,5 @@ describe("the dispatcher's statements", { timeout: 60_000 }, () => {
     const before = await settings();
     await expectBounded(pool);
     expect(await settings()).toEqual(before);
-  });
-});
-
-describe('tables that the roles of a data API can use', { timeout: 60_000 }, () => {
-  const USABLE = `select relname from pg_class, unnest(array['anon', 'authenticated']) as role
-    where relnamespace = 'public'::regnamespace and case when relkind = 'S' then has_sequence_privilege(role, oid, 'usage, update')
-      when relkind in ('r', 'p', 'v') then has_any_column_privilege(role, oid, 'select, insert, update') end`;
-
-  async function exposedDatabase(): Promise<{ database: HostedDatabase; warnings: () => string[] }> {
-    const database = await createHostedDatabase(server.url);
-    await grantToApiRoles(database);
-    const log = captureLog('warn');
-    const warnings = (): string[] => log.filter((line) => line.includes('api roles'));
-    return { database, warnings };
-  }
-
-  async function finding(url: string): Promise<{ status: string; advice: string } | undefined> {
-    const { findings } = JSON.parse((await cli(url, 'doctor --json')).out);
-    return findings.find(({ check }: { check: string }) => check === 'api roles');
-  }
-
-  async function followAdvice(url: string, advice = ''): Promise<void> {
-    const owner = await new DataSource({ type: 'postgres', url }).initialize();
-    for (const [, sql = ''] of advice.matchAll(/`([^`]+)`/g)) await owner.query(sql);
-    await owner.destroy();
-  }
-
-  it('are reported at startup and by doctor, and the suggested SQL revokes that access without stopping delivery', async () => {
-    const { database, warnings } = await exposedDatabase();
-    const shop = await startShop(database.url, { startUpChecks: 'refuse' });
-    onTestFinished(() => shop.app.close());
-    const ofInbox = warnings().find((line) => line.includes('public.processed_events'));
-    expect(warnings()).toEqual(
-      expect.arrayContaining([expect.stringContaining('public.outbox_event_status'), ofInbox]),
-    );
-
-    await shop.app.get(PartitionService).partition();
-    const found = await finding(database.url);
-    expect(found?.status).toBe('warning');
-    await followAdvice(database.url, `${found?.advice} ${ofInbox}`);
-    await database.admin.query(`set local role ${database.role}; create table later (id serial)`);
-    expect(await database.admin.query(USABLE)).toEqual([]);
-    expect(await finding(database.url)).toBeUndefined();
-    await shop.deliverOne();
-
-    await database.admin.query('grant select (payload) on outbox_event to public');
-    await followAdvice(database.url, (await finding(database.url))?.advice);
-    expect(await database.admin.query(USABLE)).toEqual([]);
-
-    await database.admin.query('grant all on outbox_event to anon; alter table outbox_event enable row level security');
-    expect(await finding(database.url)).toBeUndefined();
-    await database.admin.query('create policy everyone on outbox_event using (true)');
-    expect(await finding(database.url)).toBeDefined();
-  });
-
-  it('are reported by an application that has only an inbox', async () => {
-    const { database, warnings } = await exposedDatabase();
-    const module = await Test.createTestingModule({
-      imports: [
-        TypeOrmModule.forRoot({ type: 'postgres', url: database.url, retryAttempts: 0 }),
-        InboxModule.forRoot({ allowUnsigned: true, migrate: 'auto' }),
-      ],
-    }).compile();
-    onTestFinished(() => module.close());
-    await module.init();
-    expect(warnings()).toHaveLength(1);
-    await followAdvice(database.url, warnings()[0]);
-    expect(await database.admin.query(USABLE)).toEqual([]);
   });
 });

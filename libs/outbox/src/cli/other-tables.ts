@@ -2,8 +2,12 @@ import type { DataSource } from 'typeorm';
 import { quoteIdentifier } from '../core/database/table-names.js';
 import { latestVersion, type SchemaComponent } from '../core/schema/component.js';
 import { readVersion } from '../core/schema/migrate.js';
+import { applicationSchemaOf } from '../core/schema/named-schema.js';
 import { namesInWords } from '../operations/doctor/in-words.js';
+import type { ConnectionOptions } from './command-line.js';
+import type { LoadedConfig } from './configuration/outbox-config.js';
 import { LIMIT_LOCK_WAIT_SQL, readComponentsSql, VERSION_TABLES_SQL } from './other-tables.sql.js';
+import { UsageError } from './terminal.js';
 
 /** An outbox or inbox that the database has in place of the one that a command looked for. */
 export interface OtherTables {
@@ -11,6 +15,22 @@ export interface OtherTables {
   readonly isRenamed: boolean;
   readonly found: string;
   readonly advice: string;
+}
+
+/** @throws UsageError if the application has a schema of its own, so that the tables in `public` may be another's. */
+export async function requireNamedSchema(
+  dataSource: DataSource,
+  given: ConnectionOptions,
+  config: LoadedConfig | undefined,
+): Promise<void> {
+  const configured = [config?.outbox, config?.inbox].filter((options) => options !== undefined);
+  const isConfigured = configured.length > 0 && configured.every(({ schema }) => schema !== undefined);
+  if (given.schema !== undefined || isConfigured) return;
+  const schema = await applicationSchemaOf(dataSource);
+  if (!schema || schema === 'public') return;
+  throw new UsageError(
+    `the connection uses schema "${schema}", so the tables in "public" may be another application's. Pass --schema with the schema of the library's tables, or set "schema" in the options of the configuration file. Nothing was changed.`,
+  );
 }
 
 /** Undefined if the expected tables exist, or if no version table records others. */

@@ -25,7 +25,7 @@ import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './conf
 import type { LoadedConfig } from './configuration/outbox-config.js';
 import { tlsFor, type Variables } from './configuration/tls-variables.js';
 import { emptyUrlWarning, isEmptyUrl } from './empty-url.js';
-import { findOtherTables, type OtherTables } from './other-tables.js';
+import { findOtherTables, type OtherTables, requireNamedSchema } from './other-tables.js';
 import { Failure, type Terminal, UsageError } from './terminal.js';
 
 export type { ConnectionOptions };
@@ -84,6 +84,7 @@ export class Session {
   async dataSource(): Promise<DataSource> {
     if (this.opened !== undefined) return this.opened;
     this.opened = await connect(this.connectionOptions);
+    await requireNamedSchema(this.opened, this.given, this.config);
     const { emptyUrlSource } = this;
     if (emptyUrlSource !== undefined) this.terminal.log(await emptyUrlWarning(emptyUrlSource, this.opened));
     if (this.access === 'write' && (await new DatabaseInspection(this.opened).isStandby())) {

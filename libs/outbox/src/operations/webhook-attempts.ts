@@ -1,6 +1,6 @@
-import { Logger } from '@nestjs/common';
 import type { SqlClient } from '../core/database/sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
+import { ConfigurationError } from '../core/support/errors.js';
 import { eraseAttemptsSql, FIND_ATTEMPT_TABLES_SQL, pruneAttemptsSql } from './webhook-tables.sql.js';
 
 // WebhooksModule keeps the attempts of a message in a table of its own, and they must go when the message's event goes. The
@@ -8,17 +8,26 @@ import { eraseAttemptsSql, FIND_ATTEMPT_TABLES_SQL, pruneAttemptsSql } from './w
 
 const LOWEST_ID = '00000000-0000-0000-0000-000000000000';
 
-/** A table without a grant does not fail the erasure, because it may belong to another application. */
-export async function eraseWebhookAttempts(client: SqlClient, eventIds: readonly string[]): Promise<void> {
-  for (const { name, is_granted } of (await client.query(FIND_ATTEMPT_TABLES_SQL, [])).rows) {
-    if (is_granted === 'true') {
-      await client.query(eraseAttemptsSql(String(name)), [eventIds]);
-    } else {
-      new Logger('Outbox').warn(
-        `could not erase from ${name}. If it has this application's webhook responses, grant select and delete on it and usage on its schema, and delete the rows whose message_id is no longer in the event log that their event_table names.`,
-      );
-    }
+/**
+ * @param destinations those of the erased events.
+ * @throws ConfigurationError if webhooks are erased, and the role may not delete their attempts. A table beside another
+ * application's tables does not count, if the role may use some other table.
+ */
+export async function eraseWebhookAttempts(
+  client: SqlClient,
+  names: OutboxNames,
+  eventIds: readonly string[],
+  destinations: readonly string[],
+): Promise<void> {
+  const { rows } = await client.query(FIND_ATTEMPT_TABLES_SQL, [names.schema]);
+  const granted = rows.filter(({ is_granted }) => is_granted === 'true');
+  const denied = rows.find((row) => !granted.includes(row) && (granted.length === 0 || row.is_foreign !== 'true'));
+  if (denied !== undefined && destinations.includes('customer-webhooks')) {
+    throw new ConfigurationError(
+      `the erasure would leave the responses to its webhooks in ${denied.name}. As the owner of that table, run: ${denied.missing_grants}`,
+    );
   }
+  for (const { name } of granted) await client.query(eraseAttemptsSql(String(name)), [eventIds]);
 }
 
 /** Deletes the attempts whose events are gone. Ids are ordered by time, so it stops where it meets an unexpired event. */
@@ -28,7 +37,7 @@ export async function pruneWebhookAttempts(
   olderThanMs: number,
   signal?: AbortSignal,
 ): Promise<void> {
-  for (const { name, is_granted } of (await client.query(FIND_ATTEMPT_TABLES_SQL, [])).rows) {
+  for (const { name, is_granted } of (await client.query(FIND_ATTEMPT_TABLES_SQL, [names.schema])).rows) {
     if (is_granted !== 'true') continue;
     let after: unknown = LOWEST_ID;
     while (after !== undefined && !signal?.aborted) {

@@ -2,9 +2,16 @@ import type { OutboxNames } from '../core/database/table-names.js';
 
 const PAGE_SIZE = 5000;
 
-/** The tables of attempts, and whether the role may delete from them. Reads the catalog. No rows: there is none. */
+/**
+ * The tables of attempts, whether the role may delete from them, and whether they are beside an outbox or inbox outside
+ * the schema $1. Reads the catalog. No rows: there is none.
+ */
 export const FIND_ATTEMPT_TABLES_SQL = `select format('%s.%I', relnamespace::regnamespace, relname) as name,
-  (has_schema_privilege(relnamespace, 'usage') and has_table_privilege(oid, 'select') and has_table_privilege(oid, 'delete'))::text as is_granted
+  (has_schema_privilege(relnamespace, 'usage') and has_table_privilege(oid, 'select') and has_table_privilege(oid, 'delete'))::text as is_granted,
+  (relnamespace <> to_regnamespace($1) and exists (select from pg_class v
+    where v.relnamespace = c.relnamespace and v.relname = 'outbox_schema_version'))::text as is_foreign,
+  format('grant usage on schema %1$s to %3$I; grant select, delete on %1$s.%2$I to %3$I',
+    relnamespace::regnamespace, relname, current_user) as missing_grants
 from pg_class c
 where relname = 'outbox_webhook_attempt' and exists (select from pg_attribute where attrelid = c.oid and attname = 'event_table')`;
 

@@ -4,6 +4,7 @@ import type { OutboxTableOptions } from '../core/config/module-options.js';
 import { resolveSchema, resolveTables } from '../core/config/resolve-tables.js';
 import { outboxNames } from '../core/database/table-names.js';
 import { type EventClass, requireEventDefinition } from '../core/event/definition.js';
+import { refuseDefaultSchema, typeOrmSchemaOf } from '../core/schema/named-schema.js';
 import { matchesPayload } from './payload-match.js';
 import { type EmittedEvent, PostgresTestStore } from './test-store.js';
 import { RecordingOutbox } from './unit/recording-outbox.js';
@@ -108,6 +109,10 @@ export async function emittedEvents(
   const type = eventClass === undefined ? undefined : requireEventDefinition(eventClass).type;
   if (reader instanceof RecordingOutbox)
     return reader.events.filter((event) => type === undefined || event.type === type);
+  // The reader is a DataSource, or has one.
+  const { dataSource, connection } = Object(reader);
+  if (place.schema === undefined)
+    refuseDefaultSchema(typeOrmSchemaOf(dataSource ?? connection ?? reader), 'the last argument of emittedEvents()');
   const client = {
     query: async (text: string, values: readonly unknown[]) => ({ rows: await reader.query(text, [...values]) }),
   };

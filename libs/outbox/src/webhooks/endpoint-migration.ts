@@ -1,5 +1,9 @@
 import { createHash } from 'node:crypto';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
+import { revokeSql } from '../core/schema/api-roles.sql.js';
+import { requireOwnerSql } from '../core/schema/lock-tables.js';
+import { requireMigrationSchema } from '../core/schema/named-schema.js';
+import { stopSamplingSql } from '../core/schema/sampling.sql.js';
 import type { MigrationClass } from '../index.js';
 
 /** Where the endpoints and the attempts are stored. */
@@ -18,7 +22,7 @@ export function attemptTable(options: WebhookTableOptions): string {
 
 /** Returns one statement that creates or upgrades the tables, for a migration tool other than TypeORM. It can be repeated. */
 export function webhookSchemaSql(options: WebhookTableOptions = {}): string {
-  return block(createEndpoints(options) + addLogAndHeaders(options));
+  return block(firstStep(options) + secondStep(options) + keepPrivate(options));
 }
 
 /** Returns the TypeORM migration classes of the tables. */
@@ -26,33 +30,50 @@ export function webhookMigrations(options: WebhookTableOptions = {}): MigrationC
   const table = endpointTable(options);
   // TypeORM runs a name only once, so each schema needs its own.
   const place = createHash('sha256').update(table).digest('hex').slice(0, 8);
+  const migration = (title: string, timestamp: number, up: string, down: string): MigrationClass =>
+    class implements MigrationInterface {
+      readonly name = `${title}_${place}_${timestamp}`;
+      up = (runner: QueryRunner): Promise<void> => execute(runner, up);
+      down = (runner: QueryRunner): Promise<void> => execute(runner, down);
+    };
+  const execute = async (runner: QueryRunner, statements: string): Promise<void> => {
+    requireMigrationSchema(runner, options.schema, 'webhookMigrations()');
+    await runner.query(block(statements));
+  };
+  const dropLogAndHeaders = `drop table ${attemptTable(options)};
+alter table ${table} drop description, drop headers, drop receives_from, drop reported_at;
+${dropLogIndex(options)}`;
+  return [
+    migration('WebhookEndpoints', 1764420001000, firstStep(options), `drop table ${table};\n`),
+    migration('WebhookLogAndHeaders', 1764420002000, secondStep(options), dropLogAndHeaders),
+    migration('WebhookPrivateTables', 1764420003000, keepPrivate(options), ''),
+  ];
+}
 
-  class CreateEndpoints implements MigrationInterface {
-    readonly name = `WebhookEndpoints_${place}_1764420001000`;
+function firstStep(options: WebhookTableOptions): string {
+  return closingIfNew(endpointTable(options), createEndpoints(options));
+}
 
-    async up(runner: QueryRunner): Promise<void> {
-      await runner.query(createEndpoints(options));
-    }
+function secondStep(options: WebhookTableOptions): string {
+  const tables = [endpointTable(options), attemptTable(options)].map((table) => `to_regclass(${literal(table)})::oid`);
+  return (
+    requireOwnerSql(`array[${tables.join(', ')}]`) + closingIfNew(attemptTable(options), addLogAndHeaders(options))
+  );
+}
 
-    async down(runner: QueryRunner): Promise<void> {
-      await runner.query(`drop table ${table}`);
-    }
-  }
+/** If the statements create the table, takes from it what was granted to the roles of a data API. */
+function closingIfNew(table: string, statements: string): string {
+  return `declare is_new boolean := to_regclass(${literal(table)}) is null;
+begin
+${statements}if is_new then execute ${literal(revokeSql([table]))}; end if;
+end;
+`;
+}
 
-  class AddLogAndHeaders implements MigrationInterface {
-    readonly name = `WebhookLogAndHeaders_${place}_1764420002000`;
-
-    async up(runner: QueryRunner): Promise<void> {
-      await runner.query(block(addLogAndHeaders(options)));
-    }
-
-    async down(runner: QueryRunner): Promise<void> {
-      await runner.query(`drop table ${attemptTable(options)}`);
-      await runner.query(`alter table ${table} drop description, drop headers, drop receives_from, drop reported_at`);
-      await runner.query(block(dropLogIndex(options)));
-    }
-  }
-  return [CreateEndpoints, AddLogAndHeaders];
+/** Closes the tables to `anon`, and keeps their contents out of the planner's statistics. A reversal undoes neither. */
+function keepPrivate(options: WebhookTableOptions): string {
+  const tables = [endpointTable(options), attemptTable(options)];
+  return `execute ${literal(revokeSql(tables, ['anon']))};\nexecute ${literal(stopSamplingSql(tables))};\n`;
 }
 
 function createEndpoints(options: WebhookTableOptions): string {

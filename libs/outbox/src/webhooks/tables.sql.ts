@@ -1,11 +1,15 @@
-/** Whether the table $1 exists, and whether it and the table $2 are as the last migration leaves them. One row. */
+/**
+ * Whether the table $1 exists, and whether it and the table $2 have all their columns. `is_sampled`: the third migration,
+ * which adds none, is pending, and this role may run it. One row.
+ */
 export const READ_STATE_SQL = `select case when to_regclass($1) is null then 'missing'
   when to_regclass($2) is not null and exists (select from pg_attribute where attrelid = to_regclass($1) and attname = 'reported_at')
-  then 'current' else 'outdated' end as state`;
+  then 'current' else 'outdated' end as state,
+  exists (select from pg_class c join pg_attribute a on a.attrelid = c.oid where c.oid = to_regclass($1) and a.attname = 'secrets'
+    and a.attstattarget is distinct from 0 and pg_has_role(c.relowner, 'usage')) as is_sampled`;
 
-/** The schema of the event log $1, or else the application's: TypeORM's $2 or the session's. One row; null if both are `public`. */
-export const READ_OWN_SCHEMA_SQL = `select coalesce(nullif((parse_ident($1))[1], 'public'),
-  nullif(coalesce($2, current_schema()), 'public')) as schema`;
+/** The schema of the event log $1. One row; null if it is `public`. */
+export const READ_LOG_SCHEMA_SQL = `select nullif((parse_ident($1))[1], 'public') as schema`;
 
 /** The statements that `OutboxService.cancel()` runs on the tables beside the event log, and their codes in `pg_policy`. */
 const CANCEL_COMMANDS = `(values ('_scheduled', 'select', 'r'), ('_scheduled', 'delete', 'd'),

@@ -1,5 +1,6 @@
-import { Logger } from '@nestjs/common';
 import type { DataSource } from 'typeorm';
+import { refuseApiAccess } from '../core/schema/api-roles.js';
+import { applicationSchemaOf, refuseDefaultSchema } from '../core/schema/named-schema.js';
 import { ConfigurationError } from '../index.js';
 import { attemptTable, endpointTable, webhookSchemaSql } from './endpoint-migration.js';
 import {
@@ -7,7 +8,7 @@ import {
   FIND_DENIED_PRIVILEGES_SQL,
   LIMIT_LOCK_WAIT_SQL,
   LOCK_MIGRATION_SQL,
-  READ_OWN_SCHEMA_SQL,
+  READ_LOG_SCHEMA_SQL,
   READ_STATE_SQL,
 } from './tables.sql.js';
 import type { WebhooksModuleOptions } from './webhook-options.js';
@@ -21,8 +22,8 @@ const NOT_MIGRATED: readonly string[] = ['42P01', '42703'];
 export class WebhookTables {
   readonly endpoints: string;
   readonly attempts: string;
-  private readonly logger = new Logger('Webhooks');
   private state: 'missing' | 'outdated' | 'current' = 'missing';
+  private isSampled = false;
   private isSender = false;
   /** The statements that would let this role log attempts. */
   private missingGrants: readonly string[] = [];
@@ -44,12 +45,13 @@ export class WebhookTables {
     return this.state === 'current';
   }
 
-  /** @throws ConfigurationError if a migration is pending, or as `requireSenderGrants()` does. */
+  /** @throws ConfigurationError if a migration is pending, if others could use the tables, or as `requireSenderGrants()` does. */
   async prepare(): Promise<void> {
-    if (this.options.schema === undefined) await this.warnAboutDefaultSchema();
+    if (this.options.schema === undefined) await this.requireNoOwnSchema();
     await this.check();
-    if (this.state !== 'current' && this.options.migrate === 'auto') await this.migrate();
+    if ((this.state !== 'current' || this.isSampled) && this.options.migrate === 'auto') await this.migrate();
     if (this.state !== 'current') throw this.notMigratedError();
+    await refuseApiAccess(this.dataSource, [this.endpoints, this.attempts]);
     this.missingGrants = await this.findMissingGrants();
     if (this.isSender) this.requireSenderGrants();
   }
@@ -82,13 +84,9 @@ export class WebhookTables {
   }
 
   /** The module does not inherit a schema, because the endpoints that were stored without the option are in `public`. */
-  private async warnAboutDefaultSchema(): Promise<void> {
-    const ofTypeOrm: string | null = Reflect.get(this.dataSource.options, 'schema') || null;
-    const [{ schema }] = await this.dataSource.query(READ_OWN_SCHEMA_SQL, [this.eventTable, ofTypeOrm]);
-    if (schema === null) return;
-    this.logger.warn(
-      `the application uses schema "${schema}", but the tables of WebhooksModule are in "public": another application in this database would share them, and could delete this one's endpoints or send to them. Set schema: '${schema}' in WebhooksModule and in webhookMigrations(). Existing tables are not moved: copy this application's endpoints first, or they get no more webhooks. To keep the tables where they are, set schema: 'public'.`,
-    );
+  private async requireNoOwnSchema(): Promise<void> {
+    const [{ schema }] = await this.dataSource.query(READ_LOG_SCHEMA_SQL, [this.eventTable]);
+    refuseDefaultSchema(schema ?? (await applicationSchemaOf(this.dataSource)), 'WebhooksModule');
   }
 
   private notMigratedError(cause?: unknown): ConfigurationError {
@@ -109,8 +107,9 @@ export class WebhookTables {
   }
 
   private async check(): Promise<void> {
-    const [{ state }] = await this.dataSource.query(READ_STATE_SQL, [this.endpoints, this.attempts]);
+    const [{ state, is_sampled }] = await this.dataSource.query(READ_STATE_SQL, [this.endpoints, this.attempts]);
     this.state = state;
+    this.isSampled = is_sampled === true;
   }
 
   private async migrate(): Promise<void> {
@@ -118,7 +117,7 @@ export class WebhookTables {
       await this.dataSource.transaction(async (manager) => {
         await manager.query(LOCK_MIGRATION_SQL, [this.endpoints]);
         // Other processes' statements on the endpoints queue behind a migration that waits for the table.
-        if (this.state === 'outdated') await manager.query(LIMIT_LOCK_WAIT_SQL);
+        if (this.state !== 'missing') await manager.query(LIMIT_LOCK_WAIT_SQL);
         await manager.query(webhookSchemaSql(this.options));
       });
     } catch (error) {

@@ -11,8 +11,8 @@ import { type Aggregate, PostgresEventErasure } from '../../operations/erasure/p
 import { withRecordedChange } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { findComponents } from '../session.js';
-import { pluralize } from '../terminal.js';
+import { findComponents, type Session } from '../session.js';
+import { Failure, pluralize, UsageError } from '../terminal.js';
 
 interface EraseOptions extends RecordedChangeOptions {
   readonly aggregateType: string;
@@ -35,12 +35,6 @@ interface Erased {
   readonly left?: readonly Aggregate[];
 }
 
-interface Outcome {
-  readonly erased: Erased;
-  /** The destination of each dropped delivery that the outbox's options might have kept, if the command lacks them. */
-  readonly unchecked: readonly string[];
-}
-
 export function addErase(cli: CommandContext): void {
   withRecordedChange(addCommand(cli, cli.program, 'erase', 'permanently delete the data of one aggregate', erase))
     .requiredOption('--aggregate-type <type>', 'type of the aggregate')
@@ -51,29 +45,26 @@ export function addErase(cli: CommandContext): void {
 async function erase({ session, options, terminal }: Invocation<EraseOptions>): Promise<CommandResult> {
   const { aggregateType, aggregateId, includeCaused } = options;
   const request = checkErasure({ aggregateType, aggregateId, includeCaused, ...manualChangeOf(options) });
-  const { hasOutbox: expectsOutbox, hasInbox } = await findComponents(session);
-  // An outbox with unknown table names fails the command, but does not prevent the erasure from the inbox.
-  const missesEvents = hasInbox && (await session.otherTables('outbox'))?.isRenamed === true;
-  if (missesEvents)
-    terminal.log(`The outbox's events cannot be erased. If it is another application's, configure only "inbox".`);
-  const hasOutbox = expectsOutbox && !missesEvents;
+  await refuseSkippedTables(session);
+  const { hasOutbox, hasInbox } = await findComponents(session);
   if (hasOutbox) await session.outbox(); // checks the tables
   const messages = hasInbox ? (await session.inbox()).erasure : undefined;
 
   const dataSource = await session.dataSource();
   const { outboxOptions } = session;
+  if (includeCaused && hasOutbox && outboxOptions === undefined) {
+    throw new UsageError(
+      '--include-caused needs the options of OutboxModule, because "retention.aggregateTypes" keeps some caused events, such as a request to forget the person. Pass --config with a file that has them as "outbox". Nothing was changed.',
+    );
+  }
   const application = { hasBackgroundRoutes: true, retention: outboxOptions?.retention };
-  const run = (checked: CheckedErasure): Promise<Outcome> =>
+  const run = (checked: CheckedErasure): Promise<Erased> =>
     dataSource.transaction(async (manager) => {
       let dropped: readonly string[] = [];
-      let unchecked: readonly string[] = [];
       const left = new Map<string, Aggregate>();
       const observer = {
         onDropped(destinations: readonly string[]): void {
           dropped = dropped.concat(destinations);
-        },
-        onCausedDropped(destinations: readonly string[]): void {
-          if (outboxOptions === undefined) unchecked = destinations;
         },
         onLeft(aggregates: readonly Aggregate[]): void {
           for (const aggregate of aggregates) left.set(JSON.stringify(aggregate), aggregate);
@@ -83,33 +74,33 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
       const queues = events ? [{ erase: () => events.erase(manager, checked, 'received') }] : [];
       const outbox = await events?.erase(manager, checked, 'emitted');
       const inbox = messages && (await inboxErasure(messages, () => queues)(manager, checked));
-      const erased = {
+      return {
         outbox,
         inbox,
         ...(dropped.length > 0 && { waiting: countWaiting(dropped) }),
         ...(left.size > 0 && { left: [...left.values()] }),
       };
-      return { erased, unchecked };
     });
 
   const components = [...(hasOutbox ? ['outbox'] : []), ...(hasInbox ? ['inbox'] : [])];
-  let summary = `Erase ${aggregateType} ${aggregateId} from the ${components.join(' and the ')}: its undelivered events will never be delivered.`;
+  const summary = `Erase ${aggregateType} ${aggregateId} from the ${components.join(' and the ')}: its undelivered events will never be delivered.`;
   const preview = options.yes && !options.dryRun ? undefined : await run({ ...request, dryRun: true });
-  if (preview?.unchecked.length) {
-    terminal.log(uncheckedWarning(preview.unchecked, 'would drop', 'pass those options with --config'));
-    summary += ' The events that it caused are erased too, even those that "retention.aggregateTypes" would keep.';
-  }
-  const details = preview && formatErasure(preview.erased, 'would erase');
-  const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview?.erased } };
-  const result = await runConfirmed(plan, options, terminal, async () => {
-    const { erased, unchecked } = await run(request);
-    if (unchecked.length > (preview?.unchecked.length ?? 0)) {
-      const advice = 'check what these destinations have missed, and pass those options with --config from now on';
-      terminal.log(uncheckedWarning(unchecked, 'dropped', advice));
-    }
+  const details = preview && formatErasure(preview, 'would erase');
+  const plan = { summary, details, data: { aggregateType, aggregateId, sides: components, ...preview } };
+  return runConfirmed(plan, options, terminal, async () => {
+    const erased = await run(request);
     return { data: erased, text: formatErasure(erased, 'erased') };
   });
-  return { ...result, hasProblem: missesEvents };
+}
+
+/** @throws Failure if the database has an outbox or an inbox in place of one that the command would erase from. */
+async function refuseSkippedTables(session: Session): Promise<void> {
+  const other = (await session.otherTables('outbox')) ?? (await session.otherTables('inbox'));
+  if (other === undefined) return;
+  const advice = other.isRenamed ? '' : ' If it has all its tables in one schema, --schema is enough.';
+  throw new Failure(
+    `${other.found}, which the erasure would miss. Pass --config with a file that has the application's "outbox" and "inbox"; see docs/operations/cli.md.${advice} Nothing was changed.`,
+  );
 }
 
 function countWaiting(destinations: readonly string[]): Waiting[] {
@@ -122,11 +113,6 @@ function countWaiting(destinations: readonly string[]): Waiting[] {
 
 function formatWaiting(waiting: readonly Waiting[]): string {
   return waiting.map(({ destination, count }) => `${count} for ${destination}`).join(', ');
-}
-
-function uncheckedWarning(destinations: readonly string[], verb: string, advice: string): string {
-  const deliveries = `${destinations.length} waiting ${destinations.length === 1 ? 'delivery' : 'deliveries'}`;
-  return `Warning: this ${verb} ${deliveries} of caused events (${formatWaiting(countWaiting(destinations))}), which may include a request to forget the person. "retention.aggregateTypes" keeps such events, but this command does not have the options of OutboxModule. If the application sets it, ${advice}, as "outbox" in that file.`;
 }
 
 function formatErasure({ outbox, inbox, waiting, left }: Erased, verb: string): string {

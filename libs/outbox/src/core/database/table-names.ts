@@ -102,6 +102,9 @@ function qualifier(schema: string): (name: string) => string {
   return (name) => `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`;
 }
 
+/** The source of a regular expression for a quoted identifier. */
+export const QUOTED = '"(?:[^"]|"")*"';
+
 /** Double quotes make any text an identifier; a quote inside is doubled (PostgreSQL, "Lexical Structure"). */
 export function quoteIdentifier(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;

@@ -1,5 +1,6 @@
 import { literal } from '../database/sql.js';
 import { suggestedCommand } from '../support/log-text.js';
+import { relationsCreatedBy, revokeSql } from './api-roles.sql.js';
 
 /**
  * One numbered change of the tables. Statements run in order, in one transaction that locks every existing table they
@@ -24,11 +25,18 @@ export interface SchemaComponent extends SchemaPlace {
   readonly dialect: SchemaDialect;
   readonly steps: readonly SchemaStep[];
   /** For each step, a column that it creates. They tell the version if another tool has emptied the version table. */
-  readonly markers?: readonly { readonly table: string; readonly column: string }[];
+  readonly markers?: readonly Marker[];
   /** The steps whose reversal would lose events that still wait. */
   readonly waiting: readonly WaitingEvents[];
   /** The table of an inbox's applied sequences. */
   readonly positions?: string;
+}
+
+interface Marker {
+  readonly table: string;
+  readonly column: string;
+  /** The step does not create the column, but stops its sampling. */
+  readonly isUnsampled?: boolean;
 }
 
 export interface WaitingEvents {
@@ -62,6 +70,7 @@ export function stepUp(component: SchemaComponent, step: SchemaStep, statements 
   return [
     ...dialect.createVersionTable(component),
     ...statements,
+    ...dialect.closeNew([...relationsCreatedBy(statements), ...(step.version === 1 ? [versionTable] : [])]),
     `insert into ${versionTable} (component, version, compatible_from) values (${literal(key)}, ${step.version}, ${step.compatibleFrom})
 on conflict (component) do update
 set version = excluded.version, compatible_from = excluded.compatible_from, migrated_at = ${dialect.now}`,
@@ -132,10 +141,10 @@ async function versionByMarkers(
   { markers = [], steps }: SchemaComponent,
 ): Promise<SchemaVersion> {
   let found = NO_TABLES;
-  for (const [index, { table, column }] of markers.entries()) {
+  for (const [index, { table, column, isUnsampled = false }] of markers.entries()) {
     const rows = (await queryable.query(
-      'select 1 as present from pg_catalog.pg_attribute where attrelid = to_regclass($1) and attname = $2',
-      [table, column],
+      'select 1 as present from pg_catalog.pg_attribute where attrelid = to_regclass($1) and attname = $2 and (not $3 or attstattarget = 0)',
+      [table, column, isUnsampled],
     )) as unknown[];
     const step = steps[index];
     if (rows.length === 0 || step === undefined) break;
@@ -156,6 +165,8 @@ export interface SchemaDialect {
   /** Statements that serialize concurrent migrations. They run before each step. */
   readonly lock: (place: SchemaPlace) => readonly string[];
   readonly createVersionTable: (place: SchemaPlace) => readonly string[];
+  /** Takes from new relations what the server's default privileges have granted to the roles of a data API. */
+  readonly closeNew: (relations: readonly string[]) => readonly string[];
   readonly dropEmptyVersionTable: (place: SchemaPlace) => readonly string[];
   /** A query without parameters that returns a row if the version table exists. */
   readonly versionTablePresence: (place: SchemaPlace) => string;
@@ -180,6 +191,7 @@ end`)}`,
   migrated_at timestamptz not null default clock_timestamp()
 )`,
   ],
+  closeNew: (relations) => (relations.length === 0 ? [] : [revokeSql(relations)]),
   dropEmptyVersionTable: ({ versionTable }) => [
     // Use a string literal instead of dollar quoting, because a name could contain the dollar tag.
     `do ${literal(`begin
@@ -206,6 +218,7 @@ export const sqliteDialect: SchemaDialect = {
   migrated_at text not null default current_timestamp
 )`,
   ],
+  closeNew: () => [],
   dropEmptyVersionTable: () => [],
   versionTablePresence: ({ versionTable }) =>
     `select 1 as present from sqlite_master where type = 'table' and name = ${literal(versionTable.slice(1, -1))}`,

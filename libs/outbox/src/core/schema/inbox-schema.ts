@@ -6,6 +6,7 @@ import { processedEvents } from './migrations/inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './migrations/inbox-0001-processed-events-sqlite.js';
 import { appliedSequences } from './migrations/inbox-0002-applied-sequences.js';
 import { aggregateDigests } from './migrations/inbox-0003-aggregate-digests.js';
+import { privateTables } from './migrations/inbox-0004-private-tables.js';
 import { componentSql, type OutboxSchemaOptions, type SchemaSqlOptions } from './outbox-schema.js';
 import { componentMigrations, type MigrationClass, outboxMigrations } from './typeorm-migrations.js';
 
@@ -32,7 +33,7 @@ export function resolveInboxNames(options: InboxSchemaOptions = {}): InboxNames 
 
 /** Returns the inbox's TypeORM migration classes, one for each schema version. */
 export function inboxMigrations(options: InboxMigrationOptions = {}): MigrationClass[] {
-  return componentMigrations(componentOf(options));
+  return componentMigrations(componentOf(options), options.schema);
 }
 
 /**
@@ -73,11 +74,12 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
     dialect: postgresDialect,
     schema: names.schema,
     versionTable: names.version,
-    steps: [processedEvents(names), appliedSequences(names, 'postgres'), aggregateDigests(names)],
+    steps: [processedEvents(names), appliedSequences(names, 'postgres'), aggregateDigests(names), privateTables(names)],
     markers: [
       { table: names.processed, column: 'content_digest' },
       { table: names.sequence, column: 'sequence' },
       { table: names.processed, column: 'aggregate_digest' },
+      { table: names.processed, column: 'result', isUnsampled: true },
     ],
     waiting: [parkedMessages(names)],
     positions: names.sequence,

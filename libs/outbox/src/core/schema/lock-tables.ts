@@ -7,6 +7,17 @@ export const WAIT_LIMIT_MS = `(select coalesce(nullif(setting::int, 0), 300000) 
 export const SESSIONS_IN_WORDS = `string_agg(distinct concat(coalesce('process ' || a.pid, 'a prepared transaction'),
   ' of ' || a.usename, ' (' || nullif(a.application_name, '') || ')', ' since ' || date_trunc('second', a.xact_start)), ', ')`;
 
+/** A PL/pgSQL block that fails with the necessary grant, unless the role may alter the tables (an array of oids) and their partitions. */
+export function requireOwnerSql(tables: string): string {
+  return `declare
+    refusal text := (select format('Role %1$I may not run \`alter table %2$s\`, because role %3$s owns that table. Migrate as %3$s, or run \`grant %3$s to %1$I\` first.',
+      current_user, oid::regclass, relowner::regrole) from pg_class where relkind in ('r', 'p') and not pg_has_role(relowner, 'usage')
+      and oid = any(${tables} || array(select inhrelid from pg_inherits where inhparent = any(${tables}))) limit 1);
+  begin
+    if refusal is not null then raise insufficient_privilege using message = refusal; end if;
+  end;\n`;
+}
+
 /**
  * Locks the tables and views among `names` exclusively, all or none, to the end of the transaction.
  *
@@ -34,6 +45,7 @@ export function lockTablesSql(names: readonly string[], limitMs: string): string
   target regclass;
   blockers text;
 begin
+  ${requireOwnerSql('wanted')}
   loop
     begin
       until := clock_timestamp() + interval '2 s';

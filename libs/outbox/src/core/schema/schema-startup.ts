@@ -6,14 +6,19 @@ import { ConfigurationError } from '../support/errors.js';
 import { setDistance } from '../support/shutdown.js';
 import { reportUnreadyTables } from '../support/unready-tables.js';
 import { refuseInMemoryDriver } from '../transaction/connection/other-drivers.js';
+import { refuseApiAccess } from './api-roles.js';
+import { relationsCreatedBy } from './api-roles.sql.js';
 import type { SchemaComponent } from './component.js';
 import { findOutdatedVersion, migrate } from './migrate.js';
+import { applicationSchemaOf, refuseDefaultSchema, typeOrmSchemaOf } from './named-schema.js';
 import { type OutdatedTables, outdatedTablesError, unmigratedTablesError } from './outdated-tables.js';
 import { tablesCreatedBy } from './step-plan.js';
 
 export interface ExpectedTables extends Omit<OutdatedTables, 'version'> {
   /** `expect()` does not read it, because an inbox knows it only when all providers exist. */
   readonly mode: MigrateMode;
+  /** True if the module's option `schema` is not set. */
+  readonly usesDefaultSchema: boolean;
 }
 
 interface Unready extends Pick<OutdatedTables, 'version'> {
@@ -36,8 +41,9 @@ export class SchemaStartup {
   private readonly unready = new Map<SchemaComponent, Unready>();
   private haveHooksEnded = false;
 
-  /** Announces tables that `prepare()` will check, because a hook of the application can run before it. */
+  /** Announces tables that `prepare()` will check, because a hook of the application can run before it. @throws ConfigurationError */
   expect(tables: ExpectedTables): void {
+    if (tables.usesDefaultSchema) refuseDefaultSchema(typeOrmSchemaOf(tables.dataSource), tables.moduleName);
     this.unready.set(tables.component, { tables, version: undefined });
     this.report(tables.dataSource);
   }
@@ -85,11 +91,15 @@ export class SchemaStartup {
   }
 
   private async check(tables: ExpectedTables): Promise<number | undefined> {
-    refuseInMemoryDriver(tables.dataSource);
-    const version = await findOutdatedVersion(tables.dataSource, tables.component, tables.mode);
-    if (version === undefined) this.unready.delete(tables.component);
-    else this.unready.set(tables.component, { tables, version });
-    this.report(tables.dataSource);
+    const { dataSource, component } = tables;
+    refuseInMemoryDriver(dataSource);
+    if (tables.usesDefaultSchema) refuseDefaultSchema(await applicationSchemaOf(dataSource), tables.moduleName);
+    const version = await findOutdatedVersion(dataSource, component, tables.mode);
+    if (version === undefined) this.unready.delete(component);
+    else this.unready.set(component, { tables, version });
+    this.report(dataSource);
+    const relations = [component.versionTable, ...relationsCreatedBy(component.steps.flatMap(({ up }) => up))];
+    if (version === undefined) await refuseApiAccess(dataSource, relations);
     return version;
   }
 

@@ -1,6 +1,6 @@
+import { QUOTED } from '../database/table-names.js';
 import type { SchemaComponent, SchemaStep } from './component.js';
 
-const QUOTED = '"(?:[^"]|"")*"';
 const CREATE_INDEX = new RegExp(`^create (unique )?index (${QUOTED}) on (${QUOTED}\\.${QUOTED}) (.*)`, 's');
 const CREATE_TABLE = new RegExp(`^create table (${QUOTED}\\.${QUOTED})`);
 

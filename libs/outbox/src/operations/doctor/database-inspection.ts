@@ -5,7 +5,9 @@ import { SqlRow } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { type DestinationMarks, listMarks } from '../../core/dispatch/diagnostics/unconfigured.js';
 import { scheduledDestinations } from '../../core/scheduled/scheduled-tables.js';
+import { type ApiAccess, findApiAccess } from '../../core/schema/api-roles.js';
 import { type FoundIndex, findByDefinition, findIndex } from '../../core/schema/find-index.js';
+import { READ_SAMPLED_SQL } from '../../core/schema/sampling.sql.js';
 import type { IndexBuild } from '../../core/schema/step-plan.js';
 import { detectPooler } from '../../core/support/detect-pooler.js';
 import { UnexpectedStateError } from '../../core/support/errors.js';
@@ -34,12 +36,6 @@ interface DeadLetterCount {
 }
 
 /** `role` can use `relation` because of a grant to `grantee`. Relation and grantee are quoted for SQL. */
-interface Grant {
-  readonly relation: string;
-  readonly role: string;
-  readonly grantee: string;
-}
-
 /** The server settings, slot and publication that the WAL relay depends on. */
 export interface Replication {
   /** The name of this outbox's slot and publication, even if they do not exist. */
@@ -83,13 +79,6 @@ export class DatabaseInspection {
     return (await this.one<{ identity: string }>(sql.READ_SESSION_SQL)).identity;
   }
 
-  /** The schema of the application's own tables; null if there is none, as on SQLite. */
-  async applicationSchema(): Promise<string | null> {
-    const { options } = this.dataSource;
-    if (options.type !== 'postgres') return null;
-    return options.schema || (await this.one<{ schema: string | null }>(sql.READ_SESSION_SQL)).schema;
-  }
-
   /** Describes each table of webhook endpoints whose policy hides rows from this role, or fails without a tenant. */
   async hiddenEndpoints(): Promise<string[]> {
     const problems: string[] = [];
@@ -106,16 +95,13 @@ export class DatabaseInspection {
     return (await this.one<{ isStandby: boolean }>(sql.READ_SESSION_SQL)).isStandby;
   }
 
-  /** Includes partitions and sequences; empty on SQLite. @param relations quoted and qualified. */
-  async grants(relations: readonly string[], roles: readonly string[]): Promise<readonly Grant[]> {
-    if (this.dataSource.options.type !== 'postgres') return [];
-    return this.all(sql.READ_GRANTS_SQL, [relations, roles]);
+  apiAccess(relations: readonly string[]): Promise<ApiAccess | undefined> {
+    return findApiAccess(this.dataSource, relations);
   }
 
-  /** The statements that keep new tables beside `relations` from being granted to `roles`. */
-  async defaultGrantRevocations(relations: readonly string[], roles: readonly string[]): Promise<readonly string[]> {
-    const rows = await this.all<{ statement: string }>(sql.READ_DEFAULT_GRANTS_SQL, [relations, roles]);
-    return rows.map(({ statement }) => statement);
+  /** The columns whose values the planner's statistics keep or will keep, each with the statement that ends this. */
+  sampledColumns(relations: readonly string[]): Promise<readonly Record<'name' | 'statement', string>[]> {
+    return this.all(READ_SAMPLED_SQL, [relations]);
   }
 
   /** `used` counts the connections to all databases. */

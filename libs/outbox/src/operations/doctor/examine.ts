@@ -1,6 +1,5 @@
 import { Logger } from '@nestjs/common';
 import type { StartUpChecks } from '../../core/config/module-options.js';
-import { relationsOf } from '../../core/database/table-names.js';
 import { latestVersion, type SchemaComponent, type SchemaVersion } from '../../core/schema/component.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError, logLine } from '../../core/support/log-text.js';
@@ -23,6 +22,7 @@ import {
 import type { Examined } from './examined.js';
 import { type Check, type CheckResult, type Finding, ok, problem, warning } from './finding.js';
 import { indexesCheck } from './index-check.js';
+import { PRIVACY_CHECKS } from './privacy-checks.js';
 import { dedupeWindowCheck, oldDeadLettersCheck, partitionsCheck, retentionCheck } from './retention-checks.js';
 import { clockCheck, durabilityCheck, poolerCheck, poolShareCheck, vacuumCheck } from './server-checks.js';
 
@@ -63,62 +63,6 @@ export function checkSchemaVersion(
   );
 }
 
-/** The library follows neither TypeORM's `schema` nor `search_path`, so applications separated that way share its tables. */
-const defaultSchemaCheck: Check = {
-  name: 'default schema',
-  runsAtStartup: true,
-  async inspect({ database, outbox, inbox }) {
-    const isOutboxDefault = outbox?.options?.usesDefaultSchema ?? outbox?.names.schema === '"public"';
-    const modules = [
-      ...(isOutboxDefault ? ['OutboxModule'] : []),
-      ...(inbox?.usesDefaultSchema ? ['InboxModule'] : []),
-    ];
-    if (modules.length === 0) return undefined;
-    const schema = await database.applicationSchema();
-    if (schema === null || schema === 'public') return undefined;
-    const names = modules.join(' and ');
-    return warning(
-      `the application uses schema "${schema}", but the tables of ${names} are in "public": another application in this database would share them, and could receive or suppress this one's events`,
-      `Set schema: '${schema}' in ${names} and in the migrations. Existing tables are not moved: deliver pending events and copy the inbox's records first. To keep the tables where they are, set schema: 'public'.`,
-    );
-  },
-};
-
-/** The roles with which Supabase's Data API runs requests from browsers. */
-const API_ROLES = ['anon', 'authenticated'];
-
-/** Supabase grants every new table in `public` to `API_ROLES`. This check only warns, because delivery works. */
-const apiRolesCheck: Check = {
-  name: 'api roles',
-  runsAtStartup: true,
-  async inspect({ database, outbox, inbox }) {
-    const relations = [...(outbox ? relationsOf(outbox.names) : []), ...(inbox?.relations ?? [])];
-    const grants = await database.grants(relations, API_ROLES);
-    if (grants.length === 0) return undefined;
-    const exposed = distinct(grants.map(({ relation }) => relation));
-    const roles = distinct(grants.map(({ role }) => `"${role}"`));
-    const grantees = distinct(grants.map(({ grantee }) => grantee));
-    const advice = [`As their owner, run \`revoke all on ${exposed.join(', ')} from ${grantees.join(', ')}\`.`];
-    if (grantees.some((grantee) => !API_ROLES.includes(grantee))) {
-      advice.push("First make sure that the application's role has grants of its own.");
-    }
-    const revocations = await database.defaultGrantRevocations(relations, API_ROLES);
-    if (revocations.length > 0) {
-      advice.push(
-        `New partitions and tables get the same grants unless you also run \`${revocations.join('; ')}\`, which applies to the application's future tables too.`,
-      );
-    }
-    return warning(
-      `${roles.join(' and ')} can use ${exposed.length} of the library's tables, views and sequences: clients of a data API such as Supabase's may be able to read payloads and to forge or suppress events`,
-      advice.join(' '),
-    );
-  },
-};
-
-function distinct(values: readonly string[]): string[] {
-  return [...new Set(values)];
-}
-
 const tableStateCheck: Check = {
   name: 'table state',
   runsAtStartup: true,
@@ -155,8 +99,7 @@ const SCHEMA_CHECKS: readonly Check[] = [outboxSchemaCheck, inboxSchemaCheck];
 
 /** The checks that need migrated tables, in the order of the report. */
 const TABLE_CHECKS: readonly Check[] = [
-  defaultSchemaCheck,
-  apiRolesCheck,
+  ...PRIVACY_CHECKS,
   indexesCheck,
   tableStateCheck,
   webhookEndpointsCheck,
@@ -249,13 +192,13 @@ export async function checkAtStart(
 
 /** The checks that need none of the inbox's options, for tables that were found without a configuration. */
 export async function examineInboxTables(examined: Examined): Promise<readonly Finding[]> {
-  const findings = await examine(examined, [apiRolesCheck, tableStateCheck]);
+  const findings = await examine(examined, [...PRIVACY_CHECKS, tableStateCheck]);
   return findings.filter(({ status }) => status !== 'ok');
 }
 
 /** The startup checks of an inbox. They only warn. */
 export async function checkInboxAtStart(examined: Examined): Promise<void> {
-  logFindings(await examine(examined, [defaultSchemaCheck, apiRolesCheck, tableStateCheck]));
+  logFindings(await examine(examined, [tableStateCheck]));
 }
 
 function logFindings(findings: readonly Finding[]): void {

@@ -42,8 +42,6 @@ export interface ExaminedInbox {
   readonly indexes: readonly string[];
   /** The inbox's tables, quoted and qualified. */
   readonly relations: readonly string[];
-  /** True when the `schema` option is not set. */
-  readonly usesDefaultSchema?: boolean;
   readonly failed: Pick<FailedMessageStore, 'list'>;
   /** Undefined on SQLite. */
   readonly recovery?: TableRecovery | undefined;
@@ -108,6 +106,5 @@ export function examinedInbox(
     relations: relationsOf(names),
     dedupeWindowMs,
     longestRedeliveryMs,
-    usesDefaultSchema: tables.schema === undefined,
   };
 }

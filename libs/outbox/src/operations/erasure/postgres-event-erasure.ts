@@ -25,8 +25,6 @@ export type Aggregate = Pick<CheckedErasure, 'aggregateType' | 'aggregateId'>;
 interface ErasureObserver {
   /** The destination of each delivery that is dropped, including those that are not queued yet. */
   onDropped(destinations: readonly string[]): void;
-  /** Like `onDropped`, for only the caused events of other aggregates. */
-  onCausedDropped(destinations: readonly string[]): void;
   /** The aggregate of each caused event that is left to retention. */
   onLeft(aggregates: readonly Aggregate[]): void;
 }
@@ -85,7 +83,7 @@ export class PostgresEventErasure implements EventErasure {
     const log: ErasedLog = JSON.parse(String(logged?.result));
     const deliveries = await query(queries.lockDeliveriesSql, [ids, log.fences, key]);
     const archived = await query(queries.eraseDeliveriesSql, [columnOf(deliveries, 'id'), ids]);
-    await eraseWebhookAttempts(client, ids);
+    await eraseWebhookAttempts(client, this.names, ids, log.destinations);
 
     const endpoints = columnOf(deliveries, 'endpoint');
     // Once retention has deleted an event that is left to it, no erasure could find the audit entries about it.
@@ -127,7 +125,6 @@ export class PostgresEventErasure implements EventErasure {
     const untraced = Number((await query(queries.countUntracedSql, [found]))[0]?.count);
     const left = await this.findLeftToRetention(query, without(found, own));
     const ids = without(found, left);
-    this.observer?.onCausedDropped(await this.findWaiting(query, without(ids, own), null));
     const caused = ids.length - own.length;
     const causedLeft = left.length;
     return {

@@ -2,6 +2,8 @@ import type { LockAttempt, MaintenanceLock } from '../../core/database/maintenan
 import type { SqlClient, SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
+import { revokeSql } from '../../core/schema/api-roles.sql.js';
+import { stopSamplingSql } from '../../core/schema/sampling.sql.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
 import { pruneWebhookAttempts } from '../webhook-attempts.js';
@@ -93,7 +95,7 @@ export class PostgresPartitionStore {
 
       const name = this.names.partition(dayName(startMs));
       const partition = this.names.table(name);
-      await client.query(createPartitionSql(this.names, partition), []);
+      await inOrder(client, [createPartitionSql(this.names, partition), ...keepPrivateSql(partition)]);
       const { rows: takeOver } = await client.query(sql.TAKE_OVER_OWNER_SQL, [this.names.event, partition]);
       for (const { statement } of takeOver) await client.query(String(statement), []);
       const moved = from === undefined ? 0 : await this.move(client, from, partition, fromId, toId);
@@ -260,9 +262,9 @@ export class PostgresLogConversion {
       await inOrder(client, replaceLogSql(names, legacy, names.index('event', 'legacy')));
       const { rows } = await client.query(isEmptySql(names, legacy), []);
       const isEmpty = rows[0]?.is_empty === true;
-      if (!isEmpty) await inOrder(client, attachLegacySql(names, legacy, untilId));
       const rest = names.table(names.partition('default'));
-      await client.query(createDefaultSql(names, rest), []);
+      await inOrder(client, [createDefaultSql(names, rest), ...keepPrivateSql(names.event)]);
+      if (!isEmpty) await inOrder(client, attachLegacySql(names, legacy, untilId));
       await inOrder(client, statementsOf(carriedOver));
       const { rows: takeOver } = await client.query(sql.TAKE_OVER_OWNER_SQL, [names.event, rest]);
       await inOrder(client, statementsOf(takeOver));
@@ -285,6 +287,11 @@ export class PostgresLogConversion {
   private async isInUse(client: SqlClient, lockTimeoutMs: number): Promise<boolean> {
     return (await findLongLockHolder(client, [this.names.event], lockTimeoutMs)) !== undefined;
   }
+}
+
+/** A new table gets the server's default privileges, and does not inherit that a column is not sampled. */
+function keepPrivateSql(table: string): string[] {
+  return [revokeSql([table]), stopSamplingSql([table])];
 }
 
 function statementsOf(rows: readonly SqlRow[]): string[] {

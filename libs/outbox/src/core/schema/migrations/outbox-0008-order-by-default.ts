@@ -1,6 +1,8 @@
 import { literal } from '../../database/sql.js';
-import type { OutboxNames } from '../../database/table-names.js';
+import { type OutboxNames, relationsOf } from '../../database/table-names.js';
+import { revokeSql } from '../api-roles.sql.js';
 import type { SchemaStep } from '../component.js';
+import { stopSamplingSql } from '../sampling.sql.js';
 
 /**
  * Order without a counter (docs/contributing/decisions/0014).
@@ -13,6 +15,8 @@ import type { SchemaStep } from '../component.js';
  * `allows_out_of_order` is an operator's permission to apply the event after newer ones.
  *
  * `missed_types` is set while a listener lacks events of these types. It is expected to have all from `expected_since` on.
+ *
+ * The step also closes the tables to `anon`, and keeps their contents out of the planner's statistics. A reversal undoes neither.
  */
 export function orderByDefault(names: OutboxNames): SchemaStep {
   const { delivery, destination, event, scheduled, schema } = names;
@@ -35,10 +39,22 @@ as ${literal(placeBody(names, place))}`,
       // A restored row has an earlier `created_at`. A replay or a backfill has chosen its order itself.
       `create constraint trigger place_at_commit after insert on ${delivery} deferrable initially deferred for each row
 when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= now()) execute function ${place}`,
-      `revoke all on function ${place} from public`,
+      `do ${literal(`begin execute ${literal(`revoke all on function ${place} from public`)}
+  || coalesce((select string_agg(', ' || rolname, '') from pg_roles where rolname in ('anon', 'authenticated')), ''); end`)}`,
       `do ${literal(`begin execute ${giveToTableOwner(names, place)}; exception when insufficient_privilege then null; end`)}`,
       `create or replace function ${mayLead} returns boolean language plpgsql as ${literal(mayLeadBody(names))}`,
       `grant execute on function ${mayLead} to public`,
+      revokeSql(relationsOf(names), ['anon']),
+      stopSamplingSql([
+        event,
+        scheduled,
+        delivery,
+        names.archive,
+        names.operation,
+        names.relay,
+        destination,
+        names.receiver,
+      ]),
     ],
     down: [
       `drop function ${mayLead}`,
