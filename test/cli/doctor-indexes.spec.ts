@@ -133,5 +133,6 @@ it('the webhook migration can be reverted after the log was partitioned', async 
   await logEvents(app, { daysAgo: 1, delivered: 1 });
   await app.module.get(PartitionService).partition();
   await source.undoLastMigration();
+  await source.undoLastMigration();
   expect(await source.query("select from pg_indexes where indexdef like '%customer-webhooks%'")).toEqual([]);
 });

@@ -64,6 +64,9 @@ const ARGUMENTS: Readonly<Record<string, readonly unknown[][]>> = {
   'webhooks/endpoints.sql.ts': [[ENDPOINTS]],
   findTenantsSql: [[ENDPOINTS]],
   'webhooks/attempts.sql.ts': [[ATTEMPTS]],
+  revokeSql: [[[names.event]]],
+  stopSamplingSql: [[[names.event]]],
+  besideViewSql: [[names.status, []]],
   readBodySql: [[names.event]],
   appendAttemptsSql: [true, false].map((hasResponse) => [ATTEMPTS, names.event, { hasResponse }]),
   eraseAttemptsSql: [[ATTEMPTS]],
@@ -71,7 +74,7 @@ const ARGUMENTS: Readonly<Record<string, readonly unknown[][]>> = {
 };
 
 /** PostgreSQL cannot prepare these commands. */
-const UTILITY_COMMAND = /^(alter|close|create|declare|drop|explain|fetch|lock|set) /;
+const UTILITY_COMMAND = /^(alter|close|create|declare|do|drop|explain|fetch|lock|set) /;
 
 function statementsOf(file: string, name: string, value: unknown): Statement[] {
   if (typeof value !== 'function') return [{ name, text: String(value) }];

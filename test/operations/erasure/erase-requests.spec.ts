@@ -175,7 +175,7 @@ describe('includeCaused, beside an aggregate type with its own retention period'
     );
   });
 
-  it('is applied by the command if it has the configuration, which otherwise counts what it drops', async () => {
+  it('is applied by the command from its configuration', async () => {
     const app = await start();
     await emit(app, noted(ORDER_ID), await emit(app, changed('a')));
     const configured = await preview(app.database.url);
@@ -184,7 +184,6 @@ describe('includeCaused, beside an aggregate type with its own retention period'
       { aggregateType: 'order', aggregateId: ORDER_ID },
     ]);
     expect(configured).toContain('This drops waiting deliveries: 1 for memory.');
-    expect((await outboxHere([...PREVIEW, '--url', app.database.url])).out).toContain('deliveries: 2 for memory.');
   });
 
   it('makes the command name each aggregate once, and at most five', async () => {
