@@ -277,9 +277,9 @@ function schemaStep(literals: readonly DataSourceLiteral[], additions: readonly 
   const migrations = additions.map(({ code }) => `${code.replace('()', () => `({ ${option} })`)},`);
   return [
     {
-      instruction: `${literal.source.path} gives TypeORM a schema, but the library's tables go to "public" by default, and are not moved later. Before you run the migrations or start the application, name your schema, or 'public', as follows. Pass it to doctor and the other commands too, with --schema:`,
+      instruction: `${literal.source.path} gives TypeORM a schema, so the library needs the schema of its tables, which are not moved later. Before you run the migrations or start the application, name your schema, or 'public', as follows. Pass it to doctor and the other commands too, with --schema:`,
       code: [...migrations, ...modules].join('\n'),
-      isRequired: false,
+      isRequired: true,
     },
   ];
 }
