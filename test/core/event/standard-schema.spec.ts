@@ -194,6 +194,14 @@ describe('a schema at the emit', () => {
     ],
     ['a union, in some items of a list', z.array(either), [user, login, user], [ann, login, ann]],
     ['a transform', optional.transform(({ password: _, ...rest }) => rest), user, ann],
+    ['a transform that renames another', optional.transform(({ name }) => ({ title: name })), user, ann],
+    [
+      'a transform, and has a default',
+      named.extend({ password: z.string().default('none') }).transform(({ name }) => ({ name })),
+      user,
+      ann,
+    ],
+    ['a union, beside a computed value', either.transform((who) => ({ who, isNew: true })), user, ann],
     [
       'a union below a renamed key',
       z.object({ either }).transform(({ either }) => ({ who: either })),
@@ -227,6 +235,14 @@ describe('a schema at the emit', () => {
       optional.transform(({ name, password }) => ({ name, key: new Secret(password) })),
       user,
     ],
+    ['a number below its threshold', spare.transform(({ a = 0 }) => ({ isUrgent: a > 5 })), { a: 3 }],
+    [
+      'a time that has not come yet',
+      z
+        .object({ end: z.iso.datetime().optional() })
+        .transform(({ end }) => ({ isOver: Date.parse(end ?? '') < Date.now() })),
+      { end: '2999-01-01T00:00:00Z' },
+    ],
     [
       'one of two keys that replace each other',
       spare.transform(({ a, b }) => ({ n: a ?? b })),
@@ -245,6 +261,17 @@ describe('a schema at the emit', () => {
       ann,
     );
     expect(runs).toBe(1);
+  });
+
+  it.each<[string, (stock: Record<string, number>) => unknown, number]>([
+    ['moves', (stock) => new Map(Object.entries(stock)), 1],
+    ['adds up', (stock) => Object.values(stock).reduce((sum, count) => sum + count), 3],
+  ])('does not run for each key of a large dictionary that it %s', async (_, transform, most) => {
+    const stock = Object.fromEntries(Array.from({ length: 200 }, (_, index) => [`sku${index}`, index + 1]));
+    let runs = 0;
+    const schema = z.record(z.string(), z.number()).refine(() => ++runs);
+    expect(await emit(schema.transform(transform), stock)).toEqual(stock);
+    expect(runs).toBeLessThanOrEqual(most);
   });
 
   it('does not reveal the keys of a sensitive record', async () => {

@@ -4,12 +4,15 @@ import { groupBy } from '../support/group-by.js';
 
 interface Key {
   readonly path: readonly string[];
-  /** The path without indexes, which all items of an array share. */
+  /** The path without indexes, which all items of an array or a large dictionary share. */
   readonly field: string;
 }
 
 /** Each trial runs the schema, and a dictionary can have any number of keys. */
 const MOST_TRIALS = 100;
+
+/** A schema that declares a key does not accept this as its value. */
+const INVALID = Symbol('invalid');
 
 interface Schema {
   /** Resolves with the output, and rejects if the payload is not valid. */
@@ -19,21 +22,29 @@ interface Schema {
 }
 
 /**
- * Removes the keys without which the schema gives the same output, such as those that a union strips. The input of a
- * transform stays. Returns the same object if it removes nothing, and runs the schema only if its output lacks a key.
+ * Removes the keys without which the schema gives the same output, such as those that a union strips. Returns the same object
+ * if it removes nothing, and runs the schema only if its output lacks a value.
+ *
+ * If the schema computes a value, every key that it declares stays: `priority > 5` is false for 3 as for no priority.
  */
 export async function withoutUnusedKeys(payload: unknown, output: unknown, schema: Schema): Promise<unknown> {
-  const missing = missingKeys(payload, output, { path: [], field: '' }).filter(
-    ({ path: [key = ''] }) => !schema.isOfClass(key),
+  const absent = missingKeys(payload, output, { path: [], field: '' });
+  if (absent.length === 0 || !isComparable(output)) return payload;
+  const lost = surplus(payload, output);
+  const missing = absent.filter(
+    ({ path }) =>
+      !schema.isOfClass(path[0] ?? '') && valuesIn(path.reduce(ownMember, payload)).some((one) => lost.has(one)),
   );
-  if (missing.length === 0 || !isComparable(output)) return payload;
   const groups = groupBy(missing, ({ field }) => field);
+  const isSame = async (trial: unknown): Promise<boolean> =>
+    isDeepStrictEqual(await schema.run(trial).catch(() => undefined), output);
   let result = payload;
   const remove = async (keys: readonly Key[]): Promise<boolean> => {
-    const trial = without(result, keys);
-    const isSame = isDeepStrictEqual(await schema.run(trial).catch(() => undefined), output);
-    if (isSame) result = trial;
-    return isSame;
+    const trial = replaced(result, keys, undefined);
+    const isUnused =
+      (await isSame(trial)) && (surplus(output, trial).size === 0 || (await isSame(replaced(result, keys, INVALID))));
+    if (isUnused) result = trial;
+    return isUnused;
   };
   if (groups.size > 1 && (await remove(missing))) return result;
   for (const keys of [...groups.values()].slice(0, MOST_TRIALS)) await remove(keys);
@@ -43,22 +54,40 @@ export async function withoutUnusedKeys(payload: unknown, output: unknown, schem
 /** The keys that the output lacks, and those below them. */
 function missingKeys(json: unknown, output: unknown, { path, field }: Key): Key[] {
   if (!isComposite(json)) return [];
-  return Object.entries(json).flatMap(([key, member]) => {
+  return Object.entries(json).flatMap(([key, member], _, { length }) => {
     const isKept = isComposite(output) && key in output;
     if (isKept && !isComposite(member)) return [];
-    const own = { path: [...path, key], field: Array.isArray(json) ? field : `${field}.${key}` };
+    const own = { path: [...path, key], field: `${field}.${Array.isArray(json) || length > MOST_TRIALS ? '*' : key}` };
     const below = missingKeys(member, isKept ? output[key] : undefined, own);
     return isKept || Array.isArray(json) ? below : [own, ...below];
   });
 }
 
-function without(json: unknown, keys: readonly Key[]): unknown {
+/** A copy in which the keys have this value. Undefined removes them. */
+function replaced(json: unknown, keys: readonly Key[], value: unknown): unknown {
   const copy = copyJson(json);
   for (const { path } of keys) {
-    const holder = path.slice(0, -1).reduce((value, key) => ownMember(value, key), copy);
-    if (isComposite(holder)) Reflect.deleteProperty(holder, String(path.at(-1)));
+    const holder = path.slice(0, -1).reduce(ownMember, copy);
+    if (!isComposite(holder)) continue;
+    if (value === undefined) Reflect.deleteProperty(holder, String(path.at(-1)));
+    else Reflect.set(holder, String(path.at(-1)), value);
   }
   return copy;
+}
+
+/** The values that `one` has more often than `other`. */
+function surplus(one: unknown, other: unknown): ReadonlySet<unknown> {
+  const counts = new Map<unknown, number>();
+  for (const value of valuesIn(one)) counts.set(value, (counts.get(value) ?? 0) + 1);
+  for (const value of valuesIn(other)) counts.set(value, (counts.get(value) ?? 0) - 1);
+  return new Set([...counts].flatMap(([value, count]) => (count > 0 ? [value] : [])));
+}
+
+/** The primitive values at any depth, with dates as in JSON. */
+function valuesIn(root: unknown): unknown[] {
+  return [...objectsIn([root])].flatMap((holder) =>
+    types.isDate(holder) ? holder.toJSON() : membersOf(holder).filter((one) => one !== undefined && !isComposite(one)),
+  );
 }
 
 function ownMember(value: unknown, key: string): unknown {
@@ -75,9 +104,10 @@ function isComparable(output: unknown): boolean {
 /** The object and all that it contains. It reads every member. */
 export function objectsIn(root: object): ReadonlySet<object> {
   const found = new Set<object>([root]);
-  for (const value of found) {
-    const members = value instanceof Map || value instanceof Set ? value.values() : Object.values(value);
-    for (const member of members) if (isComposite(member)) found.add(member);
-  }
+  for (const value of found) for (const member of membersOf(value)) if (isComposite(member)) found.add(member);
   return found;
+}
+
+function membersOf(value: object): unknown[] {
+  return value instanceof Map || value instanceof Set ? [...value.values()] : Object.values(value);
 }

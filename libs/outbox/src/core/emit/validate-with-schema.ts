@@ -51,12 +51,10 @@ export async function validateWithSchema(
   }
   if (hasFallbacks)
     await refuseUnstableFallbacks(definition, payload, output, async () => (await apply(payload)).output);
-  const used = await withoutUnusedKeys(payload, output, {
+  const completed = await withoutUnusedKeys(payload, output, {
     run: async (trial) => (await apply(trial)).output,
     isOfClass: (key) => declaresField(definition.eventClass, key),
   });
-  // The output does not depend on a value that equals its default, but another receiver may have no such default.
-  const completed = used === payload ? payload : await withDefaults(schema, used);
   return { added, completed: completed === emitted ? undefined : completed };
 }
 
