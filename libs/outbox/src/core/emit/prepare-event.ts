@@ -10,7 +10,6 @@ import {
   type EventDefinition,
   fieldSourceOf,
 } from '../event/definition.js';
-import { warnAboutRenamedSensitiveFields } from '../event/diagnostics/renamed-sensitive-fields.js';
 import {
   causationHeaders,
   currentOrigin,
@@ -25,6 +24,7 @@ import { refuseExcluded } from '../event/excluded-properties.js';
 import { INHERITS_AGGREGATE } from '../event/handlers.js';
 import { isObject } from '../event/json.js';
 import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
+import { withRenamedPaths } from '../event/renamed-sensitive-fields.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { namesKey } from '../event/validation/declared-fields.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
@@ -245,8 +245,7 @@ async function prepareEvent(
     const { received, validate } = readAsReceived(event, content.payload, definition, { hasListener });
     const headers = headersJson(event, emit, options, trace);
     const conditional = options.routes.conditionalRoutesOf(definition.type);
-    const marks = sensitivePaths(event, received);
-    warnAboutRenamedSensitiveFields(definition, event, content.payload, marks);
+    const marks = withRenamedPaths(sensitivePaths(event, received), event, content.payload);
     const matching = conditional && matchRoutes(conditional, event, JSON.parse(headers));
     const routed = matching === undefined ? destinations : [...new Set(matching.flatMap(({ to }) => to))];
     const storable = {

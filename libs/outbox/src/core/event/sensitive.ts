@@ -43,15 +43,12 @@ const MAX_JSON_CHARACTERS = 2048;
 
 /** Collects the `@Sensitive` paths of these instances, including those of nested instances. */
 export function sensitivePaths(...instances: readonly unknown[]): FieldPath[] {
-  const found = new Map<string, FieldPath>();
+  const found: FieldPath[] = [];
   const ancestors: object[] = [];
 
   function visit(value: object, at: FieldPath): void {
     if (ancestors.includes(value) || ancestors.length >= MAX_DEPTH) return;
-    for (const mark of marksOf(value)) {
-      const path = [...at, ...mark];
-      found.set(JSON.stringify(path), path);
-    }
+    for (const mark of marksOf(value)) found.push([...at, ...mark]);
     ancestors.push(value);
     for (const [name, member] of Object.entries(value)) {
       if (isComposite(member)) visit(member, Array.isArray(value) ? at : [...at, name]);
@@ -60,15 +57,15 @@ export function sensitivePaths(...instances: readonly unknown[]): FieldPath[] {
   }
 
   for (const instance of instances) if (isComposite(instance)) visit(instance, []);
-  return shortened([...found.values()]);
+  return shortened(found);
 }
 
-/** Replaces the longest paths with their parents until all fit. That masks more, and never less. */
-function shortened(paths: FieldPath[]): FieldPath[] {
+/** Removes duplicates, and replaces the longest paths with their parents until all fit. That masks more, and never less. */
+export function shortened(all: readonly FieldPath[]): FieldPath[] {
+  const paths = [...new Map(all.map((path) => [JSON.stringify(path), path])).values()];
   const depth = paths.reduce((longest, { length }) => Math.max(longest, length), 0);
   if (depth <= 1 || JSON.stringify(paths).length <= MAX_JSON_CHARACTERS) return paths;
-  const parents = paths.map((path) => path.slice(0, depth - 1));
-  return shortened([...new Map(parents.map((path) => [JSON.stringify(path), path])).values()]);
+  return shortened(paths.map((path) => path.slice(0, depth - 1)));
 }
 
 function isComposite(value: unknown): value is object {
@@ -113,7 +110,7 @@ function below(paths: readonly FieldPath[], name: string): FieldPath[] {
 }
 
 /** Shorter values occur in unrelated words and numbers too often. */
-const SHORTEST_MASKED_TEXT = 3;
+export const SHORTEST_MASKED_TEXT = 3;
 
 /** The start of a part of a text, and the position after it. */
 type Range = readonly [start: number, end: number];

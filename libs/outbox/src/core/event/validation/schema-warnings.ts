@@ -12,19 +12,14 @@ export class PropertyWarning {
 
   constructor(private readonly phrase: string) {}
 
-  /** @param subject the fields that say where the properties are. Default: the event's class. */
-  logOnce(
-    definition: EventDefinition,
-    paths: readonly string[],
-    subject: Readonly<Record<string, string>> = { event: definition.eventClass.name },
-  ): void {
+  logOnce(definition: EventDefinition, paths: readonly string[]): void {
     const logged = this.logged.get(definition) ?? [];
     const fresh = [...new Set(paths.map((path) => shownPath(definition, path)))]
       .filter((path) => !logged.includes(path))
       .slice(0, MOST_PATHS - logged.length);
     if (fresh.length === 0) return;
     this.logged.set(definition, [...logged, ...fresh]);
-    new Logger('Outbox').warn(logLine(this.phrase, { ...subject, property: fresh.join(', ') }));
+    new Logger('Outbox').warn(logLine(this.phrase, { event: definition.eventClass.name, property: fresh.join(', ') }));
   }
 }
 
