@@ -161,3 +161,11 @@ describe.each([
     });
   }
 });
+
+it('an application whose search_path begins with pg_catalog needs no schema', async () => {
+  const connection = { url: database.url, extra: { options: '-c search_path=pg_catalog,public' } };
+  const dataSource = await new DataSource({ type: 'postgres', ...connection }).initialize();
+  onTestFinished(() => (dataSource.isInitialized ? dataSource.destroy() : undefined));
+  await (await startOutboxApp({ database, dataSource })).close();
+  expect(await outboxHere(['status', await configOption(connection)])).toMatchObject({ code: 0 });
+});
