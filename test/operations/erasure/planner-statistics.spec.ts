@@ -9,7 +9,7 @@ import { EACH_SCHEMA, releasedFile, releasedScript } from '../../release/release
 import { createTestDatabase, serverVersion, type TestDatabase } from '../../support/database.js';
 import { eventually } from '../../support/eventually.js';
 import { emitSteps, type OutboxApp, startOutboxApp } from '../../support/outbox-app.js';
-import { logEvents, makeDay } from '../../support/partitioned-log.js';
+import { LATER_ID, logEvents, makeDay, partitionByLastRelease } from '../../support/partitioned-log.js';
 
 const PHONE = '+1 555 0100';
 
@@ -98,6 +98,24 @@ it('a new installation samples nothing private, also in the partitioned log and 
   await fill();
   expect(await sampled()).toEqual(OF_APPLICATION);
   expect(await findingOf('samples', url)).toBeUndefined();
+});
+
+it('maintenance leaves the sampling of a partition on if it cannot remove the sample', async () => {
+  await owner.runMigrations();
+  const app = await start();
+  try {
+    const partitions = app.module.get(PartitionService);
+    await partitions.partition();
+    await owner.query(`${partitionByLastRelease('outbox_event_later')};
+      insert into outbox_event (id, aggregatetype, aggregateid, type, destinations)
+      select ('${LATER_ID.slice(0, -1)}' || n)::uuid, 'a', n, 't', '{}' from generate_series(1, 2) n`);
+    await analyze();
+    expect(await partitions.maintain()).toMatchObject({ postponed: [] });
+  } finally {
+    await app.close();
+  }
+  await owner.query("update outbox_event set payload = '{}', headers = '{}'; analyze");
+  expect(await sampled()).toEqual([]);
 });
 
 it.each(EACH_SCHEMA)('an upgrade from $dump of $release stops the sampling', async ({ release, dump }) => {

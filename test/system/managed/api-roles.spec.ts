@@ -20,6 +20,7 @@ import { blockOf } from '../../docs/load-example.js';
 import { EACH_SCHEMA, releasedFile, releasedScript } from '../../release/released-files.js';
 import { NO_RETRY } from '../../support/database.js';
 import { noted, OrderNoted } from '../../support/outbox-app.js';
+import { LATER_ID, partitionByLastRelease } from '../../support/partitioned-log.js';
 import { events, KEY } from '../../webhooks/webhook-app.js';
 import { createHostedDatabase, grantToApiRoles, type HostedDatabase } from './stand-ins.js';
 
@@ -110,6 +111,28 @@ describe("on a server that grants new tables to a data API's roles", { timeout: 
     await app.get(PartitionService).partition();
     expect(await owner.query("select from pg_inherits where inhparent = 'outbox_event'::regclass")).not.toEqual([]);
     expect(await usable()).toEqual([]);
+  });
+
+  it("an empty partition of the last release does not fail a restart, and the owner's maintenance closes it", async () => {
+    const partitions = (await start(allModules('auto'))).get(PartitionService);
+    await partitions.partition();
+    await owner.query(partitionByLastRelease('outbox_event_later'));
+    expect(await usableBy('anon')).toEqual(['outbox_event_later']);
+    await start();
+    expect(await findingOf('api roles', database.url)).toMatchObject({ status: 'problem' });
+
+    await partitions.maintain();
+    expect(await usable()).toEqual([]);
+    expect(await findingOf('samples', database.url)).toBeUndefined();
+  });
+
+  it('an open partition that has events fails the start', async () => {
+    await (await start(allModules('auto'))).get(PartitionService).partition();
+    await owner.query(`${partitionByLastRelease('outbox_event_later')};
+      insert into outbox_event (id, aggregatetype, aggregateid, type, destinations) values ('${LATER_ID}', 'a', '1', 't', '{}')`);
+    expect(quotedIn(await refusalOf(start()))).toEqual([
+      'revoke all on public.outbox_event_later from anon, authenticated',
+    ]);
   });
 
   it.each(EACH_SCHEMA)(

@@ -22,7 +22,7 @@ const SAMPLE_OF_COPY = `exists (select from pg_stats s where (s.schemaname, s.ta
  * sample forever, so it is removed too. A column whose sample cannot be removed stays as it is, and `outbox doctor` reports it.
  *
  * Before PostgreSQL 18, an owner can remove a sample only by setting the column to its own type. That reads no rows, unless
- * something depends on the column, but it needs an exclusive lock and resets the column's storage settings.
+ * something depends on the column, but it needs an exclusive lock, resets the column's storage settings, and fails for one partition.
  *
  * @param tables quoted and qualified.
  */
@@ -34,7 +34,7 @@ export function stopSamplingSql(tables: readonly string[]): string {
   names text[] := array[${tables.map(literal).join(', ')}];
 begin
   ${requireOwnerSql('names::regclass[]::oid[]')}
-  for c in select t.oid, a.attname, format_type(a.atttypid, a.atttypmod) as type ${privateColumnsOf('names')}
+  for c in select t.oid, t.relispartition, a.attname, format_type(a.atttypid, a.atttypmod) as type ${privateColumnsOf('names')}
   loop
     begin
       execute format('alter table %s alter %I set statistics 0', c.oid::regclass, c.attname);
@@ -48,7 +48,7 @@ begin
         elsif has_table_privilege('pg_catalog.pg_statistic', 'delete') then
           delete from pg_catalog.pg_statistic where starelid = part.oid and staattnum = part.attnum;
         elsif part.is_sampled then
-          if part.is_fixed then raise feature_not_supported; end if;
+          if part.is_fixed or c.relispartition then raise feature_not_supported; end if;
           perform set_config('lock_timeout', '200ms', true);
           execute format('alter table %s alter %I type %s', c.oid::regclass, c.attname, c.type);
           perform set_config('lock_timeout', own_timeout, true);

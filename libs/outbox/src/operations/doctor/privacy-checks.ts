@@ -32,7 +32,7 @@ const samplesCheck: Check = {
     const statements = columns.map(({ statement }) => statement);
     return warning(
       `the planner's statistics keep values of ${namesInWords(columns.map(({ name }) => name))}, also after an erasure`,
-      `Run any pending migrations. If this remains, run \`${besideViewSql(examined.outbox?.names.status, statements)}\` as the owner of the tables. It blocks emits while PostgreSQL rebuilds the indexes on these columns, and changes nothing if a lock is not free or a view of yours uses one.`,
+      `Run any pending migrations. If this remains, run \`${besideViewSql(examined.outbox?.names.status, statements)}\` as the owner of the tables. It blocks emits while PostgreSQL rebuilds the indexes on these columns, and changes nothing if a lock is not free or a view, policy or publication of yours uses one.`,
     );
   },
 };

@@ -2,7 +2,7 @@ import type { LockAttempt, MaintenanceLock } from '../../core/database/maintenan
 import type { SqlClient, SqlRow } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
-import { revokeSql } from '../../core/schema/api-roles.sql.js';
+import { API_ROLES, revokeSql } from '../../core/schema/api-roles.sql.js';
 import { stopSamplingSql } from '../../core/schema/sampling.sql.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
@@ -95,13 +95,21 @@ export class PostgresPartitionStore {
 
       const name = this.names.partition(dayName(startMs));
       const partition = this.names.table(name);
-      await inOrder(client, [createPartitionSql(this.names, partition), ...keepPrivateSql(partition)]);
+      await inOrder(client, [createPartitionSql(this.names, partition), ...keepPrivateSql([partition])]);
       const { rows: takeOver } = await client.query(sql.TAKE_OVER_OWNER_SQL, [this.names.event, partition]);
       for (const { statement } of takeOver) await client.query(String(statement), []);
       const moved = from === undefined ? 0 : await this.move(client, from, partition, fromId, toId);
       await client.query(attachPartitionSql(this.names, partition, fromId, toId), []);
       return { outcome: 'made', name, moved };
     });
+  }
+
+  /** Makes the partitions private that an older process has created. */
+  async keepPrivate(lockTimeoutMs: number): Promise<LockAttempt<void>> {
+    const { rows } = await this.client.query(sql.FIND_OPEN_PARTITIONS_SQL, [this.names.event, API_ROLES]);
+    const open = rows.map(({ name }) => this.names.table(String(name)));
+    if (open.length === 0) return { isOurs: true, result: undefined };
+    return this.lock.take(lockTimeoutMs, (client) => inOrder(client, keepPrivateSql(open)));
   }
 
   /** Drops a partition if a check under its lock finds nothing that must be kept. */
@@ -263,7 +271,7 @@ export class PostgresLogConversion {
       const { rows } = await client.query(isEmptySql(names, legacy), []);
       const isEmpty = rows[0]?.is_empty === true;
       const rest = names.table(names.partition('default'));
-      await inOrder(client, [createDefaultSql(names, rest), ...keepPrivateSql(names.event)]);
+      await inOrder(client, [createDefaultSql(names, rest), ...keepPrivateSql([names.event])]);
       if (!isEmpty) await inOrder(client, attachLegacySql(names, legacy, untilId));
       await inOrder(client, statementsOf(carriedOver));
       const { rows: takeOver } = await client.query(sql.TAKE_OVER_OWNER_SQL, [names.event, rest]);
@@ -290,8 +298,8 @@ export class PostgresLogConversion {
 }
 
 /** A new table gets the server's default privileges, and does not inherit that a column is not sampled. */
-function keepPrivateSql(table: string): string[] {
-  return [revokeSql([table]), stopSamplingSql([table])];
+function keepPrivateSql(tables: readonly string[]): string[] {
+  return [revokeSql(tables), stopSamplingSql(tables)];
 }
 
 function statementsOf(rows: readonly SqlRow[]): string[] {
