@@ -232,6 +232,14 @@ it.each([
   await withRestrictedRole(database, (role) => restriction.replace('ROLE', role), use);
 });
 
+it("an upgrade of the last release's tables with migrate: 'auto' keeps a grant on the attempts", async () => {
+  await database.query(`${releasedScript('0.10.0', 'webhooks')}; grant select on outbox_webhook_attempt to pg_monitor`);
+  await start(database.url, 'auto');
+  expect(await database.query("select has_table_privilege('pg_monitor', 'outbox_webhook_attempt', 'select')")).toEqual([
+    { has_table_privilege: true },
+  ]);
+});
+
 it('default privileges do not open the attempts to a role that cannot read the endpoints', async () => {
   const restrict = (role: string) =>
     `revoke all on all tables in schema public from ${role}; alter default privileges grant all on tables to ${role}`;

@@ -208,7 +208,7 @@ describe("on a server that grants new tables to a data API's roles", { timeout: 
   it.each([
     ['owns outbox_delivery_archive', 'alter table outbox_delivery_archive owner to OTHER', 'alter table'],
     ['owns processed_events_failed', 'alter table processed_events_failed owner to OTHER', 'alter table'],
-    ['owns outbox_webhook_attempt', 'alter table outbox_webhook_attempt owner to OTHER', 'alter table'],
+    ['owns outbox_webhook_attempt', 'alter table outbox_webhook_attempt owner to OTHER', 'revoke all on'],
     ['owns outbox_event_status', 'alter view outbox_event_status owner to OTHER', 'revoke all on'],
     [
       'has granted a table to anon',

@@ -51,22 +51,24 @@ ${dropLogIndex(options)}`;
 }
 
 function firstStep(options: WebhookTableOptions): string {
-  return closingIfNew(endpointTable(options), createEndpoints(options));
+  return once(endpointTable(options), 'id', endpointTable(options), createEndpoints(options));
 }
 
 function secondStep(options: WebhookTableOptions): string {
-  const tables = [endpointTable(options), attemptTable(options)].map((table) => `to_regclass(${literal(table)})::oid`);
-  return (
-    requireOwnerSql(`array[${tables.join(', ')}]`) + closingIfNew(attemptTable(options), addLogAndHeaders(options))
-  );
+  const endpoints = endpointTable(options);
+  const statements = requireOwnerSql(`array[to_regclass(${literal(endpoints)})::oid]`) + addLogAndHeaders(options);
+  return once(endpoints, 'reported_at', attemptTable(options), statements);
 }
 
-/** If the statements create the table, takes from it what was granted to the roles of a data API. */
-function closingIfNew(table: string, statements: string): string {
-  return `declare is_new boolean := to_regclass(${literal(table)}) is null;
-begin
-${statements}if is_new then execute ${literal(revokeSql([table]))}; end if;
-end;
+/**
+ * Runs a step that adds `column` to the endpoints and creates `table`, and closes that table to the roles of a data API.
+ * A finished step is skipped, because it would lock the endpoints and change grants.
+ */
+function once(endpoints: string, column: string, table: string, statements: string): string {
+  return `if to_regclass(${literal(table)}) is null
+  or not exists (select from pg_attribute where attrelid = to_regclass(${literal(endpoints)}) and attname = '${column}') then
+${statements}execute ${literal(revokeSql([table]))};
+end if;
 `;
 }
 
