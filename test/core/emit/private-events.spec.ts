@@ -1,5 +1,12 @@
-import { createEvent, EventLogService, OutboxEvent, type RouteOptions } from 'nestjs-transactional-outbox';
+import {
+  createEvent,
+  EventLogService,
+  OutboxEvent,
+  outboxMigrations,
+  type RouteOptions,
+} from 'nestjs-transactional-outbox';
 import { advanceSchedule } from 'nestjs-transactional-outbox/testing';
+import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { codeBlocks } from '../../docs/pages.js';
 import { emitByLastRelease } from '../../release/rolling-upgrade/last-release-emitter.js';
@@ -110,6 +117,31 @@ describe("the Debezium guide's filter", () => {
     await database.query(statement('filter'));
     await makeDue();
     expect(await streamed()).toEqual(['before', 'later']);
+  });
+
+  it('leaves an event out of a snapshot once an operator has marked it as private', async () => {
+    const { database, emit, snapshot } = await start();
+    await database.query(statement('filter'));
+    const [id] = await emit([createEvent(Registered, { id: 'private' }), createEvent(Registered, { id: 'public' })]);
+    await database.query(statement('withhold').replace('<id>', String(id)));
+    expect(await snapshot()).toEqual(['public']);
+  });
+
+  it('stops the reversal of its column with a step that keeps the event log published', async () => {
+    const database = await server.createDatabase();
+    const dataSource = new DataSource({ type: 'postgres', url: database.url, migrations: outboxMigrations() });
+    await dataSource.initialize();
+    onTestFinished(() => dataSource.destroy());
+    await dataSource.runMigrations();
+    await database.query(String(statement('setup').split(';')[0]));
+    await database.query(statement('filter'));
+    await expect(dataSource.undoLastMigration()).rejects.toThrow('Set the filter again without "not is_private,"');
+
+    await database.query(statement('filter').replace('not is_private,', ''));
+    await dataSource.undoLastMigration();
+    expect(await database.query('select rowfilter from pg_publication_tables')).toEqual([
+      { rowfilter: expect.stringContaining('user.reset-requested') },
+    ]);
   });
 });
 

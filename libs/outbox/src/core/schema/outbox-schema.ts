@@ -75,6 +75,14 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
           'events that the WAL relay has not read. Run the migrations again, and then `outbox relay switch poll --reason revert`',
       },
       { versions: [4, 5, 6, 7], rows: names.scheduled, advice: `scheduled events. ${EMPTY_THE_QUEUE}` },
+      // PostgreSQL would suggest `cascade`, which removes the event log from the publication.
+      {
+        versions: [8],
+        rows: `pg_depend join pg_attribute on attrelid = refobjid and attnum = refobjsubid
+where classid = 'pg_publication_rel'::regclass and attrelid = ${literal(names.event)}::regclass and attname = 'is_private'`,
+        advice:
+          'the filter of Debezium\'s publication. Set the filter again without "not is_private,", and with every private type in its array; see docs/guides/debezium.md',
+      },
     ],
   };
 }
