@@ -122,6 +122,24 @@ describe('an outbox in another schema, which may belong to another application',
   });
 });
 
+it('erases only from a named schema if two schemas each have an outbox and an inbox', async () => {
+  await database.query(inboxSchemaSql({ schema: 'shop' }));
+  await emitTo({});
+  await emitTo({ schema: 'shop' });
+  const err = expect.stringMatching(/"shop".*--schema.*Nothing was changed/);
+  for (const flag of ['', ' --dry-run']) expect(await cli(ERASE + flag)).toEqual({ code: 1, out: '', err });
+  expect(await cli('failures')).toMatchObject({ code: 0, err: '' });
+  expect((await cli(`${ERASE} --schema public`)).out).toContain('erased 1 event');
+  expect(await cli(`${ERASE} ${configWith({ outbox: { listeners: true }, inbox: {} })}`)).toMatchObject({ code: 0 });
+  expect((await cli(`${ERASE} --schema shop`)).out).toContain('erased 1 event');
+});
+
+it('erases only from a named schema if two schemas each have only an inbox', async () => {
+  await database.query(inboxSchemaSql({ schema: 'shop' }));
+  expect(await cli(ERASE)).toEqual({ code: 1, out: '', err: expect.stringMatching(/"shop".*--schema/) });
+  await expectQuiet('--schema public');
+});
+
 it('refuses an erasure that would leave out an inbox with another table name', async () => {
   await database.query(outboxSchemaSql({ schema: 'shop' }) + inboxSchemaSql({ schema: 'shop', table: 'seen' }));
   const err = expect.stringMatching(/inbox with other table names.*"outbox" and "inbox"/);

@@ -9,7 +9,7 @@ import type { LoadedConfig } from './configuration/outbox-config.js';
 import { LIMIT_LOCK_WAIT_SQL, readComponentsSql, VERSION_TABLES_SQL } from './other-tables.sql.js';
 import { UsageError } from './terminal.js';
 
-/** An outbox or inbox that the database has in place of the one that a command looked for. */
+/** An outbox or inbox that the database has in place of, or beside, the one that a command looked for. */
 export interface OtherTables {
   /** True for other names in the same schema, and false for another schema. */
   readonly isRenamed: boolean;
@@ -33,34 +33,41 @@ export async function requireNamedSchema(
   );
 }
 
-/** Undefined if the expected tables exist, or if no version table records others. */
+/**
+ * Undefined if the expected tables exist, or if no version table records others.
+ *
+ * @param includesBeside whether another schema's tables count even if the expected ones exist.
+ */
 export async function findOtherTables(
   dataSource: DataSource,
   expected: SchemaComponent,
   chosenSchema: string | undefined,
+  includesBeside: boolean,
 ): Promise<OtherTables | undefined> {
   // If only some tables are renamed, the rest look like an early version of the expected tables.
   const { version } = await readVersion(dataSource, expected);
-  if (version >= latestVersion(expected)) return undefined;
+  let isInstalled = version >= latestVersion(expected);
+  if (isInstalled && !includesBeside) return undefined;
   const schemas: string[] = [];
   const tables: { schema: string; name: string }[] = await dataSource.query(VERSION_TABLES_SQL, [chosenSchema ?? null]);
   for (const table of tables) {
     const rows = await readComponents(dataSource, table.name, expected.name);
     const schema = quoteIdentifier(table.schema);
-    if (schema === expected.schema && rows.some(({ component }) => component === expected.key)) return undefined;
+    if (schema === expected.schema && rows.some(({ component }) => component === expected.key)) isInstalled = true;
     if (rows.length > 0) schemas.push(schema);
   }
-  if (schemas.includes(expected.schema)) {
+  if (!isInstalled && schemas.includes(expected.schema)) {
     return {
       isRenamed: true,
       found: `schema ${expected.schema} has an ${expected.name} with other table names`,
       advice: `Pass --config with a file that has its options as "${expected.name}"; see docs/operations/cli.md.`,
     };
   }
-  if (version > 0 || schemas.length === 0) return undefined;
+  const others = schemas.filter((schema) => schema !== expected.schema);
+  if (others.length === 0 || (version > 0 && !includesBeside)) return undefined;
   return {
     isRenamed: false,
-    found: `the ${expected.name} tables in schema ${expected.schema} are missing, but there is an ${expected.name} in ${namesInWords(schemas)}`,
+    found: `the ${expected.name} tables in schema ${expected.schema} ${version > 0 ? 'exist' : 'are missing'}, but there is ${version > 0 ? 'also ' : ''}an ${expected.name} in ${namesInWords(others)}`,
     advice:
       "If it is this application's, select it with --schema. Otherwise run `outbox migrate`, or the migrations of the DataSource.",
   };

@@ -143,12 +143,12 @@ export class Session {
   }
 
   /** The tables that the database has in place of the default ones. Undefined if the configuration decides. */
-  async otherTables(name: SchemaComponent['name']): Promise<OtherTables | undefined> {
+  async otherTables(name: SchemaComponent['name'], { includesBeside = false } = {}): Promise<OtherTables | undefined> {
     if (this.config?.inbox !== undefined || this.config?.[name] !== undefined) return undefined;
     const dataSource = await this.dataSource();
     if (dataSource.options.type !== 'postgres') return undefined;
     const expected = name === 'outbox' ? outboxComponent(this.outboxNames) : (await this.inboxDatabase()).component;
-    return findOtherTables(dataSource, expected, this.given.schema);
+    return findOtherTables(dataSource, expected, this.given.schema, includesBeside);
   }
 
   /** Only a warning, because the tables may belong to another application. */

@@ -93,13 +93,14 @@ async function erase({ session, options, terminal }: Invocation<EraseOptions>): 
   });
 }
 
-/** @throws Failure if the database has an outbox or an inbox in place of one that the command would erase from. */
+/** @throws Failure if the database has an outbox or an inbox in place of, or beside, one that the command would erase from. */
 async function refuseSkippedTables(session: Session): Promise<void> {
-  const other = (await session.otherTables('outbox')) ?? (await session.otherTables('inbox'));
+  const scope = { includesBeside: true };
+  const other = (await session.otherTables('outbox', scope)) ?? (await session.otherTables('inbox', scope));
   if (other === undefined) return;
-  const advice = other.isRenamed ? '' : ' If it has all its tables in one schema, --schema is enough.';
+  const advice = other.isRenamed ? '' : " --schema with the schema of the application's tables or, if they are in two,";
   throw new Failure(
-    `${other.found}, which the erasure would miss. Pass --config with a file that has the application's "outbox" and "inbox"; see docs/operations/cli.md.${advice} Nothing was changed.`,
+    `${other.found}, which the erasure would miss. Pass${advice} --config with a file that has the application's "outbox" and "inbox"; see docs/operations/cli.md. Nothing was changed.`,
   );
 }
 
