@@ -50,7 +50,7 @@ export function sensitivePaths(...instances: readonly unknown[]): FieldPath[] {
     if (ancestors.includes(value) || ancestors.length >= MAX_DEPTH) return;
     for (const mark of marksOf(value)) found.push([...at, ...mark]);
     ancestors.push(value);
-    for (const [name, member] of Object.entries(value)) {
+    for (const [name, member] of entriesOf(value)) {
       if (isComposite(member)) visit(member, Array.isArray(value) ? at : [...at, name]);
     }
     ancestors.pop();
@@ -72,6 +72,11 @@ function isComposite(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value);
 }
 
+/** `@Type()` can turn a stored object into a Map. */
+function entriesOf(value: object): [string, unknown][] {
+  return value instanceof Map ? Array.from(value, ([key, member]) => [String(key), member]) : Object.entries(value);
+}
+
 export const MASK = '[sensitive]';
 
 /** A copy of a JSON value with MASK at these paths. A text where a path expects an object is masked too. */
@@ -85,7 +90,7 @@ export function maskFields(value: unknown, paths: readonly FieldPath[]): unknown
   );
 }
 
-/** The strings and numbers at and below these paths, as text. */
+/** The strings and numbers at and below these paths, as text. The keys of a Map count, because they are data. */
 export function sensitiveValues(event: unknown, paths: readonly FieldPath[]): string[] {
   if (paths.length === 0) return [];
   const values: string[] = [];
@@ -100,7 +105,8 @@ export function sensitiveValues(event: unknown, paths: readonly FieldPath[]): st
     if (isWhole && seen.has(value)) continue;
     if (isWhole) seen.add(value);
     const keepsPaths = isWhole || Array.isArray(value);
-    for (const [name, member] of Object.entries(value)) pending.push([member, keepsPaths ? left : below(left, name)]);
+    if (isWhole && value instanceof Map) pending.push([[...value.keys()], left]);
+    for (const [name, member] of entriesOf(value)) pending.push([member, keepsPaths ? left : below(left, name)]);
   }
   return values;
 }

@@ -63,7 +63,7 @@ export async function findViolations(instance: object): Promise<Violation[]> {
   executor.execute(instance, undefined, executor.errors);
   await collect(executor, '', found);
   if (found.length === 0) return [];
-  // A custom message can quote the value.
+  // A custom message can quote the value, and the path has the keys of a Map.
   const values = sensitiveValues(instance, sensitivePaths(instance));
   return found.slice(0, MOST_VIOLATIONS).map(({ path, message }) => ({ path, message: maskText(message, values) }));
 }
