@@ -3,14 +3,18 @@ import {
   AggregateId,
   createEvent,
   EmitsEvent,
+  eventSchema,
   InboxService,
   OutboxEvent,
   OutboxService,
+  type StandardSchema,
 } from 'nestjs-transactional-outbox';
 import { RecordingOutbox } from 'nestjs-transactional-outbox/testing';
 import { webhook } from 'nestjs-transactional-outbox/webhooks';
 import { DataSource } from 'typeorm';
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { InvoicePaid, useEndpoint } from '../../webhooks/webhook-app.js';
 import { ItemSold, useApplications } from '../listeners/listener-app.js';
 
@@ -129,6 +133,32 @@ describe('an emit', () => {
     }
     if (form === 'without') Reflect.deleteMetadata('design:type', SessionOpened.prototype, 'token');
     expect(await new RecordingOutbox().emit(createEvent(SessionOpened, new Session() as never))).toHaveLength(1);
+  });
+
+  function emitSession(schema: StandardSchema<unknown, object>, parsed = false) {
+    @OutboxEvent('session.opened', { aggregate: 'session', aggregateId: 'id', parsed })
+    class SessionOpened extends eventSchema(schema) {}
+    return new RecordingOutbox().emit(createEvent(SessionOpened, Object.assign(new Session(), { id: '1' })));
+  }
+  const withId = z.object({ id: z.string() });
+  const withToken = withId.extend({ token: z.string() });
+
+  it.each<[string, StandardSchema<unknown, object>, boolean?]>([
+    ['zod', withToken],
+    ['valibot', v.object({ id: v.string(), token: v.string() })],
+    ['the input of a transform', withToken.transform(({ id, token }) => ({ id, key: token }))],
+    ['the output of a parsed event', z.unknown().pipe(withToken), true],
+    ['an option of a union', z.union([withToken, withId])],
+  ])('accepts an excluded field that only its schema declares: %s', async (_, schema, parsed) => {
+    expect(await emitSession(schema, parsed)).toHaveLength(1);
+  });
+
+  it.each<[string, StandardSchema<unknown, object>]>([
+    ['a loose object', withId.loose()],
+    ['a record', z.record(z.string(), z.string())],
+    ['a union with a loose option', z.union([withToken.extend({ device: z.string() }), withId.loose()])],
+  ])('refuses an excluded field that %s merely lets through', async (_, schema) => {
+    await expect(emitSession(schema)).rejects.toMatchObject(refusal('Session.token'));
   });
 
   it('accepts a field that the event has not taken from its entity', async () => {

@@ -27,6 +27,7 @@ import { toHeadersJson, toPayloadJson } from '../event/payload-json.js';
 import { withRenamedPaths } from '../event/renamed-sensitive-fields.js';
 import { sensitivePaths, withMarks } from '../event/sensitive.js';
 import { namesKey } from '../event/validation/declared-fields.js';
+import { declaresKey } from '../event/validation/schema-shape.js';
 import { InvalidEventError, LimitExceededError, UnroutedEventError } from '../support/errors.js';
 import { describeError } from '../support/log-text.js';
 import type { OptionNames } from '../support/options.js';
@@ -278,7 +279,9 @@ function contentOf(
   requireLength('aggregateType', definition.aggregateType);
   requireLength('type', definition.type);
   const payload = toPayloadJson(event, options.maxPayloadBytes);
-  refuseExcluded(fieldSourceOf(event), Object(payload.value), (key) => namesKey(definition.eventClass, key) === true);
+  const isDeclared = (key: string): boolean =>
+    namesKey(definition.eventClass, key) || declaresKey(definition.schema, key, definition.parsed ? 'output' : 'input');
+  refuseExcluded(fieldSourceOf(event), Object(payload.value), isDeclared);
   return {
     id,
     type: definition.type,

@@ -66,6 +66,14 @@ export function mayHavePath(schema: unknown, path: readonly string[], side: Side
   return member === undefined ? shape.allowsOtherKeys : mayHavePath(member, below, side);
 }
 
+/** Whether the schema, or every option of a union that allows the key, has it as a member. */
+export function declaresKey(schema: unknown, key: string, side: Side): boolean {
+  const shape = shapeOf(schema, side);
+  if (shape.kind !== 'union') return shape.kind === 'object' && memberAt(shape.members, key) !== undefined;
+  const options = [shape.options].flat().filter((option) => mayHavePath(option, [key], side));
+  return options.length > 0 && options.every((option) => declaresKey(option, key, side));
+}
+
 function zod4Shape(definition: unknown, side: Side): Shape {
   const at = (...path: string[]): unknown => memberAt(definition, ...path);
   switch (at('type')) {
