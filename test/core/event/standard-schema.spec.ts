@@ -183,9 +183,12 @@ describe('a schema at the emit', () => {
   const optional = named.extend({ password: z.string().optional() });
   const ann = { name: 'Ann' };
   const login = { login: 'ann', password: 'kept' };
+  const FUTURE = '2999-01-01T00:00:00Z';
+  const hasCome = (time = ''): boolean => Date.parse(time) < Date.now();
 
   it.each<[string, z.ZodType, unknown, unknown]>([
     ['a copy', copied, user, ann],
+    ['a copy, with times', copied, { ...user, born: '1990-01-01', end: FUTURE }, ann],
     [
       'a union, beside a renamed key',
       z.object({ renamed, either }),
@@ -242,6 +245,32 @@ describe('a schema at the emit', () => {
         .object({ end: z.iso.datetime().optional() })
         .transform(({ end }) => ({ isOver: Date.parse(end ?? '') < Date.now() })),
       { end: '2999-01-01T00:00:00Z' },
+    ],
+    [
+      'a price that applies later',
+      z
+        .object({ price: z.number(), sale: z.number().optional(), from: z.string() })
+        .transform(({ price, sale, from }) => ({ from, price: hasCome(from) ? sale : price })),
+      { price: 100, sale: 80, from: FUTURE },
+    ],
+    [
+      'a time whose result equals another key',
+      z
+        .object({ isRevoked: z.boolean(), end: z.string().optional() })
+        .transform(({ isRevoked, end }) => ({ isOver: isRevoked || hasCome(end) })),
+      { isRevoked: false, end: FUTURE },
+    ],
+    [
+      'a code that applies a day after a past time',
+      z
+        .object({ since: z.string(), code: z.string().optional() })
+        .transform(({ since, code }) => (Date.now() - Date.parse(since) > 86_400_000 ? { code } : {})),
+      { since: new Date().toISOString(), code: 'X1' },
+    ],
+    [
+      'a time with a fallback for invalid values',
+      z.object({ end: z.string().optional().catch(undefined) }).transform(({ end }) => ({ isOver: hasCome(end) })),
+      { end: FUTURE },
     ],
     [
       'one of two keys that replace each other',

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual, types } from 'node:util';
 import { copyJson, isComposite, isPlainObject } from '../event/json.js';
 import { groupBy } from '../support/group-by.js';
+import { wallClockMs } from '../support/timing.js';
 
 interface Key {
   readonly path: readonly string[];
@@ -25,16 +26,22 @@ interface Schema {
  * Removes the keys without which the schema gives the same output, such as those that a union strips. Returns the same object
  * if it removes nothing, and runs the schema only if its output lacks a value.
  *
- * If the schema computes a value, every key that it declares stays: `priority > 5` is false for 3 as for no priority.
+ * If the schema computes a value, every key that it declares stays: `priority > 5` is false for 3 as for no priority. The
+ * same applies if it may have compared a time with the clock, because a handler runs it later.
  */
 export async function withoutUnusedKeys(payload: unknown, output: unknown, schema: Schema): Promise<unknown> {
   const absent = missingKeys(payload, output, { path: [], field: '' });
   if (absent.length === 0 || !isComparable(output)) return payload;
   const lost = surplus(payload, output);
-  const missing = absent.filter(
-    ({ path }) =>
-      !schema.isOfClass(path[0] ?? '') && valuesIn(path.reduce(ownMember, payload)).some((one) => lost.has(one)),
-  );
+  const computes = (input: unknown): boolean => surplus(output, input).size > 0;
+  const mayReadClock = valuesIn(payload).some((one) => isFuture(one) || (lost.has(one) && isTime(one)));
+  // `.catch()` and `z.any()` declare a key although they accept every value.
+  const keepsFuture = mayReadClock && computes(payload);
+  const missing = absent.filter(({ path }) => {
+    const values = valuesIn(path.reduce(ownMember, payload));
+    if (schema.isOfClass(path[0] ?? '') || (keepsFuture && values.some(isFuture))) return false;
+    return values.some((one) => lost.has(one));
+  });
   const groups = groupBy(missing, ({ field }) => field);
   const isSame = async (trial: unknown): Promise<boolean> =>
     isDeepStrictEqual(await schema.run(trial).catch(() => undefined), output);
@@ -42,13 +49,21 @@ export async function withoutUnusedKeys(payload: unknown, output: unknown, schem
   const remove = async (keys: readonly Key[]): Promise<boolean> => {
     const trial = replaced(result, keys, undefined);
     const isUnused =
-      (await isSame(trial)) && (surplus(output, trial).size === 0 || (await isSame(replaced(result, keys, INVALID))));
+      (await isSame(trial)) && (!(mayReadClock || computes(trial)) || (await isSame(replaced(result, keys, INVALID))));
     if (isUnused) result = trial;
     return isUnused;
   };
   if (groups.size > 1 && (await remove(missing))) return result;
   for (const keys of [...groups.values()].slice(0, MOST_TRIALS)) await remove(keys);
   return result;
+}
+
+function isTime(value: unknown): value is string {
+  return typeof value === 'string' && /^\d{4}-\d\d-\d\d(?:T|$)/.test(value);
+}
+
+function isFuture(value: unknown): boolean {
+  return isTime(value) && Date.parse(value) > wallClockMs();
 }
 
 /** The keys that the output lacks, and those below them. */
