@@ -76,7 +76,7 @@ export class Fields {
   wholeNumber(name: string, min: number, max: number): number | undefined {
     const value = this.values[name];
     if (value === undefined || value === null || value === '') return undefined;
-    return parsed(name, () => parseCount(typeof value === 'string' ? value : JSON.stringify(value), min, max));
+    return parsed(name, () => parseCount(typeof value === 'object' ? '' : String(value), min, max));
   }
 
   requiredNumber(name: string, min: number, max: number): number {

@@ -4,6 +4,7 @@ import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import type { DeadLetterDetails, RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
 import { warnOfCustomerMessages } from '../../operations/dead-letters/external-dead-letters.js';
 import { dedupeWarning } from '../../operations/dedupe-warning.js';
+import { parseId } from '../../operations/input/typed-text.js';
 import { ApiController, CHANGE, Fields } from './api-controller.js';
 
 const PAGE_SIZE = 50;
@@ -16,7 +17,8 @@ export class DeadLetterController extends ApiController {
   async list(@Query() query: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.of(query, [...DEAD_LETTER_FILTER, 'after', 'limit']);
     const limit = fields.wholeNumber('limit', 1, LARGEST_PAGE) ?? PAGE_SIZE;
-    const page = { limit: limit + 1, after: fields.text('after', 20) };
+    const after = fields.text('after', 20);
+    const page = { limit: limit + 1, after: after && parseId(after, 'row') };
     const found = await this.services.deadLetters.list(fields.filter(DEAD_LETTER_FILTER), page);
     const deadLetters = await this.services.events.withTenants(found.slice(0, limit));
     this.replies.json(response, { deadLetters, next: found.length > limit ? deadLetters.at(-1)?.id : undefined });
@@ -90,7 +92,7 @@ export class DeadLetterController extends ApiController {
   }
 
   private async find(id: string): Promise<DeadLetterDetails> {
-    const found = await this.services.deadLetters.show(id);
+    const found = await this.services.deadLetters.show(parseId(id, 'row'));
     if (found === undefined)
       throw new NotFoundException(`There is no dead letter ${id}. It may have been redriven or discarded.`);
     return found;
