@@ -37,7 +37,7 @@ export function addReplay(cli: CommandContext): void {
   const command = addCommand(cli, cli.program, 'replay [event-ids...]', 'send delivered events again', replay);
   withRate(withSelection(withDedupeWindow(command), [...BLOCKED_KEY_FILTER, 'emittedBefore', 'emittedAfter']));
   withOutOfOrder(withFilter(command, ['type']))
-    .option('--include-discarded', 'also send discarded dead letters')
+    .option('--include-discarded', 'also send discarded events')
     .option('--at-most <count>', 'fail if more events match (default: 100000)', wholeNumber(1, 1_000_000))
     .option('--progress', 'show progress');
 }
@@ -54,7 +54,12 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
   const preview = await services.replays.preview(filter);
   const total = preview.reduce((sum, { count }) => sum + count, 0);
   await suggestBackfill({ session, options, terminal }, selection, total);
-  if (total === 0) throw new Failure('no delivered event matches. Nothing was changed.');
+  if (total === 0) {
+    const discarded = await services.replays.countDiscarded(filter);
+    const advice =
+      discarded === 0 ? '' : ` To send ${pluralize(discarded, 'discarded event')}, add --include-discarded.`;
+    throw new Failure(`no delivered event matches. Nothing was changed.${advice}`);
+  }
   warnAboutAge(
     { session, options, terminal },
     preview.map(({ oldest }) => oldest),

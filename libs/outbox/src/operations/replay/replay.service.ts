@@ -100,6 +100,11 @@ export class ReplayService {
     return queryRows(this.client, sql.previewReplaySql(this.names), values);
   }
 
+  /** @internal For a filter whose preview is empty: how many deliveries `includeDiscarded` would add. */
+  async countDiscarded(filter: ReplayFilter): Promise<number> {
+    return (await this.preview({ ...filter, includeDiscarded: true })).reduce((sum, { count }) => sum + count, 0);
+  }
+
   /** @internal The selected events that only a backfill can give to the filter's destination, most frequent type first. */
   async findNeverHad(filter: ReplayFilter): Promise<readonly NeverHad[]> {
     if (filter.destination === undefined || WEBHOOK_DESTINATIONS.includes(filter.destination)) return [];
