@@ -112,7 +112,7 @@ describe('the outbox CLI', { timeout: 180_000 }, () => {
         code: 0,
         err: expect.not.stringContaining('Not recorded'),
       });
-      expect((await here('operations')).out).toMatch(/inbox-discard.*step-1/);
+      expect((await here('operations')).out).toMatch(/inbox-discard.*\n.*step-1/);
       expect(await parked()).toBe(1);
     });
 

@@ -30,10 +30,13 @@ it.each([
     const failed = [{ text: 'Emitted' }, { text: 'Attempt 1 failed', error: 'HTTP 422' }];
     expect(await stepsOf(redriven)).toMatchObject([
       ...failed,
-      { text: `Queued again by ${byHand.by}` },
+      { text: `Redriven by ${byHand.by}: ${byHand.reason}` },
       { text: 'Delivered on attempt 1', at: expect.any(Date) },
     ]);
-    expect(await stepsOf(discarded)).toMatchObject([...failed, { text: 'Discarded; see the audit log' }]);
+    expect(await stepsOf(discarded)).toMatchObject([
+      ...failed,
+      { text: `Discarded by ${byHand.by}: ${byHand.reason}` },
+    ]);
 
     const rows = () =>
       app.database.query('select id from outbox_delivery union select id from outbox_delivery_archive');

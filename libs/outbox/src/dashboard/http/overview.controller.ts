@@ -1,6 +1,6 @@
 import { Get, Inject, Query, Req, Res, ServiceUnavailableException } from '@nestjs/common';
 import { wallClockMs } from '../../core/support/timing.js';
-import { mergeOperations } from '../../operations/audit/operation-log.service.js';
+import { readAuditPage, summarize } from '../../operations/audit/audit-page.js';
 import { relayHealthOf } from '../../wal/relay-state.js';
 import { DashboardFigures, readCounts, withBlockedKeys } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
@@ -47,9 +47,12 @@ export class OverviewController {
 
   @Get('operations')
   async operations(@Query() query: unknown, @Res() response: unknown): Promise<void> {
-    const limit = Fields.of(query, ['limit']).wholeNumber('limit', 1, 1000) ?? 50;
-    const { operations, inbox } = this.services;
-    const logs = await Promise.all([operations.list({ limit }), inbox?.parked.operations({ limit }) ?? []]);
-    this.replies.json(response, { operations: mergeOperations(logs, limit) });
+    const fields = Fields.of(query, ['limit', 'after']);
+    const { operations: log, inbox } = this.services;
+    const { operations, next } = await readAuditPage(
+      { outbox: (range) => log.list(range), inbox: inbox && ((range) => inbox.parked.operations(range)) },
+      { limit: fields.wholeNumber('limit', 1, 1000) ?? 50, after: fields.text('after') },
+    );
+    this.replies.json(response, { operations: operations.map((one) => ({ ...one, summary: summarize(one) })), next });
   }
 }

@@ -5,7 +5,7 @@ import type { InboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import { describeError } from '../../core/support/log-text.js';
 import { beginInboxOperationSql, finishInboxOperationSql, listInboxOperationsSql } from './audit.sql.js';
-import type { Operation } from './operation-log.service.js';
+import { checkRange, type Operation, type OperationRange } from './operation-log.service.js';
 
 interface InboxChange extends Partial<ManualChange> {
   readonly action: 'redrive' | 'discard';
@@ -27,8 +27,9 @@ export class InboxAuditLog {
   ) {}
 
   /** Newest first. */
-  async list(limit: number, warn: Warn): Promise<readonly Operation[]> {
-    const rows = await this.query(listInboxOperationsSql, [limit], (why) => warn(`Cannot read ${why}`));
+  async list(range: OperationRange, warn: Warn): Promise<readonly Operation[]> {
+    const { limit, after } = checkRange(range);
+    const rows = await this.query(listInboxOperationsSql, [after, limit], (why) => warn(`Cannot read ${why}`));
     return rows.map((row) => ({
       id: Number(row.id),
       at: new Date(row.at as string | Date), // text on SQLite

@@ -2,6 +2,7 @@ import { isUnread } from '../../core/database/fragments.sql.js';
 import { literal, namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { emitOrder, emitTime, insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
+import { addQueued } from '../audit/record-operation.js';
 import { keepsOrderAt } from './backfill-order.sql.js';
 import { BACKFILLED, isArchivedDelivery, wasBackfilled, wasGiven } from './backfill-records.sql.js';
 
@@ -295,12 +296,10 @@ export function queueBackfilledSql(names: OutboxNames): string {
   ${insert}
   from asked a order by a.place
   on conflict (event_id, destination) do nothing
-  returning 1
+  returning event_id, destination
 ), recorded as (
   insert into ${names.archive} (id, event_id, destination, attempts, done_at, outcome)
   select ${nextDeliveryId(names)}, event_id, ${p.destination}, ${BACKFILLED}, created_at, 'discarded' from asked
-), counted as (
-  update ${names.operation} set affected = affected + (select count(*) from queued) where id = ${p.operation}
-)
+), ${addQueued(names, p.operation)}
 select (select count(*) from queued)::int as queued, array(select key::text from unsettled) as unsettled`;
 }

@@ -3,7 +3,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_DEFERRED, ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { UNORDER } from '../../core/dispatch/store/waiting-deliveries.sql.js';
 import { BLOCKED_KEY_FILTER } from '../../core/manual-changes/filters.js';
-import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
+import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
 
 export const LIST_BLOCKED = filterParameters(BLOCKED_KEY_FILTER, {
@@ -47,13 +47,13 @@ order by d.id limit ${p.limit}`;
 export function releaseBlockedKeysSql(names: OutboxNames): string {
   const p = RELEASE.placeholders;
   const release = (assignments: string, condition: string): string => `update ${names.delivery} d set ${assignments}
-  where ${condition} and d.id = any (array(select id from selected)) returning d.destination`;
+  where ${condition} and d.id = any (array(select id from selected)) returning d.event_id, d.destination`;
   return `with ${operationId(names)}, selected as materialized (
   select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
   where ${SELECTED} and ${IS_RELEASABLE} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds}))
 ), dead as (${release('holds_key = false', `d.status = ${DEAD}`)}
 ), deferred as (${release(UNORDER, IS_DEFERRED)}
-), changed as (select destination from dead union all select destination from deferred
-), ${recordOperation(names, 'release', p)}
+), changed as (select event_id, destination from dead union all select event_id, destination from deferred
+), ${recordDeliveries(names, 'release', p)}
 select destination, count(*)::int as count from changed group by destination`;
 }

@@ -2,7 +2,7 @@ import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
-import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
+import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
 
 const CHANGE_TYPES = { ...AUDIT_TYPES, limit: 'bigint', confirmedIds: 'bigint[]' };
@@ -81,8 +81,8 @@ export function redriveDeadLettersSql(names: OutboxNames): string {
     redriven_at = clock_timestamp(), failed_at = null, receiver = null, is_postponed = false,
     allows_out_of_order = d.allows_out_of_order or ${p.allowOutOfOrder}, history = ${withRedrive(p.actor)}
   from numbered n where d.id = n.id and d.status = ${DEAD}
-  returning d.destination
-), ${recordOperation(names, 'redrive', p)}
+  returning d.event_id, d.destination
+), ${recordDeliveries(names, 'redrive', p)}
 select destination, count(*)::int as count from changed group by destination`;
 }
 
@@ -96,8 +96,8 @@ export function discardDeadLettersSql(names: OutboxNames): string {
   returning d.id, d.event_id, d.destination, d.attempts, d.history
 ), kept as (
   insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
-  select id, event_id, destination, attempts, history, clock_timestamp(), 'discarded' from changed
-), ${recordOperation(names, 'discard', p)}
+  select id, event_id, destination, attempts, history, (select at from operation), 'discarded' from changed
+), ${recordDeliveries(names, 'discard', p)}
 select destination, count(*)::int as count from changed group by destination`;
 }
 

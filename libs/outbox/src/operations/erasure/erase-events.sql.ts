@@ -252,20 +252,29 @@ export const ERASE_OPERATIONS = namedParameters({
 /**
  * Removes the reason and the details of audit entries that name the aggregate, its events, deliveries or endpoints, or
  * that hold a WAL message of it. Reads all entries of operators, finds the application's cancellations by `…_op_agg`, and
- * locks those entries. A `RetentionHold` stays, because it also protects other aggregates. Returns no rows.
+ * locks those entries. Other entries only lose the events from their list of deliveries.
+ * A `RetentionHold` stays, because it also protects other aggregates. Returns no rows.
  */
 export function eraseOperationsSql(names: OutboxNames): string {
   const p = ERASE_OPERATIONS.placeholders;
   const aggregate = `'"aggregatetype":' || to_json(${p.aggregateType}) || ',"aggregateid":' || to_json(${p.aggregateId})`;
   const hasType = `coalesce(details ->> 'aggregateType', ${p.aggregateType}) = ${p.aggregateType}`;
-  return `update ${names.operation} set reason = '${ERASED}', details = jsonb_strip_nulls(jsonb_build_object('hold', details -> 'hold'))
-where ${CANCELED_AGGREGATE_ID} = ${p.aggregateId} and ${hasType} or action <> ${APPLICATION_CANCEL} and (
+  const isNamed = `${CANCELED_AGGREGATE_ID} = ${p.aggregateId} and ${hasType} or action <> ${APPLICATION_CANCEL} and (
   details ->> 'aggregateId' = ${p.aggregateId} and ${hasType}
   or lower(details ->> 'eventId') = any (${p.eventIds})
   or lower(details ->> 'eventIds')::jsonb ?| ${p.eventIds}
   or details -> 'ids' ?| ${p.deliveryIds}
   or details ->> 'endpoint' = any (${p.endpoints})
   or position(convert_to(${aggregate}, 'UTF8') in decode(details ->> 'content', 'base64')) > 0)`;
+  const listed = `jsonb_array_elements(details -> 'deliveries') as l(delivery)`;
+  const isErased = `delivery ->> 'eventId' = any (${p.eventIds})`;
+  return `with unlisted as (
+  update ${names.operation} set details = details || jsonb_build_object('deliveries',
+    (select coalesce(jsonb_agg(delivery), '[]') from ${listed} where not ${isErased}))
+  where action <> ${APPLICATION_CANCEL} and exists (select from ${listed} where ${isErased}) and (${isNamed}) is not true
+)
+update ${names.operation} set reason = '${ERASED}', details = jsonb_strip_nulls(jsonb_build_object('hold', details -> 'hold'))
+where ${isNamed}`;
 }
 
 export const RECORD_ERASURE = namedParameters({ ...AUDIT_TYPES, affected: 'int' });

@@ -27,7 +27,7 @@ import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
 import type { InboxAuditLog } from '../audit/inbox-audit-log.js';
-import type { Operation } from '../audit/operation-log.service.js';
+import type { Operation, OperationRange } from '../audit/operation-log.service.js';
 import { contextOf } from './parked-message-context.js';
 
 /** The ids of redriven parked messages, by outcome. */
@@ -125,9 +125,9 @@ export class ParkedMessageService {
     return this.audit.record({ ...change, action: 'discard', messages }, work, this.warn);
   }
 
-  /** The audit log of redrives and discards, newest first. @param options.limit 1 to 10,000, default 100. */
-  async operations(options: { readonly limit?: number } = {}): Promise<readonly Operation[]> {
-    return this.audit.list(wholeNumber('limit', options.limit, 100, 1, 10_000), this.warn);
+  /** The audit log of redrives and discards, newest first. */
+  async operations(options: OperationRange = {}): Promise<readonly Operation[]> {
+    return this.audit.list(options, this.warn);
   }
 }
 

@@ -4,6 +4,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { emitOrder, insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
+import { addQueued } from '../audit/record-operation.js';
 import { IS_APPLICATION_EVENT } from '../backfill/backfill.sql.js';
 import { keepsOrderAt } from '../backfill/backfill-order.sql.js';
 import { allDestinations, isArchivedDelivery, wasGiven } from '../backfill/backfill-records.sql.js';
@@ -106,9 +107,7 @@ export function queueReplayedSql(names: OutboxNames): string {
     redriven_at = clock_timestamp(), is_checked = false, failed_at = null, receiver = null, is_postponed = false,
     allows_out_of_order = excluded.allows_out_of_order, last_error = null, history = ${withRedrive(p.by)}
   where d.status = ${DONE}
-  returning 1
-), counted as (
-  update ${names.operation} set affected = affected + (select count(*) from queued) where id = ${p.operation}
-)
+  returning d.event_id, d.destination
+), ${addQueued(names, p.operation)}
 select count(*)::int as queued from queued`;
 }

@@ -5,7 +5,7 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { IS_READY, IS_UNORDERED } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { releaseDedupeKeys } from '../../core/emit/store/release-dedupe-keys.sql.js';
 import { PENDING_FILTER, RETRY_FILTER } from '../../core/manual-changes/filters.js';
-import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
+import { AUDIT_TYPES, operationId, recordDeliveries, recordOperation } from '../audit/record-operation.js';
 import { filterParameters } from '../filter-parameters.js';
 import { queueState } from './expressions.sql.js';
 
@@ -72,8 +72,8 @@ export function retryNowSql(names: OutboxNames): string {
   update ${names.delivery} d set is_postponed = false,
     available_at = case when ${isPaced} then s.due_at else least(d.available_at, now(), ${front}) end
   from spaced s where d.id = s.id
-  returning d.destination
-), ${recordOperation(names, 'retry', RETRY_NOW.placeholders)}
+  returning d.event_id, d.destination
+), ${recordDeliveries(names, 'retry', RETRY_NOW.placeholders)}
 select destination, count(*)::int as count from changed group by destination`;
 }
 
@@ -130,8 +130,8 @@ export function discardPendingSql(names: OutboxNames): string {
   returning id, event_id, destination, attempts, history
 ), archived as (
   insert into ${names.archive} (id, event_id, destination, attempts, history, done_at, outcome)
-  select id, event_id, destination, attempts, history, clock_timestamp(), 'discarded' from changed
-), ${recordOperation(names, 'discard-pending', p)}
+  select id, event_id, destination, attempts, history, (select at from operation), 'discarded' from changed
+), ${recordDeliveries(names, 'discard-pending', p)}
 select count(*)::int as discarded, coalesce(json_agg(distinct destination), '[]')::text as destinations,
   ((select count(*) from matching where not is_free) + (select count(*) from chosen) - count(*))::int as in_flight,
   ${UNLABELED}

@@ -14,6 +14,7 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { DAY_MS, wallClockMs } from '../../core/support/timing.js';
 import { withReserve } from '../../core/transaction/connection/borrowers.js';
+import { findActionsSql } from '../audit/audit.sql.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import { findTenants } from '../webhook-tenants.js';
@@ -45,7 +46,7 @@ import {
 import { InboxOutcomes } from './inbox-outcomes.js';
 import { countScheduledSql, readPayloadSql } from './search-events.sql.js';
 import type { SearchIndex } from './search-index.js';
-import { consumerStep, isOfListener, timelineSteps, worstFirst } from './timeline-steps.js';
+import { consumerStep, type DeliveryAction, isOfListener, timelineSteps, worstFirst } from './timeline-steps.js';
 
 export const EVENT_NOT_FOUND =
   'This outbox has no such event. It may be uncommitted, erased, removed by retention, or from another service.';
@@ -131,10 +132,15 @@ export class EventLogService {
     const consumerSteps = worstFirst(event.consumers ?? [])
       .filter((outcome) => !deliveries.some((delivery) => isOfListener(outcome, delivery)))
       .map(consumerStep);
+    const values = [event.id, deliveries.map(({ destination }) => destination)];
+    const actions = await queryRows<DeliveryAction>(this.client, findActionsSql(this.names), values).catch((error) => {
+      if (isInaccessible(error)) return [];
+      throw error;
+    });
     const steps: TimelineStep[] = [];
     for (const delivery of deliveries) {
       const head = delivery.waitsBehind === undefined ? undefined : await this.find(delivery.waitsBehind);
-      steps.push(...timelineSteps(event, delivery, head));
+      steps.push(...timelineSteps(event, delivery, actions, head));
     }
     const { caused, notes } = await this.causedBy(event);
     if (steps.length === 0 && event.cancellation === undefined)

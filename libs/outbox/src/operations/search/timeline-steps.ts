@@ -14,26 +14,69 @@ export function isOfListener({ consumer, state }: ConsumerOutcome, { destination
   return consumer === destination && state === 'processed';
 }
 
+/** An entry of the audit log that changed a delivery. */
+export interface DeliveryAction {
+  readonly destination: string;
+  readonly at: Date;
+  readonly by: string;
+  readonly action: string;
+  readonly reason: string;
+  /** False for a replay whose filter selects the event, but whose entry does not list all its deliveries. */
+  readonly isCertain: boolean;
+}
+
+const ACTIONS: Readonly<Record<string, string>> = {
+  redrive: 'Redriven',
+  replay: 'Replayed',
+  backfill: 'Backfilled',
+  retry: 'Retried early',
+  release: 'Aggregate released',
+  discard: 'Discarded',
+  'discard-pending': 'Discarded',
+};
+
 /** The history of one delivery, as the CLI and the dashboard show it. @param head the event that it waits behind. */
-export function timelineSteps(event: FoundEvent, delivery: EventDelivery, head?: FoundEvent): TimelineStep[] {
-  const { destination, history = [], heldBecause } = delivery;
+export function timelineSteps(
+  event: FoundEvent,
+  delivery: EventDelivery,
+  allActions: readonly DeliveryAction[],
+  head?: FoundEvent,
+): TimelineStep[] {
+  const { destination, history = [], heldBecause, state, finishedAt } = delivery;
+  const actions = allActions.filter((action) => action.destination === destination);
+  const isExplained = state === 'discarded' && actions.some(({ at }) => at.getTime() === finishedAt?.getTime());
   const steps: Step[] = [
     { at: event.emittedAt, text: 'Emitted' },
     ...((history[0]?.attempt ?? 1) > 1 ? [{ text: 'Earlier attempts were not kept' }] : []),
-    ...history.map(({ at, attempt, error, redrivenBy }) =>
-      attempt === undefined
-        ? { at, text: `Queued again by ${redrivenBy}` }
-        : { at, text: `Attempt ${attempt} failed`, error },
-    ),
+    ...pastSteps(delivery, actions),
     ...unrecordedError(delivery),
     ...(heldBecause === undefined ? [] : [{ text: `The destination is ${heldBecause}` }]),
     ...(event.consumers ?? [])
       .filter((outcome) => isOfListener(outcome, delivery))
       .map(consumerStep)
       .map(({ at, text, error }) => ({ at, text, error })),
-    currentStep(event, delivery, head),
+    ...(isExplained ? [] : [currentStep(event, delivery, head)]),
   ];
   return steps.map((step) => ({ destination, ...step }));
+}
+
+/** Attempts and operator actions, oldest first. The audit log's account of a redrive or replay replaces that of the history. */
+function pastSteps({ history = [] }: EventDelivery, actions: readonly DeliveryAction[]): Step[] {
+  const replaced = actions
+    .filter(({ action, isCertain }) => isCertain && (action === 'redrive' || action === 'replay'))
+    .map(({ at, by }) => history.find((entry) => entry.redrivenBy === by && entry.at >= at));
+  const attempts = history
+    .filter((entry) => !replaced.includes(entry))
+    .map(({ at, attempt, error, redrivenBy }) =>
+      attempt === undefined
+        ? { at, text: `Queued again by ${redrivenBy}` }
+        : { at, text: `Attempt ${attempt} failed`, error },
+    );
+  const manual = actions.map(({ at, action, by, reason, isCertain }) => ({
+    at,
+    text: `${isCertain ? ACTIONS[action] : 'Matches the filter of a replay'} by ${by}: ${reason}`,
+  }));
+  return [...attempts, ...manual].sort((one, other) => one.at.getTime() - other.at.getTime());
 }
 
 /** What a consumer did, as the CLI and the dashboard show it. */
