@@ -413,12 +413,11 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     const shown = async (): Promise<number[]> =>
       (await page.getByRole('button', { name: /^Show dead letter/ }).allTextContents()).map(Number);
     const first = await shown();
-    await page.getByRole('button', { name: 'Next' }).click();
-    await page.getByText('Page 2').waitFor();
+    await page.getByRole('link', { name: 'Next page' }).click();
+    await page.getByRole('link', { name: 'First page' }).waitFor();
     const second = await shown();
-    await page.getByRole('button', { name: 'Previous' }).click();
-    await page.getByText('Page 1', { exact: true }).waitFor();
-    expect(await shown()).toEqual(first);
+    await page.getByRole('link', { name: 'First page' }).click();
+    await expect.poll(shown).toEqual(first);
     expect([first.length, second.length]).toEqual([50, 50]);
     expect(Math.min(...second)).toBeGreaterThan(Math.max(...first));
     const lists = query.mock.results.filter((_, call) =>
@@ -426,7 +425,7 @@ describe.skipIf(mayLackChromium)('the dashboard in Chromium', () => {
     );
     const rows = await Promise.all(lists.map(async ({ value }) => ((await value) as unknown[]).length));
     query.mockRestore();
-    expect(rows).toEqual([51, 51, 51]);
+    expect(new Set(rows)).toEqual(new Set([51]));
   });
 
   it('marks its data as stale while the database does not respond', async () => {

@@ -39,7 +39,7 @@ describe.skipIf(mayLackChromium)('failing endpoints in Chromium', { timeout: 120
     await page.getByRole('link', { name: 'acme', exact: true }).waitFor();
     await page.getByRole('button', { name: 'Discard' }).click();
     await confirm(page, 'Discard');
-    await page.getByText('Discarded; see the audit log').waitFor();
+    await page.getByText('Discarded by anna').waitFor();
     expect(await page.getByRole('button', { name: 'Discard' }).count()).toBe(0);
   });
 
@@ -54,7 +54,7 @@ describe.skipIf(mayLackChromium)('failing endpoints in Chromium', { timeout: 120
     await page.getByRole('dialog').getByText('globex', { exact: true }).waitFor();
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Discard all that match' }).click();
-    await page.getByText('with endpoint globex').waitFor();
+    await page.getByRole('dialog').getByText('with endpoint globex').waitFor();
     await confirm(page, 'Discard');
     expect((await app.events.search({ state: 'dead' })).events).toMatchObject([{ id: app.ids.acmeDead }]);
   });
@@ -62,6 +62,7 @@ describe.skipIf(mayLackChromium)('failing endpoints in Chromium', { timeout: 120
   it('filters failures by endpoint, and retries the group of one endpoint', async () => {
     await open('failures');
     await rows('acme').first().waitFor();
+    await page.locator('summary').click();
     await page.getByLabel('Endpoint').fill('globex');
     await page.getByRole('button', { name: 'Filter', exact: true }).click();
     await expect.poll(() => rows('acme').count()).toBe(0);

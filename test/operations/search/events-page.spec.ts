@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { confirm, type OpenOptions, openPage, pallidTexts } from '../../dashboard/browser-scene.js';
+import { confirm, lookAgain, type OpenOptions, openPage, pallidTexts } from '../../dashboard/browser-scene.js';
 import { mayLackChromium, startChromium } from '../../support/chromium.js';
 import { step } from '../../support/outbox-app.js';
 import { type Incident, startIncident } from './incident.js';
@@ -42,7 +42,7 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.getByRole('button', { name: 'Retry now' }).click();
     await confirm(page, 'Retry now');
     await app.dispatcher.drain();
-    await page.getByRole('button', { name: 'Refresh' }).click();
+    await lookAgain(page);
     await page.getByText('Attempt 2 failed').waitFor();
     await page.goBack();
     await page.goBack();
@@ -56,7 +56,7 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.reload();
     await page.locator('body[data-ready]').waitFor();
     expect((await page.locator('#section-title').boundingBox())?.y).toBeLessThan(300);
-    expect(await page.locator('#freshness').textContent()).toContain('GMT+5:30');
+    expect(await page.locator('#freshness').textContent()).toContain('+05:30');
   });
 
   it('preserves a time from a link or an input field exactly', async () => {

@@ -5,8 +5,8 @@ import type { DestinationHealth } from '../operations/health/health.service.js';
 import type { ResolvedDashboardOptions } from './dashboard-options.js';
 import type { DashboardServices } from './dashboard-services.js';
 
-/** Status labels by priority. `paused` comes first, because a pause explains the other conditions. */
-const LABELS = ['paused', 'unreachable', 'failing', 'undecided', 'stopped', 'lagging'] as const;
+/** Status labels by priority. A pause explains the conditions that follow it. */
+const LABELS = ['missed events', 'paused', 'unreachable', 'failing', 'undecided', 'stopped', 'lagging'] as const;
 
 /** What one card of the page shows. */
 export interface DestinationFigures {

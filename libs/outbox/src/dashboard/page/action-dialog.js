@@ -1,7 +1,8 @@
-import { announce } from './announce.js';
+import { announce, reportFailure } from './announce.js';
 import { openDialog } from './dialog.js';
 import { button, el, field } from './dom.js';
-import { askedName, rememberName, state } from './state.js';
+import { LiveView } from './live-view.js';
+import { state } from './state.js';
 
 /**
  * Shows what a change would reach, asks why, and does it only then.
@@ -10,28 +11,28 @@ import { askedName, rememberName, state } from './state.js';
  * @param {string} action.title
  * @param {string} action.verb the word on the button
  * @param {boolean} [action.isDangerous] it cannot be taken back
- * @param {() => Promise<{ lines: (Node | string)[], isPossible: boolean, [more: string]: unknown }>} action.describe
+ * @param {(signal: AbortSignal) => Promise<{ lines: (Node | string)[], isPossible?: boolean, [more: string]: unknown }>} action.describe
  * @param {Node[]} [action.fields] beside name and reason
  * @param {(change: { by?: string, reason: string }, described: object) => Promise<string>} action.perform resolves with what was done
- * @param {() => unknown} action.onDone
  */
-export function openAction({ title, verb, isDangerous = false, describe, fields = [], perform, onDone }) {
+export function openAction({ title, verb, isDangerous = false, describe, fields = [], perform }) {
   const { dialog, body, close } = openDialog(title);
-  const reach = el('div', { class: 'reach', role: 'status' }, el('p', {}, 'Loading …'));
+  const reach = new LiveView({ load: describe, draw });
   const name =
     state.operator === undefined
       ? el('input', { name: 'by', required: true, maxlength: 200, autocomplete: 'name' })
       : undefined;
-  if (name !== undefined) name.value = askedName();
+  if (name !== undefined) name.value = state.askedName;
   const reason = el('textarea', { name: 'reason', required: true, maxlength: 1000, rows: 3 });
   const problem = el('p', { class: 'problem', role: 'alert' });
   const confirm = button(verb, { type: 'submit', class: isDangerous ? 'danger' : 'primary', disabled: true });
+  const cancel = button('Cancel', { onclick: close });
   let described;
 
   const form = el(
     'form',
     { onsubmit: submit },
-    reach,
+    reach.element,
     ...fields,
     name && field('Your name', name, 'Recorded in the audit log.'),
     field(
@@ -40,22 +41,18 @@ export function openAction({ title, verb, isDangerous = false, describe, fields 
       state.operator === undefined ? undefined : `Recorded in the audit log as ${state.operator}.`,
     ),
     problem,
-    el('footer', {}, button('Cancel', { onclick: close }), confirm),
+    el('footer', {}, cancel, confirm),
   );
   body.append(form);
   (name === undefined || name.value !== '' ? reason : name).focus();
-  look();
+  reach.refresh();
 
-  async function look() {
-    try {
-      described = await describe();
-      reach.replaceChildren(...described.lines.map((line) => (typeof line === 'string' ? el('p', {}, line) : line)));
-      if (described.warning) reach.append(el('p', { class: 'warning', role: 'alert' }, described.warning));
-      confirm.disabled = !described.isPossible;
-    } catch (error) {
-      reach.replaceChildren();
-      problem.textContent = error.message;
-    }
+  function draw(found) {
+    described = found;
+    confirm.disabled = found.isPossible === false;
+    const lines = found.lines.map((line) => (typeof line === 'string' ? el('p', {}, line) : line));
+    const warning = found.warning && el('p', { class: 'warning', role: 'alert' }, found.warning);
+    return [el('div', { class: 'reach', role: 'status' }, ...lines, warning)];
   }
 
   async function submit(event) {
@@ -68,16 +65,21 @@ export function openAction({ title, verb, isDangerous = false, describe, fields 
     }
     confirm.disabled = true;
     problem.textContent = '';
-    if (name !== undefined) rememberName(name.value);
+    // Closing the dialog cannot take the request back.
+    cancel.textContent = 'Continue in the background';
+    if (name !== undefined) state.askedName = name.value;
     try {
       const said = await perform({ by: name?.value, reason: reason.value }, described);
       dialog.close();
       announce(said);
-      await onDone();
     } catch (error) {
+      if (!error.isRefusal) error.message += ' The change may have been made; check the audit log.';
+      if (!dialog.open) reportFailure(title, error);
       problem.textContent = error.message;
+      cancel.textContent = 'Cancel';
       confirm.disabled = false;
     }
+    dispatchEvent(new Event('outbox-change'));
   }
 }
 

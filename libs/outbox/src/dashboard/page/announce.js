@@ -1,4 +1,4 @@
-import { el, setText } from './dom.js';
+import { button, el } from './dom.js';
 
 const SHOWN_MS = 8000;
 let timer = 0;
@@ -11,10 +11,10 @@ export function announce(text) {
   timer = setTimeout(() => said?.replaceChildren(), SHOWN_MS);
 }
 
-/** Says what is wrong for as long as it is; nothing takes it away. */
-export function showTrouble(text) {
-  const trouble = document.getElementById('trouble');
-  if (trouble === null) return;
-  trouble.hidden = text === undefined;
-  setText(trouble, text ?? '');
+/** Shows that a change has failed, on every tab, until the operator dismisses it. */
+export function reportFailure(title, error) {
+  const dismiss = button('Dismiss', { onclick: () => report.remove() });
+  const report = el('div', { class: 'trouble', role: 'alert' }, el('p', {}, `${title}: ${error.message}`), dismiss);
+  document.querySelector('main').before(report);
+  report.scrollIntoView({ block: 'nearest' });
 }

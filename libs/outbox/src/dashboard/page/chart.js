@@ -1,4 +1,4 @@
-import { el, setText, svg } from './dom.js';
+import { el, svg } from './dom.js';
 
 const WIDTH = 300;
 const HEIGHT = 44;
@@ -6,58 +6,39 @@ const SHORTEST_MS = 300_000;
 /** As many as there are dots to tell them apart. */
 const MOST_POINTS = 150;
 
-/** A small curve over time with its highest value; a gap is where nothing is known. */
-export class Chart {
-  #title = el('span', { class: 'chart-title' });
-  #now = el('span', { class: 'chart-now' });
-  #highest = el('span', { class: 'chart-highest' });
-  #since = el('span', {});
-  #area = svg('path', { class: 'area' });
-  #line = svg('path', { class: 'line' });
-  #drawing;
-  #describe;
-  #name;
-
-  /** @param {(value: number) => string} describe words for a value. */
-  constructor(name, describe) {
-    this.#name = name;
-    this.#describe = describe;
-    this.#drawing = svg(
+/**
+ * A small curve over time with its highest value; a gap is where nothing is known.
+ * @param {(value: number) => string} describe words for a value.
+ * @param {readonly (readonly [number, number | null])[]} points time in ms and value, oldest first.
+ */
+export function chart(name, describe, points, nowText, nowMs) {
+  const known = points.filter(([, value]) => value !== null);
+  const from = Math.min(points[0]?.[0] ?? nowMs, nowMs - SHORTEST_MS);
+  const highest = Math.max(0, ...known.map(([, value]) => value));
+  const peak = (word) => (known.length === 0 ? 'no data yet' : `${word} ${describe(highest)}`);
+  const place = ([atMs, value]) => [
+    ((atMs - from) / (nowMs - from)) * WIDTH,
+    HEIGHT - 2 - (highest === 0 ? 0 : (value / highest) * (HEIGHT - 6)),
+  ];
+  const runs = runsOf(thinned(points)).map((run) => run.map(place));
+  const label = `${name}: ${nowText} now, ${peak('at most')}`;
+  return el(
+    'figure',
+    { class: 'chart' },
+    el('figcaption', {}, el('span', { class: 'chart-title' }, name), el('span', { class: 'chart-now' }, nowText)),
+    svg(
       'svg',
-      { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', role: 'img' },
-      this.#area,
-      this.#line,
-    );
-    this.element = el(
-      'figure',
-      { class: 'chart' },
-      el('figcaption', {}, this.#title, this.#now),
-      this.#drawing,
-      el('p', { class: 'chart-scale' }, this.#since, this.#highest),
-    );
-    setText(this.#title, name);
-  }
-
-  /** @param {readonly (readonly [number, number | null])[]} points time in ms and value, oldest first. */
-  show(points, nowText, nowMs) {
-    const known = points.filter(([, value]) => value !== null);
-    const from = Math.min(points[0]?.[0] ?? nowMs, nowMs - SHORTEST_MS);
-    const highest = Math.max(0, ...known.map(([, value]) => value));
-    setText(this.#now, nowText);
-    setText(this.#highest, known.length === 0 ? 'no data yet' : `peak ${this.#describe(highest)}`);
-    setText(this.#since, `last ${Math.round((nowMs - from) / 60_000)} min`);
-    this.#drawing.setAttribute(
-      'aria-label',
-      `${this.#name}: ${nowText} now, ${known.length === 0 ? 'no data yet' : `at most ${this.#describe(highest)}`}`,
-    );
-    const place = ([atMs, value]) => [
-      ((atMs - from) / (nowMs - from)) * WIDTH,
-      HEIGHT - 2 - (highest === 0 ? 0 : (value / highest) * (HEIGHT - 6)),
-    ];
-    const runs = runsOf(thinned(points)).map((run) => run.map(place));
-    this.#line.setAttribute('d', runs.map(lineOf).join(''));
-    this.#area.setAttribute('d', runs.map(areaOf).join(''));
-  }
+      { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': label },
+      svg('path', { class: 'area', d: runs.map(areaOf).join('') }),
+      svg('path', { class: 'line', d: runs.map(lineOf).join('') }),
+    ),
+    el(
+      'p',
+      { class: 'chart-scale' },
+      el('span', {}, `last ${Math.round((nowMs - from) / 60_000)} min`),
+      el('span', { class: 'chart-highest' }, peak('peak')),
+    ),
+  );
 }
 
 /** Of neighbours only the highest: a peak must not get lost. */

@@ -12,7 +12,7 @@ const RATES = [
 ];
 
 /** Says how many dead letters a change reaches, and makes it. @param {'redrive' | 'discard'} verb */
-export function openDeadLetterAction(verb, filter, onDone) {
+export function openDeadLetterAction(verb, filter) {
   const isRedrive = verb === 'redrive';
   const pace = el('select', { name: 'perSecond' }, ...RATES.map(([value, words]) => el('option', { value }, words)));
   const outOfOrder = outOfOrderChoice();
@@ -21,8 +21,8 @@ export function openDeadLetterAction(verb, filter, onDone) {
     verb: isRedrive ? 'Redrive' : 'Discard',
     isDangerous: !isRedrive,
     fields: isRedrive ? [field('Rate', pace), outOfOrder.field] : [],
-    describe: async () => {
-      const reached = await post('dead-letters/count', filter);
+    describe: async (signal) => {
+      const reached = await post('dead-letters/count', filter, signal);
       const what = filter.ids === undefined ? inWords(filter) : filter.ids.length === 1 ? ` (${filter.ids[0]})` : '';
       return {
         count: reached.count,
@@ -55,6 +55,5 @@ export function openDeadLetterAction(verb, filter, onDone) {
       });
       return `${several(done.count, 'dead letter')} ${isRedrive ? 'redriven' : 'discarded'}.`;
     },
-    onDone,
   });
 }

@@ -1,29 +1,27 @@
 import { get } from './api.js';
+import { openDeadLetterAction } from './dead-letter-action.js';
 import { openDialog } from './dialog.js';
 import { button, el } from './dom.js';
 import { time } from './event-parts.js';
 import { count, moment, several } from './format.js';
+import { LiveView } from './live-view.js';
 import { hiddenPayload } from './payload.js';
-import { table } from './table.js';
+import { facts, table } from './table.js';
 
-/** One dead letter with what was tried. @param {(verb: 'redrive' | 'discard') => void} act */
-export async function openDeadLetter(id, act) {
+/** One dead letter with what was tried. */
+export function openDeadLetter(id) {
   const { body, close } = openDialog(`Dead letter ${id}`, { wide: true });
-  try {
-    const letter = await get(`dead-letters/${encodeURIComponent(id)}`);
-    body.replaceChildren(...parts(letter), decisions(act, close));
-  } catch (error) {
-    body.replaceChildren(el('p', { class: 'problem', role: 'alert' }, error.message));
-  }
+  const view = new LiveView({
+    load: (signal) => get(`dead-letters/${encodeURIComponent(id)}`, {}, signal),
+    draw: (letter) => [el('div', { class: 'stack' }, ...parts(letter), decisions(id, close))],
+  });
+  body.append(view.element);
+  view.refresh();
 }
 
 function parts(letter) {
   return [
-    el(
-      'dl',
-      { class: 'facts' },
-      ...facts(letter).flatMap(([title, value]) => [el('dt', {}, title), el('dd', {}, value)]),
-    ),
+    facts(factsOf(letter)),
     el('h3', {}, 'Attempts'),
     letter.history.length === 0
       ? el('p', { class: 'minor' }, 'No history was kept.')
@@ -38,12 +36,12 @@ function parts(letter) {
   ];
 }
 
-function facts(letter) {
+function factsOf(letter) {
   const { destination, type, eventId, aggregateType, aggregateId, sequence, emittedAt, attempts, error } = letter;
   return [
     ['Destination', destination],
-    ...(letter.endpoint === undefined ? [] : [['Endpoint', letter.endpoint]]),
-    ...(letter.tenant === undefined ? [] : [['Tenant', letter.tenant]]),
+    ['Endpoint', letter.endpoint],
+    ['Tenant', letter.tenant],
     ['Event', `${type ?? '?'}  ${eventId}`],
     [
       'Aggregate',
@@ -57,15 +55,13 @@ function facts(letter) {
 }
 
 function entry({ at, attempt, error, redrivenBy }) {
-  return {
-    cells: [time(at), attempt === undefined ? `redriven by ${redrivenBy}` : `attempt ${attempt} failed`, error ?? ''],
-  };
+  return [time(at), attempt === undefined ? `redriven by ${redrivenBy}` : `attempt ${attempt} failed`, error ?? ''];
 }
 
-function decisions(act, close) {
+function decisions(id, close) {
   const decide = (verb) => () => {
     close();
-    act(verb);
+    openDeadLetterAction(verb, { ids: [id] });
   };
   return el(
     'footer',

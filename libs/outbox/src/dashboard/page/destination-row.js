@@ -1,6 +1,6 @@
 // @ts-check
-import { DestinationCard } from './destination-card.js';
-import { button, el, setText } from './dom.js';
+import { destinationCard } from './destination-card.js';
+import { button, el, setText, update } from './dom.js';
 import { briefDuration, count } from './format.js';
 import { because } from './sentences.js';
 import { drawSign, sign, WORDS } from './signs.js';
@@ -33,18 +33,11 @@ export class DestinationRow {
   #details = el('td', { role: 'cell', colspan: 3 + NUMBER_COLUMNS.length });
   #detailsRow = el('tr', { role: 'row', class: 'opened', hidden: true }, this.#details);
   #opener;
-  #createCard;
-  /** @type {DestinationCard | undefined} */
-  #card;
   /** @type {{ figures: Figures, history: History } | undefined} */
   #last;
 
-  /**
-   * @param {string} name
-   * @param {() => unknown} onDone
-   */
-  constructor(name, onDone) {
-    this.#createCard = () => new DestinationCard(name, onDone);
+  /** @param {string} name */
+  constructor(name) {
     // Its click reaches the row, so the keyboard works too.
     this.#opener = button(name, { class: 'opener', 'aria-expanded': 'false' });
     const line = el(
@@ -76,14 +69,12 @@ export class DestinationRow {
       setText(cell, text);
       cell.classList.toggle('zero', text === '0' || text === '–');
     }
-    this.#card?.show(figures, history.samples, history.nowMs);
+    update(this.#details, [!this.#detailsRow.hidden && destinationCard(figures, history)]);
   }
 
   #toggle() {
-    this.#card = this.#card === undefined ? this.#createCard() : undefined;
-    this.#details.replaceChildren(this.#card?.element ?? '');
-    this.#detailsRow.hidden = this.#card === undefined;
-    this.#opener.setAttribute('aria-expanded', String(this.#card !== undefined));
+    this.#detailsRow.hidden = !this.#detailsRow.hidden;
+    this.#opener.setAttribute('aria-expanded', String(!this.#detailsRow.hidden));
     if (this.#last !== undefined) this.show(this.#last.figures, this.#last.history);
   }
 }

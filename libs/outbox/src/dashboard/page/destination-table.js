@@ -15,7 +15,6 @@ export class DestinationTable {
   #rows = new Map();
   /** @type {readonly Figures[]} */
   #destinations = [];
-  #onDone;
   #filter = el('input', {
     type: 'search',
     'aria-label': 'Filter destinations',
@@ -40,11 +39,6 @@ export class DestinationTable {
   #empty = el('div', {});
   element = el('div', {}, el('div', { class: 'table-title' }, this.#total, this.#filter), this.#table, this.#empty);
 
-  /** @param {() => unknown} onDone */
-  constructor(onDone) {
-    this.#onDone = onDone;
-  }
-
   /**
    * @param {readonly Figures[]} destinations
    * @param {History} history
@@ -60,7 +54,7 @@ export class DestinationTable {
   #arrange(names) {
     if (names.join('\n') === [...this.#rows.keys()].join('\n')) return;
     const focused = document.activeElement;
-    this.#rows = new Map(names.map((name) => [name, this.#rows.get(name) ?? new DestinationRow(name, this.#onDone)]));
+    this.#rows = new Map(names.map((name) => [name, this.#rows.get(name) ?? new DestinationRow(name)]));
     this.#table.replaceChildren(this.#head, ...[...this.#rows.values()].map(({ element }) => element));
     // A row that moves loses the focus.
     if (focused instanceof HTMLElement && this.#table.contains(focused)) focused.focus({ preventScroll: true });

@@ -20,11 +20,36 @@ export function svg(tag, attributes = {}, ...children) {
 function filled(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (value === undefined || value === false) continue;
-    if (name.startsWith('on')) element.addEventListener(name.slice(2), value);
+    if (name.startsWith('on')) element[name] = value;
     else element.setAttribute(name, value === true ? '' : String(value));
   }
   element.append(...children.filter((child) => child !== undefined && child !== false));
   return element;
+}
+
+/**
+ * Makes the content of an element like `children`. It changes only what differs, so the focus and selected text survive a
+ * refresh. An element with a `data-key` manages its own content, and is left alone while its key stays the same.
+ *
+ * @param {(Node | string | false | undefined)[]} children
+ */
+export function update(element, children) {
+  const wanted = children.map((child) => (child instanceof Node ? child : new Text(child || '')));
+  for (const [index, fresh] of wanted.entries()) {
+    const old = element.childNodes[index];
+    if (old === undefined) element.append(fresh);
+    else if (old.nodeName !== fresh.nodeName || old.dataset?.key !== fresh.dataset?.key) old.replaceWith(fresh);
+    else if (old !== fresh && old.dataset?.key === undefined) copy(fresh, old);
+  }
+  while (element.childNodes.length > wanted.length) element.lastChild.remove();
+}
+
+function copy(fresh, old) {
+  if (old instanceof Text) return setText(old, fresh.data);
+  for (const name of old.getAttributeNames()) if (!fresh.hasAttribute(name)) old.removeAttribute(name);
+  for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  Object.assign(old, { onclick: fresh.onclick, onchange: fresh.onchange, checked: fresh.checked });
+  update(old, [...fresh.childNodes]);
 }
 
 /** Writes only what changes, so that a selection by hand and the focus stay. */

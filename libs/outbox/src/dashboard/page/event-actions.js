@@ -1,13 +1,29 @@
 // @ts-check
 import { openAction } from './action-dialog.js';
 import { post } from './api.js';
+import { openDeadLetterAction } from './dead-letter-action.js';
+import { button, el } from './dom.js';
 import { several } from './format.js';
 
 /**
- * @param {import('../../operations/search/event-views.js').RetryFilter} filter
- * @param {() => unknown} onDone
+ * What an operator can do with a delivery in its state.
+ * @param {{ id: string, type: string }} event
+ * @param {{ id?: string, destination: string, state: string }} delivery
  */
-export function openRetry(filter, onDone) {
+export function deliveryButtons(event, { id, destination, state }) {
+  const discard = (/** @type {() => void} */ onclick) => button('Discard', { class: 'danger-quiet', onclick });
+  const replay = `#replay?${new URLSearchParams({ eventIds: event.id, destination })}`;
+  return [
+    state === 'retrying' && button('Retry now', { onclick: () => openRetry({ eventId: event.id, destination }) }),
+    ['pending', 'waiting', 'retrying'].includes(state) && discard(() => openDiscard(event, destination)),
+    state === 'dead' && button('Redrive', { onclick: () => openDeadLetterAction('redrive', { ids: [id] }) }),
+    state === 'dead' && discard(() => openDeadLetterAction('discard', { ids: [id] })),
+    ['delivered', 'discarded'].includes(state) && el('a', { href: replay }, 'Replay this event'),
+  ];
+}
+
+/** @param {import('../../operations/search/event-views.js').RetryFilter} filter */
+export function openRetry(filter) {
   openAction({
     title: 'Retry now',
     verb: 'Retry now',
@@ -27,22 +43,19 @@ export function openRetry(filter, onDone) {
       const reasons = holds.map(({ destination, reason }) => ` Nothing is sent while ${destination} is ${reason}.`);
       return `${several(count, 'event')} due now.${reasons.join('')}`;
     },
-    onDone,
   });
 }
 
 /**
  * @param {{ id: string, type: string }} event
  * @param {string} destination
- * @param {() => unknown} onDone
  */
-export function openDiscard({ id, type }, destination, onDone) {
+function openDiscard({ id, type }, destination) {
   openAction({
     title: 'Discard a pending event',
     verb: 'Discard',
     isDangerous: true,
     describe: async () => ({
-      isPossible: true,
       lines: [
         `This discards ${type} ${id} for ${destination}.`,
         'The event stays in the log. Later events of its aggregate continue without it.',
@@ -52,36 +65,27 @@ export function openDiscard({ id, type }, destination, onDone) {
       await post('events/discard', { eventId: id, destination, ...change });
       return 'Event discarded.';
     },
-    onDone,
   });
 }
 
-/**
- * @param {{ id: string, type: string }} event
- * @param {() => unknown} onDone
- */
-export function openCancel({ id, type }, onDone) {
+/** @param {{ id: string, type: string }} event */
+export function openCancel({ id, type }) {
   openAction({
     title: 'Cancel a scheduled event',
     verb: 'Cancel event',
     isDangerous: true,
     describe: async () => ({
-      isPossible: true,
       lines: [`This deletes ${type} ${id}. No destination will receive it.`],
     }),
     perform: async (change) => {
       await post('events/cancel', { eventId: id, ...change });
       return 'Event canceled.';
     },
-    onDone,
   });
 }
 
-/**
- * @param {{ consumer: string, cause: string }} group
- * @param {() => unknown} onDone
- */
-export function openParkedRedrive({ consumer, cause }, onDone) {
+/** @param {{ consumer: string, cause: string }} group */
+export function openParkedRedrive({ consumer, cause }) {
   /** @type {string[]} */
   let ids = [];
   let idsPerRequest = 0;
@@ -108,6 +112,5 @@ export function openParkedRedrive({ consumer, cause }, onDone) {
       }
       return `${processed} processed, ${failed} failed again.`;
     },
-    onDone,
   });
 }

@@ -64,29 +64,27 @@ export const notice = (notes) => (notes.length === 0 ? '' : el('p', { class: 'no
  * @param {readonly Json<FoundEvent>[]} events
  */
 export function eventTable(label, events) {
-  const rows = events.map((event) => ({
-    cells: [
-      time(event.emittedAt),
-      el('div', {}, eventsLink(event.type, { show: event.id }), el('div', { class: 'minor' }, event.id)),
-      aggregateLink(event),
-      el(
-        'div',
-        { class: 'deliveries' },
-        ...event.deliveries.map(({ destination, endpoint, state, error }) =>
-          el(
-            'div',
-            {},
-            stateTag(state),
-            ` ${destination}`,
-            endpointLink({ destination, endpoint }),
-            error && el('div', { class: 'minor error-text' }, error),
-          ),
+  const rows = events.map((event) => [
+    time(event.emittedAt),
+    el('div', {}, eventsLink(event.type, { show: event.id }), el('div', { class: 'minor' }, event.id)),
+    aggregateLink(event),
+    el(
+      'div',
+      { class: 'deliveries' },
+      ...event.deliveries.map(({ destination, endpoint, state, error }) =>
+        el(
+          'div',
+          {},
+          stateTag(state),
+          ` ${destination}`,
+          endpointLink({ destination, endpoint }),
+          error && el('div', { class: 'minor error-text' }, error),
         ),
-        event.deliveries.length === 0 && event.cancellation && el('div', {}, stateTag('canceled')),
-        ...(event.consumers ?? []).filter(({ state }) => state !== 'processed').map(consumerLine),
       ),
-    ],
-  }));
+      event.deliveries.length === 0 && event.cancellation && el('div', {}, stateTag('canceled')),
+      ...(event.consumers ?? []).filter(({ state }) => state !== 'processed').map(consumerLine),
+    ),
+  ]);
   return table(label, ['Emitted', 'Event', 'Aggregate', 'Destinations'], rows);
 }
 

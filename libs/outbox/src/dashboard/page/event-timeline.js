@@ -1,22 +1,18 @@
 // @ts-check
-import { openDeadLetterAction } from './dead-letter-action.js';
 import { button, el } from './dom.js';
-import { openCancel, openDiscard, openRetry } from './event-actions.js';
+import { deliveryButtons, openCancel } from './event-actions.js';
 import { aggregateLink, endpointLink, eventsLink, eventTable, notice, stateTag, time } from './event-parts.js';
 import { hiddenPayload } from './payload.js';
 import { state as page } from './state.js';
+import { facts } from './table.js';
 
 /** @typedef {import('./event-parts.js').Json<import('../../operations/search/event-views.js').EventTimeline>} Timeline */
 
-/**
- * @param {Timeline} event
- * @param {() => unknown} onDone
- * @returns {(Node | string)[]}
- */
-export function timeline(event, onDone) {
+/** @param {Timeline} event */
+export function timeline(event) {
   const { id, correlationId = id, causationId, cancellation } = event;
   /** @type {[string, Node | string | undefined][]} */
-  const facts = [
+  const entries = [
     ['Type', event.type],
     ['Event id', id],
     ['Aggregate', aggregateLink(event)],
@@ -28,25 +24,23 @@ export function timeline(event, onDone) {
     ['Correlation id', eventsLink(correlationId, { correlationId })],
     ['Caused by', causationId && eventsLink(causationId, { show: causationId })],
   ];
-  const section = (/** @type {Timeline['deliveries'][number]} */ delivery) => deliverySection(event, delivery, onDone);
-  const cancel = () => openCancel(event, onDone);
+  const section = (/** @type {Timeline['deliveries'][number]} */ delivery) => deliverySection(event, delivery);
   return [
-    el(
-      'dl',
-      { class: 'facts' },
-      ...facts.flatMap(([title, value]) => (value ? [el('dt', {}, title), el('dd', {}, value)] : [])),
-    ),
+    facts(entries),
     el(
       'div',
       { class: 'actions' },
-      button('Refresh', { onclick: onDone }),
-      event.dueAt && button('Cancel event', { class: 'danger-quiet', onclick: cancel }),
+      event.dueAt && button('Cancel event', { class: 'danger-quiet', onclick: () => openCancel(event) }),
     ),
     notice(event.notes),
-    ...event.deliveries.filter(({ state }) => state !== 'delivered').map(section),
-    ...event.consumerSteps.filter(({ state }) => state !== 'processed').map(consumerSection),
-    ...event.deliveries.filter(({ state }) => state === 'delivered').map(section),
-    ...event.consumerSteps.filter(({ state }) => state === 'processed').map(consumerSection),
+    el(
+      'div',
+      {},
+      ...event.deliveries.filter(({ state }) => state !== 'delivered').map(section),
+      ...event.consumerSteps.filter(({ state }) => state !== 'processed').map(consumerSection),
+      ...event.deliveries.filter(({ state }) => state === 'delivered').map(section),
+      ...event.consumerSteps.filter(({ state }) => state === 'processed').map(consumerSection),
+    ),
     el('h3', {}, 'Caused events'),
     event.caused.length === 0
       ? el('p', { class: 'minor' }, 'None found in this outbox.')
@@ -61,9 +55,9 @@ export function timeline(event, onDone) {
 /**
  * @param {Timeline} event
  * @param {Timeline['deliveries'][number]} delivery
- * @param {() => unknown} onDone
  */
-function deliverySection(event, { id, destination, endpoint, state, waitsBehind }, onDone) {
+function deliverySection(event, delivery) {
+  const { destination, endpoint, state, waitsBehind } = delivery;
   const steps = event.steps.filter((step) => step.destination === destination).map(stepItem);
   return el(
     'section',
@@ -74,11 +68,7 @@ function deliverySection(event, { id, destination, endpoint, state, waitsBehind 
       el('strong', {}, destination),
       endpointLink({ destination, endpoint }),
       stateTag(state),
-      state === 'retrying' &&
-        button('Retry now', { onclick: () => openRetry({ eventId: event.id, destination }, onDone) }),
-      state === 'dead' && button('Redrive', { onclick: () => openDeadLetterAction('redrive', { ids: [id] }, onDone) }),
-      ['pending', 'waiting', 'retrying'].includes(state) &&
-        button('Discard', { class: 'danger-quiet', onclick: () => openDiscard(event, destination, onDone) }),
+      ...deliveryButtons(event, delivery),
       waitsBehind && eventsLink('Show the blocking event', { show: waitsBehind }),
     ),
     el('ol', {}, ...steps),

@@ -1,74 +1,32 @@
 // @ts-check
 import { get } from './api.js';
-import { el, setText } from './dom.js';
+import { el } from './dom.js';
 import { eventsLink, eventTable, notice } from './event-parts.js';
 import { timeline } from './event-timeline.js';
-import { FilterForm, inWords } from './filter-form.js';
 import { moment } from './format.js';
 import { nothing } from './table.js';
 
-/** Event search and timelines. The URL holds the whole state, so every view can be linked. */
-export class Events {
-  title = 'Events';
-  #onDone;
-  #request = 0;
-  #found = el('div', {});
-  #form = new FilterForm(
-    [
-      ['aggregateId', 'Aggregate id'],
-      ['aggregateType', 'Aggregate type'],
-      ['type', 'Event type'],
-      ['state', 'State'],
-      ['destination', 'Destination'],
-      ['endpoint', 'Endpoint'],
-      ['eventId', 'Event id'],
-      ['correlationId', 'Correlation id'],
-      ['causationId', 'Causation id'],
-      ['emittedAfter', 'Emitted from'],
-      ['emittedBefore', 'Emitted before'],
+/** @typedef {import('./event-parts.js').Json<import('../../operations/search/event-views.js').EventPage>} Page */
+
+/** Event search and timelines. */
+export const events = {
+  title: 'Events',
+  filter: {
+    verb: 'Search',
+    fields: [
+      ...['aggregateId', 'aggregateType', 'type', 'state', 'destination', 'endpoint'],
+      ...['eventId', 'correlationId', 'causationId', 'emittedAfter', 'emittedBefore'],
     ],
-    'Search',
-    () => this.#submit(),
-  );
-  #summary = el('summary', {});
-  #formBox = el('details', { class: 'filter-box' }, this.#summary, this.#form.element);
+  },
+  /** @param {Record<string, string>} query @param {AbortSignal} signal */
+  load: ({ show, ...filter }, signal) =>
+    show ? get(`events/${encodeURIComponent(show)}`, {}, signal) : get('events', filter, signal),
+  /** @param {Page | import('./event-timeline.js').Timeline} found @param {Record<string, string>} query */
+  draw: (found, query) => ('events' in found ? results(found, query) : timeline(found)),
+};
 
-  /** @param {() => unknown} onDone */
-  constructor(onDone) {
-    this.#onDone = onDone;
-    this.element = el('div', {}, this.#formBox, this.#found);
-  }
-
-  async refresh() {
-    const { show, ...filter } = Object.fromEntries(new URLSearchParams(location.hash.replace(/^[^?]*/, '')));
-    const request = ++this.#request;
-    this.#form.write(filter);
-    const conditions = inWords(this.#form.read());
-    setText(this.#summary, `Filter${conditions}`);
-    this.#formBox.hidden = Boolean(show);
-    // On a phone, the form would push the results off the screen.
-    this.#formBox.open = conditions === '' || !matchMedia('(max-width: 700px)').matches;
-    this.#found.replaceChildren(el('p', { class: 'minor', role: 'status' }, 'Loading …'));
-    const loading = show
-      ? get(`events/${encodeURIComponent(show)}`).then((event) => timeline(event, this.#onDone))
-      : results(filter);
-    const nodes = await loading.catch((error) => [el('p', { class: 'problem', role: 'alert' }, error.message)]);
-    // A slow search must not replace a later one.
-    if (request === this.#request) this.#found.replaceChildren(...nodes);
-  }
-
-  /** @returns {Promise<void>} */
-  #submit() {
-    const hash = `#events?${new URLSearchParams(this.#form.read())}`;
-    if (hash !== location.hash) history.pushState(null, '', hash);
-    return this.refresh();
-  }
-}
-
-/** @param {Record<string, string>} filter */
-async function results(filter) {
-  /** @type {import('./event-parts.js').Json<import('../../operations/search/event-views.js').EventPage>} */
-  const { events, next, searchedFrom, notes } = await get('events', filter);
+/** @param {Page} page @param {Record<string, string>} filter */
+function results({ events, next, searchedFrom, notes }, filter) {
   const none =
     searchedFrom === undefined
       ? nothing('No events match', 'Ids and types must match exactly. Retention may have removed older events.')

@@ -4,63 +4,96 @@ import { state } from './state.js';
 
 const TIME_FIELD = /(Before|After)$/;
 
+const LABELS = {
+  destination: 'Destination',
+  endpoint: 'Endpoint',
+  state: 'State',
+  type: 'Event type',
+  eventId: 'Event id',
+  eventIds: 'Event ids',
+  aggregateType: 'Aggregate type',
+  aggregateId: 'Aggregate id',
+  correlationId: 'Correlation id',
+  causationId: 'Causation id',
+  createdAfter: 'Queued from',
+  createdBefore: 'Queued before',
+  emittedAfter: 'Emitted from',
+  emittedBefore: 'Emitted before',
+  includeDiscarded: 'Discarded events',
+};
+
+const CHOICES = {
+  state: { '': 'all', ...STATE_LABELS },
+  destination: { '': 'all' },
+  includeDiscarded: { '': 'only by event id', true: 'included' },
+};
+
 /** Fields of a filter; what is empty does not count. */
 export class FilterForm {
-  #inputs = new Map();
+  #inputs;
+  #summary = el('summary', {});
 
-  /**
-   * @param {[name: string, label: string][]} fields `destination` becomes a list, names that end in Before or After a time
-   * @param {string} verb the word on the button
-   * @param {() => unknown} onSubmit
-   */
-  constructor(fields, verb, onSubmit) {
-    for (const [name, label] of fields) this.#inputs.set(name, [label, inputFor(name)]);
-    this.element = el(
+  /** @param {{ fields: string[], verb: string, isFolded?: boolean }} filter `verb` is the word on the button */
+  constructor({ fields, verb, isFolded = false }, query, { onEdit, onSubmit }) {
+    this.#inputs = new Map(fields.map((name) => [name, inputFor(name)]));
+    const apply = (filter) => {
+      this.#write(filter);
+      onSubmit(filter);
+    };
+    const form = el(
       'form',
       {
         class: 'filter',
+        oninput: onEdit,
         onsubmit: (event) => {
           event.preventDefault();
-          onSubmit();
+          apply(this.#read());
         },
       },
-      ...[...this.#inputs.values()].map(([label, input]) => field(label, input)),
+      ...[...this.#inputs].map(([name, input]) => field(LABELS[name], input)),
       el(
         'div',
         { class: 'filter-buttons' },
         button(verb, { type: 'submit', class: 'primary' }),
-        button('Clear', {
-          class: 'quiet',
-          onclick: () => {
-            this.write({});
-            onSubmit();
-          },
-        }),
+        button('Clear', { class: 'quiet', onclick: () => apply({}) }),
       ),
     );
+    this.offerDestinations();
+    this.#write(query);
+    // On a phone, the form would push the results off the screen.
+    const open = inWords(this.#read()) === '' ? !isFolded : !matchMedia('(max-width: 700px)').matches;
+    this.element = el('details', { class: 'filter-box', open }, this.#summary, form);
   }
 
-  /** @param {Record<string, string>} filter as `read` returns it */
-  write(filter) {
-    for (const [name, [, input]] of this.#inputs) {
+  offerDestinations() {
+    const select = this.#inputs.get('destination');
+    if (select !== undefined) for (const { name } of state.destinations) offer(select, name);
+  }
+
+  #write(filter) {
+    for (const [name, input] of this.#inputs) {
       const value = filter[name] ?? '';
+      // A link may name a destination that has been removed since.
+      if (name in CHOICES) offer(input, value);
       if (TIME_FIELD.test(name)) showTime(input, value);
       else input.value = value;
-      // A link may name a destination that has been removed since.
-      if (input.tagName === 'SELECT' && input.value !== value)
-        input.append(el('option', { value, selected: true }, value));
     }
+    this.#summary.textContent = `Filter${inWords(this.#read())}`;
   }
 
   /** @returns {Record<string, string>} times in UTC */
-  read() {
-    const given = [...this.#inputs].flatMap(([name, [, input]]) => {
+  #read() {
+    const given = [...this.#inputs].flatMap(([name, input]) => {
       const text = input.value.trim();
       if (text === '') return [];
       return [[name, input.type === 'datetime-local' ? new Date(text).toISOString() : text]];
     });
     return Object.fromEntries(given);
   }
+}
+
+function offer(select, value) {
+  if (![...select.options].some((option) => option.value === value)) select.append(el('option', { value }, value));
 }
 
 /** A linked time that the picker would change, such as "2h ago", stays text for the server to parse. */
@@ -83,19 +116,17 @@ function localTime(text) {
 }
 
 function inputFor(name) {
-  if (name === 'state') {
-    const options = Object.entries(STATE_LABELS).map(([value, label]) => el('option', { value }, label));
-    return el('select', { name }, el('option', { value: '' }, 'all'), ...options);
-  }
-  if (name === 'destination') {
-    const options = state.destinations.map((one) => el('option', { value: one.name }, one.name));
-    return el('select', { name }, el('option', { value: '' }, 'all'), ...options);
-  }
+  if (name in CHOICES)
+    return el(
+      'select',
+      { name },
+      ...Object.entries(CHOICES[name]).map(([value, label]) => el('option', { value }, label)),
+    );
   const isTime = TIME_FIELD.test(name);
   return el('input', {
     name,
     type: isTime ? 'datetime-local' : 'text',
-    maxlength: isTime ? undefined : 255,
+    maxlength: isTime || name === 'eventIds' ? undefined : 255,
     step: isTime ? 'any' : undefined,
     ...(isTime && { oninput: ({ target }) => rejectSkippedTime(target) }),
     autocomplete: 'off',
@@ -104,17 +135,8 @@ function inputFor(name) {
 
 /** Words for a filter, for the sentence that says what a change would reach. */
 export function inWords(filter) {
-  const words = Object.entries(filter).map(([name, value]) => `${LABELS[name] ?? name} ${value}`);
+  const words = Object.entries(filter).map(
+    ([name, value]) => `${LABELS[name]?.toLowerCase() ?? name} ${name === 'includeDiscarded' ? 'included' : value}`,
+  );
   return words.length === 0 ? '' : ` with ${words.join(', ')}`;
 }
-
-const LABELS = {
-  destination: 'destination',
-  type: 'type',
-  aggregateType: 'aggregate',
-  aggregateId: 'aggregate id',
-  createdAfter: 'queued from',
-  createdBefore: 'queued before',
-  emittedAfter: 'emitted from',
-  emittedBefore: 'emitted before',
-};

@@ -38,11 +38,14 @@ export function duration(ms) {
 /** The same without its smaller part, where there is little room. */
 export const briefDuration = (ms) => duration(ms).split(' ').slice(0, 2).join(' ');
 
-/** The time of day; with the date when that is not today. */
+/** The local time with its offset, as the command reads it; with the date when that is not today. */
 export function moment(text) {
   const date = new Date(text);
-  const time = date.toLocaleTimeString('en-GB');
-  return date.toDateString() === new Date().toDateString() ? time : `${date.toLocaleDateString('en-CA')} ${time}`;
+  const east = -date.getTimezoneOffset();
+  const offset =
+    east === 0 ? 'Z' : `${east < 0 ? '-' : '+'}${new Date(Math.abs(east) * 60_000).toJSON().slice(11, 16)}`;
+  const local = new Date(date.getTime() + east * 60_000).toJSON().replace('T', ' ');
+  return `${local.slice(date.toDateString() === new Date().toDateString() ? 11 : 0, 19)}${offset}`;
 }
 
 export const ago = (text) => `${duration(Date.now() - new Date(text).getTime())} ago`;

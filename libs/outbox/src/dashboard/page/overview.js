@@ -2,7 +2,7 @@
 import { get } from './api.js';
 import { DestinationTable } from './destination-table.js';
 import { el, setText } from './dom.js';
-import { count, several } from './format.js';
+import { count, moment, several } from './format.js';
 import { countDead, headline, relayLine } from './sentences.js';
 import { drawSign } from './signs.js';
 import { state } from './state.js';
@@ -23,53 +23,49 @@ import { state } from './state.js';
 
 const KEPT_MS = 3_600_000;
 
-/** The first tab: the totals and the destinations. */
-export class Overview {
-  title = 'Overview';
-  #counts = new CountLinks();
-  #destinations;
-  /** @type {Sample[]} */
-  #samples = [];
+/** Where the server stops counting. */
+const MOST_COUNTED = 10_000;
 
-  /** @param {() => unknown} onDone */
-  constructor(onDone) {
-    this.#destinations = new DestinationTable(onDone);
-    this.element = el('div', {}, this.#counts.element, this.#destinations.element);
-  }
+const table = new DestinationTable();
+/** @type {Sample[]} */
+let samples = [];
 
-  /** Runs whichever tab is open, because the headline and the other tabs depend on it. */
-  async load() {
-    /** @type {[OverviewData, { samples: Sample[] }]} */
-    const [overview, { samples }] = await Promise.all([
-      get('overview'),
-      get('history', { after: this.#samples.at(-1)?.atMs ?? 0 }),
-    ]);
-    Object.assign(state, { operator: undefined, replay: undefined }, overview);
-    const nowMs = new Date(overview.at).getTime();
-    this.#samples = [...this.#samples, ...samples].filter(({ atMs }) => atMs > nowMs - KEPT_MS);
-    showHeadline(overview);
-    this.#counts.show(overview);
-    this.#destinations.show(overview.destinations, { samples: this.#samples, nowMs });
-  }
+/** @param {AbortSignal} signal @returns {Promise<OverviewData>} */
+export async function loadOverview(signal) {
+  const after = samples.at(-1)?.atMs ?? 0;
+  const [overview, history] = await Promise.all([get('overview', {}, signal), get('history', { after }, signal)]);
+  samples = [...samples, ...history.samples].filter(({ atMs }) => atMs > Date.parse(overview.at) - KEPT_MS);
+  return overview;
 }
 
 /**
- * Fills in the top of the page, which every tab has: the headline, the WAL relay and a problem with the database.
+ * Returns the first tab, and fills in the top of the page, which every tab has.
  * @param {OverviewData} overview
  */
-function showHeadline(overview) {
-  const { relay, database } = overview;
-  const [status, title, summary] = overallStatus(overview);
-  const verdict = part('verdict');
-  if (verdict.dataset.status !== status) {
-    verdict.dataset.status = status;
-    drawSign(verdict.querySelector('.sign'), status);
-  }
-  setText(part('headline'), title);
-  setText(part('summary'), summary);
-  document.title = `${title} · Outbox`;
+export function drawOverview(overview) {
+  const { at, destinations, relay, database } = overview;
+  Object.assign(state, { operator: undefined, replay: undefined }, overview);
+  showHeadline(...overallStatus(overview));
   showLine('relay', relay && relayLine(relay));
   showLine('database', database && `Database problem: ${database}`);
+  showLine('freshness', `as of ${moment(at)}`);
+  table.show(destinations, { samples, nowMs: Date.parse(at) });
+  return [totals(overview), table.element];
+}
+
+/** @param {string} why */
+export function showUnknown(why) {
+  showHeadline('unknown', 'Delivery status is unknown', why);
+  for (const id of ['relay', 'database', 'freshness']) showLine(id, undefined);
+}
+
+/** @param {string} status @param {string} title @param {string} summary */
+function showHeadline(status, title, summary) {
+  part('verdict').dataset.status = status;
+  drawSign(part('verdict').querySelector('.sign'), status);
+  showLine('headline', title);
+  showLine('summary', summary);
+  document.title = `${title} · Outbox`;
 }
 
 /**
@@ -99,58 +95,36 @@ function part(id) {
   return /** @type {HTMLElement} */ (document.getElementById(id)); // index.html has each of them
 }
 
-/** Where the server stops counting. */
-const MOST_COUNTED = 10_000;
-
-/** The totals of the overview. Each links to its list. */
-class CountLinks {
-  #scheduled = new CountLink('Scheduled', 'unknown');
-  #retrying = new CountLink('Retrying', 'lagging');
-  #dead = new CountLink('Dead', 'failing');
-  #kept = new CountLink('Kept for customers', 'unknown');
-  #parked = new CountLink('Parked', 'failing');
-  element = el(
+/** Each total links to its list. @param {OverviewData} overview */
+function totals({ counts: { scheduled, retrying, parked }, destinations, hasInbox }) {
+  const { own, ofCustomers } = countDead(destinations);
+  return el(
     'div',
     { class: 'counts', role: 'group', 'aria-label': 'Totals' },
-    ...[this.#scheduled, this.#retrying, this.#dead, this.#kept, this.#parked].map(({ element }) => element),
+    countLink('Scheduled', 'unknown', scheduled, '#events?state=scheduled', MOST_COUNTED),
+    countLink('Retrying', 'lagging', retrying, '#events?state=retrying'),
+    countLink('Dead', 'failing', own, '#dead-letters'),
+    ofCustomers > 0 && countLink('Kept for customers', 'unknown', ofCustomers, '#dead-letters'),
+    hasInbox
+      ? countLink('Parked', 'failing', parked, '#inbox')
+      : parked !== undefined && countLink('Parked', 'failing', parked, '#events?state=parked', MOST_COUNTED),
   );
-
-  /** @param {OverviewData} overview */
-  show({ counts: { scheduled, retrying, parked }, destinations, hasInbox }) {
-    const { own, ofCustomers } = countDead(destinations);
-    this.#scheduled.show(scheduled, '#events?state=scheduled', MOST_COUNTED);
-    this.#retrying.show(retrying, '#events?state=retrying');
-    this.#dead.show(own, '#dead-letters');
-    this.#kept.show(ofCustomers, '#dead-letters');
-    this.#kept.element.hidden = ofCustomers === 0;
-    if (hasInbox) this.#parked.show(parked, '#inbox');
-    else this.#parked.show(parked, '#events?state=parked', MOST_COUNTED);
-    this.#parked.element.hidden = !hasInbox && parked === undefined;
-  }
 }
 
-class CountLink {
-  #number = el('span', { class: 'big' }, '–');
-  #status;
-
-  /**
-   * @param {string} title
-   * @param {string} status whose color a count above zero has
-   */
-  constructor(title, status) {
-    this.#status = status;
-    this.element = el('a', { class: 'count' }, this.#number, ' ', el('span', {}, title));
-  }
-
-  /**
-   * @param {number | undefined} total
-   * @param {string} href
-   * @param {number} [most] a total that stands for that many or more
-   */
-  show(total, href, most) {
-    setText(this.#number, total === undefined ? '?' : `${count(total)}${total === most ? '+' : ''}`);
-    this.element.href = href;
-    this.element.title = total === undefined ? 'This count could not be read.' : '';
-    this.element.dataset.status = total ? this.#status : 'unknown';
-  }
+/**
+ * @param {string} title
+ * @param {string} status whose color a count above zero has
+ * @param {number | undefined} total
+ * @param {string} href
+ * @param {number} [most] a total that stands for that many or more
+ */
+function countLink(title, status, total, href, most) {
+  const hint = total === undefined && 'This count could not be read.';
+  return el(
+    'a',
+    { class: 'count', href, title: hint, 'data-status': total ? status : 'unknown' },
+    el('span', { class: 'big' }, total === undefined ? '?' : `${count(total)}${total === most ? '+' : ''}`),
+    ' ',
+    el('span', {}, title),
+  );
 }

@@ -1,24 +1,29 @@
 import { get } from './api.js';
 import { button, el } from './dom.js';
+import { LiveView } from './live-view.js';
 
 /** A button; the payload is not even fetched before it is asked for, because it may be about people. */
 export function hiddenPayload(path, size) {
-  const place = el('div', { class: 'payload' });
+  const view = new LiveView({
+    load: (signal) => get(path, {}, signal),
+    draw: ({ payload, headers }) => [
+      el('pre', { tabindex: 0, 'aria-label': 'Payload' }, pretty(payload)),
+      el('pre', { tabindex: 0, 'aria-label': 'Headers' }, JSON.stringify(headers ?? {}, undefined, 2)),
+    ],
+  });
   const show = button('Show payload', {
     onclick: async () => {
-      try {
-        const { payload, headers } = await get(path);
-        place.replaceChildren(
-          el('pre', { tabindex: 0, 'aria-label': 'Payload' }, pretty(payload)),
-          el('pre', { tabindex: 0, 'aria-label': 'Headers' }, JSON.stringify(headers ?? {}, undefined, 2)),
-        );
-        place.firstElementChild?.focus();
-      } catch (error) {
-        place.append(el('p', { class: 'problem', role: 'alert' }, error.message));
-      }
+      place.replaceChildren(view.element);
+      await view.refresh();
+      place.querySelector('pre, button')?.focus();
     },
   });
-  place.append(show, el('span', { class: 'minor' }, `Hidden. ${size}.`));
+  const place = el(
+    'div',
+    { class: 'payload', 'data-key': path },
+    show,
+    el('span', { class: 'minor' }, `Hidden. ${size}.`),
+  );
   return place;
 }
 

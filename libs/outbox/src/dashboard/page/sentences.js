@@ -22,6 +22,7 @@ export function headline(destinations, relay) {
     paused: `${list(names)} ${names.length === 1 ? 'is' : 'are'} paused`,
     stopped: `Delivery to ${list(names)} has stopped`,
     undecided: `${list(names)} ${names.length === 1 ? 'is' : 'are'} not accepting events`,
+    'missed events': `${list(names)} ${names.length === 1 ? 'has' : 'have'} missed events`,
     unreachable: `${list(names)} cannot be reached`,
   }[status];
   const deadWords = dead === 0 ? 'no dead letters' : `${several(dead, 'dead letter')} to resolve`;
@@ -63,6 +64,7 @@ function cause(destination) {
       return `${several(failures, 'probe')} in a row failed${resumeAt === undefined ? '' : `, next one at ${moment(resumeAt)}`}. ${error ?? ''}`;
     case 'failing':
       return `Attempts keep failing; ${last}.`;
+    case 'missed events':
     case 'undecided':
     case 'degraded':
       return `${destination.reasons.join('; ')}; ${last}.`;

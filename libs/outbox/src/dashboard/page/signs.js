@@ -10,6 +10,7 @@ const SHAPES = {
   failing: 'M12 5v13M7 13l5 5 5-5',
   undecided: 'M8.5 9a3.5 3.5 0 1 1 3.5 3.5V14M12 18.4v.2',
   degraded: 'M12 5v9M12 18.4v.2',
+  'missed events': 'M5 12h4M15 12h4',
   unknown: 'M6 12h12',
 };
 
@@ -22,10 +23,12 @@ export const WORDS = {
   stopped: 'Stopped',
   undecided: 'Undecided',
   unreachable: 'Unreachable',
+  'missed events': 'Missed events',
 };
 
 /** In the order in which they need somebody. */
 export const WORST_FIRST = [
+  'missed events',
   'unreachable',
   'failing',
   'undecided',

@@ -6,13 +6,6 @@ export const state = {
   replay: undefined,
   /** @type {object[]} */
   destinations: [],
+  /** The name that was given last; it is forgotten with the page. */
+  askedName: '',
 };
-
-let name = '';
-
-/** The name that was given last; it is forgotten with the page. */
-export const askedName = () => name;
-
-export function rememberName(given) {
-  name = given;
-}

@@ -6,7 +6,7 @@ import { el } from './dom.js';
  *
  * @param {string} label
  * @param {(string | { title: string, isNumber?: boolean, node?: Node })[]} columns
- * @param {{ cells: (Node | string)[], attributes?: object }[]} rows
+ * @param {(Node | string)[][]} rows
  */
 export function table(label, columns, rows) {
   const heads = columns.map((column) => (typeof column === 'string' ? { title: column } : column));
@@ -27,10 +27,10 @@ export function table(label, columns, rows) {
     el(
       'tbody',
       { role: 'rowgroup' },
-      ...rows.map(({ cells, attributes = {} }) =>
+      ...rows.map((cells) =>
         el(
           'tr',
-          { role: 'row', ...attributes },
+          { role: 'row' },
           ...cells.map((cell, index) =>
             el(
               'td',
@@ -46,4 +46,21 @@ export function table(label, columns, rows) {
 
 export function nothing(title, text) {
   return el('div', { class: 'nothing' }, el('p', {}, el('strong', {}, title)), el('p', {}, text));
+}
+
+/** @param {string} [next] the cursor of the next page */
+export function pager(tab, { after, ...filter }, next) {
+  const link = (text, query) => el('a', { href: `#${tab}?${new URLSearchParams(query)}` }, text);
+  return el(
+    'div',
+    { class: 'pager' },
+    after && link('First page', filter),
+    next && link('Next page', { ...filter, after: next }),
+  );
+}
+
+/** @param {[title: string, value: Node | string | undefined][]} entries those without a value are left out */
+export function facts(entries) {
+  const parts = entries.flatMap(([title, value]) => (value ? [el('dt', {}, title), el('dd', {}, value)] : []));
+  return el('dl', { class: 'facts' }, ...parts);
 }
