@@ -38,6 +38,7 @@ interface RunSettings {
   readonly hasUnnumbered: boolean;
   /** The id of the audit entry. */
   readonly operation: number;
+  readonly mayList: boolean;
   /** Zero for no limit. */
   readonly perSecond: number;
   readonly allowOutOfOrder: boolean;
@@ -234,7 +235,7 @@ export class BackfillRun {
     } = await this.store.writer.transaction(async (client) => {
       // Otherwise a newer event could commit and be delivered between the snapshot of the batch and its commit.
       if (order !== undefined) await client.query(sql.EXCLUDE_CLAIMS_SQL, [selection.destination, order.orderingKeys]);
-      return client.query(sql.queueBackfilledSql(this.store.names), values);
+      return client.query(sql.queueBackfilledSql(this.store.names, this.settings), values);
     });
     this.result.queued += Number(row?.queued);
     onBatch(this.result.queued);

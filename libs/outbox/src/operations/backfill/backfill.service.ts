@@ -3,7 +3,7 @@ import { checkChange, type ManualChange, operationValues } from '../../core/manu
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
-import { auditValues } from '../audit/record-operation.js';
+import { auditValues, beginOperationSql } from '../audit/record-operation.js';
 import { requireDestination } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './backfill.sql.js';
@@ -165,7 +165,7 @@ export class BackfillService {
     if (total === 0) return this.endFilledGap(checked, { queued: 0, outOfOrder, unsettled: 0 });
 
     const entry = operationValues(change, { ...checked, ...(allowOutOfOrder && { allowOutOfOrder }) });
-    const { rows } = await this.store.reader.query(sql.beginBackfillSql(this.store.names), entry);
+    const { rows } = await this.store.reader.query(beginOperationSql(this.store.names, 'backfill'), entry);
     const onBatch = (queued: number): void => {
       this.emitted.announce(checked.destination);
       onProgress?.(queued, Math.max(queued, total));
@@ -176,6 +176,7 @@ export class BackfillService {
       orderedTypes,
       hasUnnumbered,
       operation,
+      mayList: rows[0]?.may_list === true,
       perSecond,
       allowOutOfOrder,
       onBatch,

@@ -171,11 +171,6 @@ from summary s where s.count > 0`;
 /** One row: the database's time, as text that keeps its microseconds. */
 export const READ_CLOCK_SQL = `select to_json(clock_timestamp()) #>> '{}' as now`;
 
-/** Inserts the audit entry of a backfill and returns its `id`. Each batch adds to `affected`. */
-export function beginBackfillSql(names: OutboxNames): string {
-  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, 'backfill', $2, $3, 0) returning id`;
-}
-
 /** The first condition selects the index `…_op_manual`. */
 function backfillsOf(names: OutboxNames, destination: string): string {
   return `from ${names.operation}
@@ -261,7 +256,7 @@ export const EXCLUDE_CLAIMS_SQL =
  *
  * Returns one row: the number `queued`, and the keys of the `unsettled` aggregates.
  */
-export function queueBackfilledSql(names: OutboxNames): string {
+export function queueBackfilledSql(names: OutboxNames, entry: { readonly mayList: boolean }): string {
   const p = QUEUE_BACKFILLED.placeholders;
   const counter = `select c.sequence from ${names.aggregate} c where c.aggregatetype = g.type and c.aggregateid = g.id`;
   const insert = insertDeliveries(names, {
@@ -300,6 +295,6 @@ export function queueBackfilledSql(names: OutboxNames): string {
 ), recorded as (
   insert into ${names.archive} (id, event_id, destination, attempts, done_at, outcome)
   select ${nextDeliveryId(names)}, event_id, ${p.destination}, ${BACKFILLED}, created_at, 'discarded' from asked
-), ${addQueued(names, p.operation)}
+), ${addQueued(names, p.operation, entry)}
 select (select count(*) from queued)::int as queued, array(select key::text from unsettled) as unsettled`;
 }

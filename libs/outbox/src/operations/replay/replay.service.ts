@@ -7,6 +7,7 @@ import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
+import { beginOperationSql } from '../audit/record-operation.js';
 import { WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
 import { queryRows } from '../query-rows.js';
 import { RetentionHold } from '../retention/retention-hold.js';
@@ -155,8 +156,9 @@ export class ReplayService {
     }: ReplayOptions & { readonly perSecond: number },
   ): Promise<number> {
     const entry = operationValues(change, { ...filter, ...(allowOutOfOrder && { allowOutOfOrder }) });
-    const { rows } = await this.client.query(sql.beginReplaySql(this.names), entry);
+    const { rows } = await this.client.query(beginOperationSql(this.names, 'replay'), entry);
     const operation = Number(rows[0]?.id);
+    const mayList = rows[0]?.may_list === true;
     const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
     const hold = new RetentionHold(this.client, this.names, operation);
     if (selected.length > size) await hold.add(selected.flatMap((one) => (one.isOrdered ? one.aggregateType : [])));
@@ -164,7 +166,7 @@ export class ReplayService {
     for (let from = 0; from < selected.length && !signal.aborted; from += size) {
       const step = selected.slice(from, from + size);
       await hold.renew();
-      queued += await this.queueBatch(step, { operation, by: change.by, allowOutOfOrder });
+      queued += await this.queueBatch(step, { operation, by: change.by, allowOutOfOrder }, { mayList });
       for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
       onProgress?.(queued, selected.length);
       if (perSecond > 0 && from + size < selected.length) await waitFor((step.length / perSecond) * 1000, signal);
@@ -176,6 +178,7 @@ export class ReplayService {
   private async queueBatch(
     deliveries: readonly ReplayedDelivery[],
     replay: Readonly<Record<'operation' | 'by' | 'allowOutOfOrder', unknown>>,
+    entry: { readonly mayList: boolean },
   ): Promise<number> {
     const values = sql.QUEUE_REPLAYED.values({
       eventIds: deliveries.map(({ eventId }) => eventId),
@@ -183,7 +186,7 @@ export class ReplayService {
       orderingKeys: deliveries.map((one) => (one.isOrdered ? orderingKey(one.aggregateType, one.aggregateId) : null)),
       ...replay,
     });
-    const { rows } = await this.betweenErasures.query(sql.queueReplayedSql(this.names), values);
+    const { rows } = await this.betweenErasures.query(sql.queueReplayedSql(this.names, entry), values);
     return Number(rows[0]?.queued);
   }
 }

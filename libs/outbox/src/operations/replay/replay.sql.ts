@@ -64,18 +64,13 @@ ${delivered(names, SELECT_REPLAYED)}
 order by ${emitOrder('e')} limit ${SELECT_REPLAYED.placeholders.limit}`;
 }
 
-/** Inserts the audit entry of a replay and returns its `id`. Each batch adds to `affected`. */
-export function beginReplaySql(names: OutboxNames): string {
-  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, 'replay', $2, $3, 0) returning id`;
-}
-
 /**
  * Queues events again. Every delivery gets a new id, because ids determine the order of an aggregate. A kept delivery is reused
  * with its fencing token reset, so that the dispatcher that finalized it cannot do so again. Locks the kept and archived
  * deliveries. Must not run while an erasure is open.
  * Returns `queued`, which omits events that were deleted or queued again since they were selected.
  */
-export function queueReplayedSql(names: OutboxNames): string {
+export function queueReplayedSql(names: OutboxNames, entry: { readonly mayList: boolean }): string {
   const p = QUEUE_REPLAYED.placeholders;
   const insert = insertDeliveries(
     names,
@@ -108,6 +103,6 @@ export function queueReplayedSql(names: OutboxNames): string {
     allows_out_of_order = excluded.allows_out_of_order, last_error = null, history = ${withRedrive(p.by)}
   where d.status = ${DONE}
   returning d.event_id, d.destination
-), ${addQueued(names, p.operation)}
+), ${addQueued(names, p.operation, entry)}
 select count(*)::int as queued from queued`;
 }
