@@ -1,9 +1,10 @@
+import { printable } from '../../core/support/log-text.js';
 import { readAuditPage, summarize } from '../../operations/audit/audit-page.js';
 import type { Operation } from '../../operations/audit/operation-log.service.js';
 import { type Limit, withLimit } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { findComponents } from '../session.js';
-import { formatTime, printable, table } from '../terminal.js';
+import { formatTime, table } from '../terminal.js';
 
 interface OperationsOptions extends Limit {
   readonly after?: string;
