@@ -20,7 +20,7 @@ import { readVitalSigns, type VitalSigns } from '../operations/health/vital-sign
 import { createOutboxOperations, type OutboxOperations } from '../operations/operations.js';
 import { outboxTables, TableRecovery } from '../operations/recovery/table-recovery.js';
 import { RestoredEvents } from '../wal/reader/postgres-reader-store.js';
-import { type ConnectionOptions, connectionFlags } from './command-line.js';
+import { type ConnectionOptions, connectionFlags, forSameTables } from './command-line.js';
 import { connectionOptionsOf, databaseIn, loadConfig, readEnvFile } from './configuration/load-config.js';
 import type { LoadedConfig } from './configuration/outbox-config.js';
 import { tlsFor, type Variables } from './configuration/tls-variables.js';
@@ -123,14 +123,14 @@ export class Session {
   /** @throws Failure if the tables are missing or have an incompatible version. */
   async outbox(): Promise<OutboxServices> {
     if (this.services !== undefined) return this.services;
-    if (this.config?.inbox !== undefined && this.config.outbox === undefined) {
-      throw new Failure('the configuration has an inbox and no outbox. Use `outbox inbox parked` and `outbox doctor`.');
-    }
+    if (this.config?.inbox !== undefined && this.config.outbox === undefined) throw this.onlyInbox('configuration');
     const names = this.outboxNames;
     const dataSource = await this.postgres();
     const other = await this.otherTables('outbox');
     if (other !== undefined) throw new Failure(`${other.found}. ${other.advice}`);
-    await requireTables(dataSource, outboxComponent(names), this.given);
+    await requireTables(dataSource, outboxComponent(names), this.given).catch(async (error: unknown) => {
+      throw (await findComponents(this)).hasOutbox ? error : this.onlyInbox('database');
+    });
     this.services = outboxServices(dataSource, names, this.outboxOptions, (text) => this.terminal.log(text));
     return this.services;
   }
@@ -167,6 +167,11 @@ export class Session {
       ...(hasOutbox ? [await this.outboxComponent()] : []),
       ...(inbox !== undefined || withInbox ? [(await this.inboxDatabase()).component] : []),
     ];
+  }
+
+  private onlyInbox(place: string): Failure {
+    const advice = forSameTables('Use `outbox inbox parked` and `outbox doctor`.', this.given);
+    return new Failure(`the ${place} has an inbox and no outbox. ${advice}`);
   }
 
   private async outboxComponent(): Promise<SchemaComponent> {

@@ -4,7 +4,7 @@ import { resolveInboxOptions } from '../../core/inbox/inbox-options.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { printable } from '../../core/support/log-text.js';
 import { diagnose, examineInboxTables } from '../../operations/doctor/examine.js';
-import { type DebeziumSettings, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
+import { type DebeziumSettings, type Examined, examinedAt, examinedInbox } from '../../operations/doctor/examined.js';
 import type { Finding } from '../../operations/doctor/finding.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { forSameTables } from '../command-line.js';
@@ -69,12 +69,16 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
   };
   const options = resolveOrReport(() => session.outboxOptions);
   const inboxOptions = resolveOrReport(() => session.inboxOptions);
-  const { outbox, inbox } = session.config ?? {};
-  const hasOutbox = outbox !== undefined || inbox === undefined;
+  const { hasOutbox, hasInbox } = await findComponents(session);
   if (debezium !== undefined && !hasOutbox) {
-    throw new UsageError('the configuration has an inbox and no outbox, so Debezium has nothing to read.');
+    throw new UsageError('the application has an inbox and no outbox, so Debezium has nothing to read.');
   }
   const dataSource = await session.postgres();
+  const hasUnconfiguredInbox = hasInbox && session.config?.inbox === undefined;
+  if (hasUnconfiguredInbox && !hasOutbox) {
+    // The dedupe window is an option, which only a configuration has.
+    return (await diagnose(await unconfiguredInbox(session))).filter(({ check }) => check !== 'dedupe window');
+  }
   const examined = examinedAt(
     dataSource,
     hasOutbox
@@ -97,14 +101,13 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
     ...checked.map((finding) =>
       other && finding.check === 'outbox tables' ? { ...finding, found: other.found, advice: other.advice } : finding,
     ),
-    ...(inbox === undefined ? await unconfiguredInboxFindings(session) : []),
+    ...(hasUnconfiguredInbox ? await examineInboxTables(await unconfiguredInbox(session)) : []),
   ];
 }
 
-async function unconfiguredInboxFindings(session: Session): Promise<readonly Finding[]> {
-  if (!(await findComponents(session)).hasInbox) return [];
+async function unconfiguredInbox(session: Session): Promise<Examined> {
   const inbox = examinedInbox(await session.inboxDatabase(), resolveInboxOptions(session.chosenSchema));
-  return examineInboxTables(examinedAt(await session.postgres(), undefined, inbox));
+  return examinedAt(await session.postgres(), undefined, inbox);
 }
 
 function formatFindings(findings: readonly Finding[]): string {
