@@ -37,6 +37,11 @@ export function operationValues({ by, reason }: ManualChange, details: object): 
   return [by, reason, JSON.stringify(details)];
 }
 
+/** The rate of an action as its audit entry stores it, so that the end of a pause can apply it again. Zero is no limit. */
+export function rateOf(perSecond: number): { readonly spacingMs?: number } {
+  return perSecond === 0 ? {} : { spacingMs: 1000 / perSecond };
+}
+
 /** Sums rows that each have a `destination` and a `count`. */
 export function changedIn(rows: readonly { readonly [column: string]: unknown }[]): ChangedDeliveries {
   return {

@@ -1,4 +1,4 @@
-import { hasPendingDelivery, IS_FAILING } from '../../core/database/fragments.sql.js';
+import { hasPendingDelivery, IS_FAILING, milliseconds, PENDING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { AUDIT_TYPES, operationId, recordOperation } from '../audit/record-operation.js';
@@ -41,13 +41,24 @@ export function pauseDestinationSql(names: OutboxNames): string {
 select destination from changed`;
 }
 
-/** Resumes a destination. Locks its row; zero rows: it was not paused. */
+/**
+ * Resumes a destination, and spaces out the untried deliveries of each action that had a rate, which have all become due during
+ * the pause. One that is not due blocks its aggregate, as after a redrive. Locks those rows; zero rows: it was not paused.
+ */
 export function resumeDestinationSql(names: OutboxNames): string {
   const p = PAUSE_OR_RESUME.placeholders;
   return `with ${operationId(names)}, changed as (
   update ${names.destination} set paused_at = null, paused_by = null, pause_reason = null
   where destination = ${p.destination} and paused_at is not null
   returning destination
+), paced as (
+  select d.id, (row_number() over (partition by d.redrives order by d.id) - 1) * (o.details ->> 'spacingMs')::float8 as wait_ms
+  from ${names.delivery} d join ${names.operation} o on o.id = d.redrives and o.details ? 'spacingMs'
+  where d.destination = (select destination from changed) and d.status = ${PENDING} and d.attempts = 0 and d.lease_until is null
+), spaced as (
+  update ${names.delivery} d set holds_key = d.holds_key or d.lane is not null,
+    available_at = greatest(d.available_at, clock_timestamp() + ${milliseconds('paced.wait_ms')})
+  from paced where d.id = paced.id and paced.wait_ms > 0 and d.lease_until is null
 ), ${recordOperation(names, 'resume', p)}
 select destination from changed`;
 }

@@ -10,7 +10,7 @@ export interface DestinationBacklog {
   readonly destination: string;
   /** Waiting for a first attempt or a retry. */
   readonly pending: number;
-  /** Of `pending`: tried before, even if the attempt was refunded, and not postponed. Absent if there are none. */
+  /** Of `pending`: those that a search lists as `retrying`. Absent if there are none. */
   readonly retrying?: number;
   /** Under a valid lease. */
   readonly processing: number;

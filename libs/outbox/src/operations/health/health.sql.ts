@@ -11,6 +11,7 @@ import {
 } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { headOf, IS_DEFERRED, IS_READY, ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
+import { queueState } from '../search/expressions.sql.js';
 
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;
@@ -194,8 +195,8 @@ export function readBacklogSql(names: OutboxNames): string {
   select destination, attempts, status = ${DEAD} as is_dead,
     case when lease_until is null then 'none' when lease_until >= now() then 'held' else 'ended' end as lease,
     count(*) as total, min(created_at) as oldest,
-    count(*) filter (where (attempts > 0 or last_error is not null) and not is_postponed) as tried
-  from ${names.delivery} where status <> ${DONE}
+    count(*) filter (where case when last_error is not null then ${queueState(names)} = 'retrying' end) as tried
+  from ${names.delivery} d where status <> ${DONE}
   group by destination, attempts, is_dead, lease
 )
 select g.destination, m.last_value > ${POLL} as is_read_from_wal,

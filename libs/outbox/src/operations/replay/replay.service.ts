@@ -2,7 +2,7 @@ import { SqlClient } from '../../core/database/sql.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { orderingKey } from '../../core/event/envelope.js';
 import { checkFilter, REPLAY_FILTER } from '../../core/manual-changes/filters.js';
-import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
+import { checkChange, type ManualChange, operationValues, rateOf } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
@@ -155,7 +155,11 @@ export class ReplayService {
       signal = new AbortController().signal,
     }: ReplayOptions & { readonly perSecond: number },
   ): Promise<number> {
-    const entry = operationValues(change, { ...filter, ...(allowOutOfOrder && { allowOutOfOrder }) });
+    const entry = operationValues(change, {
+      ...filter,
+      ...rateOf(perSecond),
+      ...(allowOutOfOrder && { allowOutOfOrder }),
+    });
     const { rows } = await this.client.query(beginOperationSql(this.names, 'replay'), entry);
     const operation = Number(rows[0]?.id);
     const mayList = rows[0]?.may_list === true;
