@@ -9,9 +9,9 @@ import { OrderPlaced } from 'order-events';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { outboxHere } from '../cli/outbox-cli.js';
 import { shellWords } from '../cli/shell.js';
+import { changed, OrderChanged } from '../core/dispatch/default-order/order-app.js';
 import { type ChildProgram, startChild } from '../support/child-process.js';
 import { createMigratedDatabase, type TestDatabase } from '../support/database.js';
-import { OrderStep, step } from '../support/outbox-app.js';
 import { startRecordingServer } from '../support/recording-server.js';
 import { exampleOf, loadExample, sectionOf } from './load-example.js';
 import { writeEventFiles } from './page-files.js';
@@ -25,17 +25,19 @@ const OTHER_PAGES: Record<string, string> = {
 };
 const PATIENT = { timeout: 90_000, interval: 200 };
 
-function commandsOf(heading: string): string[] {
+/** @param block selects one of the section's shell blocks. */
+function commandsOf(heading: string, block?: number): string[] {
   const [section = ''] = sectionOf(OTHER_PAGES[heading] ?? PAGE, heading).split(/\n#+ /);
-  const lines = section.match(/(?<=^`?)(npx outbox|psql) [^`\n]*/gm) ?? [];
+  const text = block === undefined ? section : String(section.split('```sh')[block + 1]);
+  const lines = text.match(/(?<=^`?)(npx outbox|psql) [^`\n]*/gm) ?? [];
   expect(lines).not.toEqual([]);
   return lines;
 }
 
-/** Runs the commands of a section as printed, and returns the output of the last one. Each must succeed. */
-async function runCommands(heading: string, database: TestDatabase): Promise<string> {
+/** Runs the commands of a section as printed, and returns their output. Each must succeed. */
+async function runCommands(heading: string, database: TestDatabase, block?: number): Promise<string> {
   let output = '';
-  for (const line of commandsOf(heading)) {
+  for (const line of commandsOf(heading, block)) {
     const [program, ...words] = shellWords(line, { STAGING_URL: database.url }) ?? [];
     if (program === 'psql') {
       expect(words.slice(0, 2)).toEqual(['-d', database.url]);
@@ -44,7 +46,7 @@ async function runCommands(heading: string, database: TestDatabase): Promise<str
     }
     const { code, out, err } = await outboxHere(words.slice(1), { env: { DATABASE_URL: database.url } });
     expect(code, `${line}\n${out}${err}`).toBe(0);
-    output = out;
+    output += out;
   }
   return output;
 }
@@ -88,11 +90,12 @@ describe('the page on changing listeners', () => {
     };
     await deploy('first');
 
+    await runCommands('Add a listener', database, 0);
     await deploy('added');
     const scheduledBefore = `outbox_event_scheduled where type = 'order.placed' and 'search-index' <> all (destinations)`;
     await expect.poll(() => count(scheduledBefore), PATIENT).toBe(0);
     expect(await runCommands('A listener misses events', database)).toMatch(/Send \d\d+ events to search-index/);
-    expect(await runCommands('Add a listener', database)).toMatch(/^\d\d+ queued/);
+    expect(await runCommands('Add a listener', database, 1)).toMatch(/^\d\d+ queued/m);
 
     await deploy('renamed');
     await expect.poll(() => runCommands('Rename a listener', database), PATIENT).not.toMatch(/[1-9]/);
@@ -125,48 +128,40 @@ describe('the page on changing listeners', () => {
   });
 
   it.each([
-    { title: 'a renamed class and method keep the order', name: 'mail', waits: false, order: [1, 2] },
-    { title: 'its steps keep the order across two names', name: 'receipts', waits: true, order: [1, 2] },
-    { title: 'without its steps, a new name overtakes the old one', name: 'receipts', waits: false, order: [2] },
-  ])('$title', async ({ name, waits, order }) => {
+    { title: 'a renamed class and method keep the order', name: 'stock', hasSteps: false, order: [1, 2, 3, 4, 5] },
+    { title: 'its steps keep the order across two names', name: 'inventory', hasSteps: true, order: [1, 2, 3, 4, 5] },
+    { title: 'without its steps, a new name skips events', name: 'inventory', hasSteps: false, order: [1, 3, 5] },
+  ])('$title', async ({ name, hasSteps, order }) => {
     const database = await newDatabase();
     const seen: number[] = [];
-    class Mail {
-      @OnOutboxEvent('mail', OrderStep)
-      send(event: OrderStep): void {
-        seen.push(event.step);
+    const start = async (consumer: string) => {
+      class Stock {
+        @OnOutboxEvent(consumer, OrderChanged)
+        change(event: OrderChanged): void {
+          seen.push(event.step);
+        }
       }
-    }
-    class Receipts {
-      @OnOutboxEvent(name, OrderStep)
-      sendReceipt(event: OrderStep): void {
-        seen.push(event.step);
-      }
-    }
-    const start = async (listener: typeof Mail | typeof Receipts) => {
       const app = await Test.createTestingModule({
         imports: [
           TypeOrmModule.forRoot({ type: 'postgres', url: database.url }),
           OutboxModule.forRoot({ listeners: true, dispatcher: { schedule: false } }),
         ],
-        providers: [listener],
+        providers: [Stock],
       }).compile();
       await app.init();
       const outbox = app.get(OutboxService);
-      const emit = (number: number) => outbox.transaction(() => outbox.emit(step('a', number)));
+      const emit = (number: number) => outbox.transaction(() => outbox.emit(changed('a', number)));
       return { app, emit, drain: () => app.get(OutboxDispatcher).drain() };
     };
 
-    const old = await start(Mail);
+    const old = await start('stock');
     await old.emit(1);
-    if (waits) {
-      expect(await runCommands('Ordered events', database)).toMatch(/[1-9]/);
-      await old.drain();
-      expect(await runCommands('Ordered events', database)).not.toMatch(/[1-9]/);
-    }
+    await old.drain();
+    if (hasSteps) await runCommands('Ordered events', database, 0);
+    const next = await start(name);
+    for (const [index, { emit }] of [old, next, old, next].entries()) await emit(index + 2);
     await old.app.close();
-    const next = await start(Receipts);
-    await next.emit(2);
+    if (hasSteps) await runCommands('Ordered events', database, 1);
     await next.drain().finally(() => next.app.close());
     expect(seen).toEqual(order);
   });

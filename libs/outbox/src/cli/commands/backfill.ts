@@ -26,6 +26,7 @@ interface BackfillCommandOptions extends RecordedChangeOptions, ProgressOptions 
   readonly type?: readonly string[];
   readonly emittedBefore?: Date;
   readonly emittedAfter?: Date;
+  readonly replaces?: string;
   readonly allowOutOfOrder?: boolean;
   readonly perSecond?: number;
 }
@@ -33,14 +34,17 @@ interface BackfillCommandOptions extends RecordedChangeOptions, ProgressOptions 
 const CHECK_TYPES =
   'Check that a listener accepts each type: other events stay in its queue, and ordered ones hold back their aggregates.';
 
+const REPEATED_WORK = [
+  'If other code did this work before, --emitted-after must exclude that time, or the work is repeated.',
+  'A renamed listener repeats the work that it did under its old name, unless you pass --replaces.',
+];
+
 export function addBackfill(cli: CommandContext): void {
   const description = 'send a destination the stored events that it never had';
   const command = addCommand(cli, cli.program, 'backfill <destination>', description, backfill);
-  command.option('--type <type>', 'event type; required, and can be repeated', (type, earlier: string[] = []) => [
-    ...earlier,
-    type,
-  ]);
+  command.option('--type <type>', 'event type; can be repeated', (type, earlier: string[] = []) => [...earlier, type]);
   withRate(withRecordedChange(withFilter(command, ['emittedBefore', 'emittedAfter']), { repeatable: ['type'] }))
+    .option('--replaces <destination>', 'send the events that wait for this former name, instead of --type')
     .option('--allow-out-of-order', 'also send ordered events that follow a newer one of their aggregate')
     .option('--progress', 'show progress');
   const dismissal = 'end the condition "missed events" without a backfill; retention may then delete them';
@@ -67,14 +71,17 @@ async function dismissMissed({
 
 async function backfill(call: Invocation<BackfillCommandOptions>): Promise<CommandResult> {
   const { session, options, args, terminal } = call;
-  const { type: types, emittedAfter, emittedBefore, allowOutOfOrder = false, perSecond } = options;
+  const { type, replaces, emittedAfter, emittedBefore, allowOutOfOrder = false, perSecond } = options;
   const [destination = ''] = args;
-  if (types === undefined) throw new UsageError('--type is missing: name the events to send. Nothing was changed.');
+  if (type === undefined && replaces === undefined)
+    throw new UsageError('--type is missing: name the events to send. Nothing was changed.');
   const change = manualChangeOf(options);
   refuseWebhookDestination(destination);
   const { backfills } = await session.outbox();
   await requireKnownDestination(destination, session);
-  const filter = { destination, types, emittedAfter, emittedBefore };
+  const types = type ?? (await backfills.typesWaitingFor(String(replaces)));
+  if (types.length === 0) throw new Failure(`no event waits for ${replaces}. Nothing was changed.`);
+  const filter = { destination, types, emittedAfter, emittedBefore, replaces };
   const preview = await backfills.preview(filter);
   const older = await backfills.countOlder(filter);
   const unaccepted = findUnacceptedTypes(session, destination, [...new Set(types)]);
@@ -119,7 +126,7 @@ function describePreview(
   destination: string,
   preview: BackfillPreview,
   older: number,
-  { allowOutOfOrder }: BackfillCommandOptions,
+  { allowOutOfOrder, replaces }: BackfillCommandOptions,
 ): string {
   const selected = table(
     [preview],
@@ -138,8 +145,7 @@ function describePreview(
     ...(preview.types === undefined ? [] : [`${typeTable(preview.types)}\n`]),
     reachOf(preview, older),
     `A route's "when" is not applied: the destination gets every selected event.`,
-    'If other code did this work before, --emitted-after must exclude that time, or the work is repeated.',
-    'A renamed listener repeats the work that it did under its old name.',
+    ...(replaces === undefined ? REPEATED_WORK : []),
     'A name that was retired gets the scheduled events that it lost then, if they have become due.',
     ...(preview.outOfOrder > 0 ? [order] : []),
   ].join('\n');

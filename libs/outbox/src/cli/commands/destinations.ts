@@ -7,18 +7,22 @@ import { requireKnownDestination, withFilter } from '../selection.js';
 import { formatTime, table } from '../terminal.js';
 
 export function addPauseAndResume(cli: CommandContext): void {
-  withRecordedChange(addCommand(cli, cli.program, 'pause <destination>', 'pause delivery to a destination', pause));
+  withRecordedChange(
+    addCommand(cli, cli.program, 'pause <destination>', 'pause delivery to a destination', pause),
+  ).option('--new', 'accept a name that is not deployed yet');
   withRecordedChange(addCommand(cli, cli.program, 'resume <destination>', 'resume delivery to a destination', resume));
 }
 
-async function pause({ session, options, args, terminal }: Invocation<RecordedChangeOptions>): Promise<CommandResult> {
+type PauseOptions = RecordedChangeOptions & { readonly new?: boolean };
+
+async function pause({ session, options, args, terminal }: Invocation<PauseOptions>): Promise<CommandResult> {
   const change = manualChangeOf(options);
   const [destination = ''] = args;
   const services = await session.outbox();
-  await requireKnownDestination(destination, session);
+  if (!options.new) await requireKnownDestination(destination, session);
   const summary = `Pause ${destination}: its events are stored and wait until it is resumed.`;
   return runConfirmed({ summary, data: { destination } }, options, terminal, async () => {
-    const isChanged = await services.destinations.pause(destination, change);
+    const isChanged = await services.destinations.pause(destination, change, { isNew: options.new });
     return { data: { destination, isChanged }, text: `${destination} ${isChanged ? 'is' : 'was already'} paused.` };
   });
 }

@@ -6,6 +6,7 @@ import type { BetweenErasuresClient } from '../erasure/postgres-event-erasure.js
 import { queryRows } from '../query-rows.js';
 import { RetentionHold } from '../retention/retention-hold.js';
 import * as sql from './backfill.sql.js';
+import { MOVE_FORWARD, moveForwardSql } from './paused-queue.sql.js';
 
 const QUEUED_AT_ONCE = 500;
 const UNORDERED_PAGE = 5000;
@@ -65,7 +66,7 @@ interface PlacedEvent extends OrderedEvent {
 /** What lets a batch find out whether the destination was given newer events after its page was read. */
 interface PageMark {
   readonly recentId: string;
-  readonly queuedByOthers: unknown;
+  readonly destinationState: unknown;
 }
 
 /**
@@ -171,8 +172,8 @@ export class BackfillRun {
   private async markPage(): Promise<PageMark> {
     const { reader, names } = this.store;
     const { selection, operation } = this.settings;
-    const { rows } = await reader.query(sql.countQueuedByOthersSql(names), [selection.destination, operation]);
-    return { recentId: newEventIdAt(wallClockMs() - RECENT_MS), queuedByOthers: rows[0]?.count };
+    const { rows } = await reader.query(sql.readDestinationStateSql(names), [selection.destination, operation]);
+    return { recentId: newEventIdAt(wallClockMs() - RECENT_MS), destinationState: rows[0]?.state };
   }
 
   private readOrdered(after: OrderedEvent | undefined): Promise<OrderedEvent[]> {
@@ -221,7 +222,7 @@ export class BackfillRun {
   ): Promise<ReadonlySet<string>> {
     const { selection, operation, allowOutOfOrder, onBatch } = this.settings;
     await this.hold.renew();
-    const unordered = { orderingKeys: [], deliveryIds: [], aggregates: '[]', recentId: null, queuedByOthers: null };
+    const unordered = { orderingKeys: [], deliveryIds: [], aggregates: '[]', recentId: null, destinationState: null };
     const values = sql.QUEUE_BACKFILLED.values({
       destination: selection.destination,
       operation,
@@ -235,7 +236,10 @@ export class BackfillRun {
     } = await this.store.writer.transaction(async (client) => {
       // Otherwise a newer event could commit and be delivered between the snapshot of the batch and its commit.
       if (order !== undefined) await client.query(sql.EXCLUDE_CLAIMS_SQL, [selection.destination, order.orderingKeys]);
-      return client.query(sql.queueBackfilledSql(this.store.names, this.settings), values);
+      const result = await client.query(sql.queueBackfilledSql(this.store.names, this.settings), values);
+      const added = MOVE_FORWARD.values({ destination: selection.destination, eventIds, operation });
+      if (order !== undefined) await client.query(moveForwardSql(this.store.names), added);
+      return result;
     });
     this.result.queued += Number(row?.queued);
     onBatch(this.result.queued);

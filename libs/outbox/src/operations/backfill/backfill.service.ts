@@ -1,5 +1,5 @@
 import { checkFilter } from '../../core/manual-changes/filters.js';
-import { checkChange, type ManualChange, operationValues } from '../../core/manual-changes/manual-change.js';
+import { checkChange, type ManualChange, operationValues, rateOf } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
@@ -10,7 +10,7 @@ import * as sql from './backfill.sql.js';
 import { BackfillRun, type BackfillStore, type Selection } from './backfill-run.js';
 import { DISMISS_GAP, dismissGapSql, endFilledGapSql } from './missed-events.sql.js';
 
-const FILTER = ['destination', 'types', 'emittedBefore', 'emittedAfter'] as const;
+const FILTER = ['destination', 'types', 'emittedBefore', 'emittedAfter', 'replaces'] as const;
 
 /** Selects the stored events that a destination never had. */
 export interface BackfillFilter {
@@ -20,6 +20,8 @@ export interface BackfillFilter {
   /** Compared with the time at which the event was emitted. */
   readonly emittedBefore?: Date;
   readonly emittedAfter?: Date;
+  /** The former name of a renamed destination, which must be paused. Selects only the events that still wait for it. */
+  readonly replaces?: string;
 }
 
 /** What a backfill would send. */
@@ -127,11 +129,23 @@ export class BackfillService {
   }
 
   /** @internal How many events of these types from before `emittedAfter` the destination never had. */
-  async countOlder({ destination, types, emittedAfter }: BackfillFilter): Promise<number> {
+  async countOlder({ emittedAfter, ...filter }: BackfillFilter): Promise<number> {
     if (emittedAfter === undefined) return 0;
     const { reader, names } = this.store;
-    const values = sql.COUNT_LACKING.values(this.selectionOf({ destination, types, emittedBefore: emittedAfter }));
+    const values = sql.COUNT_LACKING.values(this.selectionOf({ ...filter, emittedBefore: emittedAfter }));
     return Number((await reader.query(sql.countLackingSql(names), values)).rows[0]?.count);
+  }
+
+  /** @internal The types of the events that a replaced destination has yet to take. @throws ConfigurationError unless it is paused. */
+  async typesWaitingFor(replaced: string): Promise<readonly string[]> {
+    const { reader, names } = this.store;
+    const [row] = await queryRows<{ isPaused: boolean; types: string[] }>(reader, sql.describeReplacedSql(names), [
+      replaced,
+    ]);
+    if (row?.isPaused) return row.types;
+    throw new ConfigurationError(
+      `${JSON.stringify(replaced)} is not a paused destination, so both names could handle its events. Check the name, and pause it. Nothing was changed.`,
+    );
   }
 
   /** @internal What a replay of the `discarded` events of a preview must select; undefined if there is none. */
@@ -164,7 +178,11 @@ export class BackfillService {
     const total = allowOutOfOrder ? count : count - outOfOrder;
     if (total === 0) return this.endFilledGap(checked, { queued: 0, outOfOrder, unsettled: 0 });
 
-    const entry = operationValues(change, { ...checked, ...(allowOutOfOrder && { allowOutOfOrder }) });
+    const entry = operationValues(change, {
+      ...checked,
+      ...rateOf(perSecond),
+      ...(allowOutOfOrder && { allowOutOfOrder }),
+    });
     const { rows } = await this.store.reader.query(beginOperationSql(this.store.names, 'backfill'), entry);
     const onBatch = (queued: number): void => {
       this.emitted.announce(checked.destination);
@@ -218,8 +236,8 @@ export class BackfillService {
     return { ...this.selectionOf(filter), ...(!hasEnded && { emittedBefore: now }) };
   }
 
-  private selectionOf({ destination, types, emittedAfter, emittedBefore }: BackfillFilter): Selection {
-    return { destination, types, emittedAfter, emittedBefore, optOuts: this.store.optOuts };
+  private selectionOf({ destination, types, emittedAfter, emittedBefore, replaces }: BackfillFilter): Selection {
+    return { destination, types, emittedAfter, emittedBefore, replaces, optOuts: this.store.optOuts };
   }
 
   private async check(action: string, given: BackfillFilter): Promise<BackfillFilter> {
@@ -230,6 +248,7 @@ export class BackfillService {
     if (emittedAfter !== undefined && emittedBefore !== undefined && emittedAfter >= emittedBefore)
       throw new ConfigurationError('The time range is empty: its start must be earlier than its end.');
     refuseWebhookDestination(destination);
+    if (filter.replaces !== undefined) await this.typesWaitingFor(filter.replaces);
     await requireDestination(this.store.reader, this.store.names, { action, destination, configured: this.configured });
     return filter;
   }

@@ -1,10 +1,11 @@
-import { isUnread } from '../../core/database/fragments.sql.js';
+import { isUnread, PENDING } from '../../core/database/fragments.sql.js';
 import { literal, namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { emitOrder, emitTime, insertDeliveries } from '../../core/emit/store/insert-deliveries.sql.js';
 import { addQueued } from '../audit/record-operation.js';
 import { keepsOrderAt } from './backfill-order.sql.js';
 import { BACKFILLED, isArchivedDelivery, wasBackfilled, wasGiven } from './backfill-records.sql.js';
+import { pausedAt, waitsInPause } from './paused-queue.sql.js';
 
 const WEBHOOK_MESSAGES = 'customer-webhooks';
 
@@ -27,6 +28,7 @@ const SELECTION = {
   types: 'text[]',
   emittedAfter: 'timestamptz',
   emittedBefore: 'timestamptz',
+  replaces: 'text',
 } as const;
 const ORDERED_SELECTION = { ...SELECTION, optOuts: 'jsonb' } as const;
 const PAGE = { ...ORDERED_SELECTION, limit: 'int', afterId: 'uuid' } as const;
@@ -52,7 +54,7 @@ export const QUEUE_BACKFILLED = namedParameters({
   aggregates: 'json',
   optOuts: 'jsonb',
   recentId: 'uuid',
-  queuedByOthers: 'bigint',
+  destinationState: 'text',
   allowOutOfOrder: 'boolean',
 });
 
@@ -60,17 +62,29 @@ const MOST_EXAMPLES = 5;
 /** A command with this many event ids fits into the 8,191 characters of a Windows command line. */
 const MOST_IDS = 200;
 
-/** A condition on `e`: it has one of the types, and is in the period. */
-function isMatching(p: typeof COUNT_LACKING.placeholders): string {
+/** A query: each `event_id` that the destination has yet to take in its order. */
+function unfinishedAt(names: OutboxNames, destination: string): string {
+  return `select event_id from ${names.delivery} where destination = ${destination} and (status = ${PENDING} or holds_key)`;
+}
+
+/** One row: whether destination $1 `is_paused`, and the `types` of the events that it has yet to take. Locks nothing. */
+export function describeReplacedSql(names: OutboxNames): string {
+  return `select ${pausedAt(names, '$1')} is not null as is_paused,
+  array(select distinct type::text from ${names.event} where id in (${unfinishedAt(names, '$1')})) as types`;
+}
+
+/** A condition on `e`: it has one of the types, is in the period, and is unfinished at a destination that is replaced. */
+function isMatching(names: OutboxNames, p: typeof COUNT_LACKING.placeholders): string {
   return `e.type = any (${p.types})
     and (${p.emittedAfter} is null or e.created_at >= ${p.emittedAfter})
     and (${p.emittedBefore} is null or e.created_at < ${p.emittedBefore})
+    and (${p.replaces} is null or e.id in (${unfinishedAt(names, p.replaces)}))
     and ${IS_APPLICATION_EVENT}`;
 }
 
 /** A condition on `e`. Events that an earlier backfill has queued still match. */
-function isSelected(p: typeof COUNT_LACKING.placeholders): string {
-  return `${isMatching(p)} and ${p.destination} <> all (e.destinations)`;
+function isSelected(names: OutboxNames, p: typeof COUNT_LACKING.placeholders): string {
+  return `${isMatching(names, p)} and ${p.destination} <> all (e.destinations)`;
 }
 
 /** A subquery: each `event_id` whose delivery to the destination was discarded. A replay deletes those rows of the archive. */
@@ -89,14 +103,17 @@ function isOrdered(event: string, p: OrderParameters): string {
  * The query `newest`: for each aggregate in the query `selected`, the highest `sequence` and the latest emit times among the
  * events of any type that the destination was given in order. It reads the log, and needs `enable_nestloop = off` to do that only
  * once whatever the statistics say.
+ *
+ * @param condition on such an event `n`, which otherwise does not count.
  */
-function newestGiven(names: OutboxNames, p: OrderParameters): string {
+export function newestGiven(names: OutboxNames, p: OrderParameters, condition = 'true'): string {
   return `newest as materialized (
   select s.aggregatetype, s.aggregateid, max(n.sequence) as sequence, max(n.created_at) as at,
     max(n.created_at) filter (where n.sequence is null) as unnumbered_at
   from (select aggregatetype, aggregateid, min(sequence) as first, min(created_at) as first_at from selected where is_ordered group by 1, 2) s
   join ${names.event} n on n.aggregatetype = s.aggregatetype and n.aggregateid = s.aggregateid
-  where case when (n.sequence > s.first or n.created_at > s.first_at) and ${isOrdered('n', p)} then ${wasGiven(names, 'n', p.destination)} end
+  where case when (n.sequence > s.first or n.created_at > s.first_at) and ${isOrdered('n', p)}
+    then ${wasGiven(names, 'n', p.destination)} and ${condition} end
   group by 1, 2
 )`;
 }
@@ -115,10 +132,10 @@ export function previewBackfillSql(names: OutboxNames): string {
   select e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at, x.event_id is not null as is_discarded,
     ${isOrdered('e', p)} as is_ordered
   from ${names.event} e left join ${discardedFor(names, p.destination)} x on x.event_id = e.id
-  where ${isMatching(p)} and (x.event_id is not null or not ${wasGiven(names, 'e', p.destination)})
+  where ${isMatching(names, p)} and (x.event_id is not null or not ${wasGiven(names, 'e', p.destination)})
 ), selected as not materialized (
   select type, aggregatetype, aggregateid, sequence, created_at, is_ordered from lacking where not is_discarded
-), ${newestGiven(names, p)}, overtaken as materialized (
+), ${newestGiven(names, p, `not ${waitsInPause(names, 'n', p.destination)}`)}, overtaken as materialized (
   select aggregatetype, aggregateid, count(*) as count from selected e join newest n using (aggregatetype, aggregateid)
   where e.is_ordered and ${IS_OVERTAKEN} group by 1, 2
 )
@@ -138,7 +155,7 @@ from (select type, count(*) as count, min(created_at) as oldest, max(created_at)
 export function countLackingSql(names: OutboxNames): string {
   const p = COUNT_LACKING.placeholders;
   return `select count(*)::float8 as count from ${names.event} e
-where ${isMatching(p)} and not ${wasGiven(names, 'e', p.destination)}`;
+where ${isMatching(names, p)} and not ${wasGiven(names, 'e', p.destination)}`;
 }
 
 /**
@@ -150,7 +167,7 @@ export function findDiscardedSql(names: OutboxNames): string {
   const p = PREVIEW_BACKFILL.placeholders;
   return `with discarded as materialized (
   select e.id, e.type, e.aggregatetype, e.aggregateid, e.sequence, e.created_at, ${isOrdered('e', p)} as is_ordered
-  from ${names.event} e join ${discardedFor(names, p.destination)} x on x.event_id = e.id where ${isMatching(p)}
+  from ${names.event} e join ${discardedFor(names, p.destination)} x on x.event_id = e.id where ${isMatching(names, p)}
 ), summary as materialized (
   select count(*)::float8 as count, bool_or(is_ordered) as has_ordered,
     case when min(type) = max(type) then min(type) end as type,
@@ -182,20 +199,22 @@ export function findBackfillSql(names: OutboxNames): string {
   return `select ${backfillsOf(names, '$1')} limit 1`;
 }
 
-function queuedByOthers(names: OutboxNames, destination: string, operation: string): string {
-  return `(select coalesce(sum(affected), 0) ${backfillsOf(names, destination)} and id <> ${operation})`;
+/** An expression: a text that changes when another backfill queues events for the destination, and when a pause begins or ends. */
+function destinationState(names: OutboxNames, destination: string, operation: string): string {
+  return `concat((select sum(affected) ${backfillsOf(names, destination)} and id <> ${operation} and affected > 0), ' ',
+    extract(epoch from ${pausedAt(names, destination)}))`;
 }
 
-/** One row: how many events other backfills than $2 have queued for destination $1. Locks nothing. */
-export function countQueuedByOthersSql(names: OutboxNames): string {
-  return `select ${queuedByOthers(names, '$1', '$2::int')}::text as count`;
+/** One row: that `state` of destination $1, as backfill $2 sees it. Locks nothing. */
+export function readDestinationStateSql(names: OutboxNames): string {
+  return `select ${destinationState(names, '$1::text', '$2::int')} as state`;
 }
 
 /** The next page of selected events without an order, by primary key. Locks nothing; zero rows mean the end. */
 export function readUnorderedSql(names: OutboxNames): string {
   const p = READ_UNORDERED.placeholders;
   return `select e.id from ${names.event} e
-where ${isSelected(p)} and not ${isOrdered('e', p)} and (${p.afterId} is null or e.id > ${p.afterId})
+where ${isSelected(names, p)} and not ${isOrdered('e', p)} and (${p.afterId} is null or e.id > ${p.afterId})
   and not ${wasBackfilled(names, 'e', p.destination)}
 order by e.id limit ${p.limit}`;
 }
@@ -214,10 +233,10 @@ export function readOrderedSql(names: OutboxNames): string {
   return `with selected as materialized (
   select *, true as is_ordered from (
     select e.id, e.aggregatetype, e.aggregateid, e.sequence, e.wal_xid, e.created_at, ${emitTime('e')} as at from ${names.event} e
-    where ${isSelected(p)} and ${isOrdered('e', p)} and (${p.afterId} is null or (${aggregate}) >= (${after}))) e
+    where ${isSelected(names, p)} and ${isOrdered('e', p)} and (${p.afterId} is null or (${aggregate}) >= (${after}))) e
   where ${p.afterId} is null or (${order}) > (${after}, ${p.afterTime}, coalesce(${p.afterSequence}, 0), ${p.afterId})
   order by ${order} limit ${p.limit}
-), ${newestGiven(names, p)}
+), ${newestGiven(names, p, `not ${waitsInPause(names, 'n', p.destination)}`)}
 select e.id, e.aggregatetype as aggregate_type, e.aggregateid as aggregate_id, e.sequence::text, to_json(e.at) #>> '{}' as at,
   coalesce((select c.sequence from ${names.aggregate} c
     where c.aggregatetype = e.aggregatetype and c.aggregateid = e.aggregateid), 0)::text as counter,
@@ -251,7 +270,7 @@ export const EXCLUDE_CLAIMS_SQL =
  *
  * One of the `aggregates` is unsettled, and gets nothing, unless it is certain that the destination was given no newer event
  * since its page was read: no transaction holds its counter, every event beyond its `counter` is found after `recentId`, no
- * newer one from there on was routed to the destination, and no other backfill has written. The counters are locked until the
+ * newer one from there on was routed to the destination, no other backfill has written, and no pause has begun or ended. The counters are locked until the
  * commit, and locked ones are skipped. An event that has no counter and commits meanwhile is behind the reserved ids.
  *
  * Returns one row: the number `queued`, and the keys of the `unsettled` aggregates.
@@ -273,12 +292,12 @@ export function queueBackfilledSql(names: OutboxNames, entry: { readonly mayList
   from json_to_recordset(${p.aggregates}) as g(key bigint, type text, id text, counter bigint, sequence bigint, at timestamptz)
 ), recent as materialized (
   select n.aggregatetype, n.aggregateid, n.sequence, n.created_at,
-    ${p.destination} = any (n.destinations) and ${isOrdered('n', p)} as was_given
+    ${p.destination} = any (n.destinations) and ${isOrdered('n', p)} and not ${waitsInPause(names, 'n', p.destination)} as was_given
   from ${names.event} n where n.id >= ${p.recentId} and (n.aggregateid in (select id from aggregates)) is true
 ), unsettled as materialized (
   select g.key from aggregates g left join recent r on r.aggregatetype = g.type and r.aggregateid = g.id
   group by g.key, g.latest, g.counter
-  having ${queuedByOthers(names, p.destination, p.operation)} <> ${p.queuedByOthers}
+  having ${destinationState(names, p.destination, p.operation)} <> ${p.destinationState}
     or (g.latest is distinct from g.counter and g.latest - g.counter is distinct from count(*) filter (where r.sequence > g.counter))
     or bool_or(r.was_given and coalesce(r.sequence > g.sequence, r.created_at > g.at))
 ), asked as materialized (

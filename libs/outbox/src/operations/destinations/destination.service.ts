@@ -2,7 +2,7 @@ import { SqlClient } from '../../core/database/sql.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { checkChange, type ManualChange } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
-import { wholeNumber } from '../../core/support/options.js';
+import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './destinations.sql.js';
@@ -88,16 +88,19 @@ export class DestinationService {
   /**
    * Stops claims for the destination within a second. Deliveries in flight finish, and new events are still stored.
    *
+   * @param options.isNew accepts the name of a listener or destination that is not deployed yet.
    * @returns false if it was already paused.
    * @throws ConfigurationError for an unknown destination, or a change without a name or a reason.
    */
-  async pause(destination: string, change: ManualChange): Promise<boolean> {
-    await this.check('pause', destination, change);
+  async pause(destination: string, change: ManualChange, options: { readonly isNew?: boolean } = {}): Promise<boolean> {
+    checkOptions('pause()', options, { isNew: 'boolean' });
+    const isValidName = /^[^\0]{1,100}$/u.test(destination);
+    await this.check('pause', destination, change, options.isNew && isValidName ? [destination] : this.configured);
     return this.apply(sql.pauseDestinationSql(this.names), destination, change);
   }
 
   /**
-   * Resumes delivery within a second.
+   * Resumes delivery within a second. Events that an operator has queued at a rate are sent at that rate.
    *
    * @returns false if it was not paused.
    * @throws ConfigurationError for an unknown destination, or a change without a name or a reason.
@@ -141,9 +144,14 @@ export class DestinationService {
     return (await this.client.query(statement, values)).rows.length > 0;
   }
 
-  private async check(action: string, destination: string, change: ManualChange): Promise<void> {
+  private async check(
+    action: string,
+    destination: string,
+    change: ManualChange,
+    configured = this.configured,
+  ): Promise<void> {
     checkChange(action, change);
-    await requireDestination(this.client, this.names, { action, destination, configured: this.configured });
+    await requireDestination(this.client, this.names, { action, destination, configured });
   }
 }
 
