@@ -28,17 +28,21 @@ async function startApp(database: TypeOrmModuleOptions): Promise<TestingModule> 
   return module;
 }
 
-/** Processes five events and makes three of them older than the window; returns what is left after pruning. */
+/** Processes six events and makes four of them older than the window; returns what is left after pruning. */
 async function pruneOld(module: TestingModule, age: string): Promise<{ pruned: number; left: string[] }> {
   const inbox = module.get(InboxService);
-  for (const id of ['a', 'b', 'c', 'd', 'e']) {
+  for (const id of ['a', 'b', 'c', 'd', 'e', 'parked']) {
     await inbox.process(
       { consumer: 'shipping', event: { id, type: 'order.placed', payload: {} } },
       async () => undefined,
     );
   }
   const dataSource = module.get<DataSource>(getDataSourceToken());
-  await dataSource.query(`update processed_events set processed_at = ${age} where event_id in ('a', 'b', 'd')`);
+  await dataSource.query(
+    `update processed_events set processed_at = ${age} where event_id in ('a', 'b', 'd', 'parked')`,
+  );
+  await dataSource.query(`insert into processed_events_failed (consumer_name, message_id, last_error, parked_at)
+    values ('shipping', 'parked', 'an earlier copy failed', ${age})`);
   const { records: pruned } = await module.get(InboxRetentionService).prune({ batchSize: 2 });
   const rows: { event_id: string }[] = await dataSource.query(
     'select event_id from processed_events order by event_id',
@@ -47,19 +51,19 @@ async function pruneOld(module: TestingModule, age: string): Promise<{ pruned: n
 }
 
 describe('inbox records that are older than the deduplication window', () => {
-  it('are pruned in batches on PostgreSQL, and newer records are kept', async () => {
+  it('are pruned in batches on PostgreSQL, except those of which a copy is parked', async () => {
     const database = await createMigratedDatabase();
     const module = await startApp({ type: 'postgres', url: database.url });
-    expect(await pruneOld(module, "now() - interval '25 hours'")).toEqual({ pruned: 3, left: ['c', 'e'] });
+    expect(await pruneOld(module, "now() - interval '25 hours'")).toEqual({ pruned: 3, left: ['c', 'e', 'parked'] });
     await module.close();
     await database.drop();
   });
 
-  it('are pruned in batches on SQLite, and newer records are kept', async () => {
+  it('are pruned in batches on SQLite, except those of which a copy is parked', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'inbox-retention-'));
     const module = await startApp({ type: 'better-sqlite3', driver: Database, database: join(folder, 'inbox.sqlite') });
     const age = "strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '-25 hours')";
-    expect(await pruneOld(module, age)).toEqual({ pruned: 3, left: ['c', 'e'] });
+    expect(await pruneOld(module, age)).toEqual({ pruned: 3, left: ['c', 'e', 'parked'] });
     await module.close();
     await rm(folder, { recursive: true });
   });

@@ -27,6 +27,8 @@ export interface InboxMessage {
   readonly onStale?: StalePolicy | undefined;
   /** @internal The sender has delivered this very event. An event that a handler passes to `process()` may be another one. */
   readonly isDelivery?: true;
+  /** @internal See `ProcessedEntry`. */
+  readonly aggregateDigest?: string | undefined;
 }
 
 /** The outcome of `process()`: `processed` if this call ran the handler, or `duplicate` if an earlier call did. */
@@ -46,7 +48,7 @@ const MAX_PENDING_CHARACTERS = 16_384;
  *
  * @throws InboxRefusedError (400)
  */
-export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEntry {
+export function toProcessedEntry({ consumer, event, aggregateDigest }: InboxMessage): ProcessedEntry {
   requireText('consumer', consumer, MAX_CONSUMER_CHARACTERS);
   requireText('event id', event.id, MAX_ID_CHARACTERS);
   if (isPlaceholderId(event.id)) {
@@ -59,7 +61,7 @@ export function toProcessedEntry({ consumer, event }: InboxMessage): ProcessedEn
   const { id: eventId, type } = event;
   const former = 'formerStableContent' in event ? event.formerStableContent : undefined;
   const formerDigest = former === undefined ? undefined : contentDigest({ type, payload: former });
-  return { consumer, eventId, eventType: type, contentDigest: contentDigest(event), formerDigest };
+  return { consumer, eventId, eventType: type, contentDigest: contentDigest(event), formerDigest, aggregateDigest };
 }
 
 /** Stands in a stored event for a `stableContent` that is part of its payload. */

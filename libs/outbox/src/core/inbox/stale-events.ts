@@ -6,9 +6,9 @@ import { ConfigurationError, InboxRefusedError, NonRetryableError } from '../sup
 import { logLine } from '../support/log-text.js';
 import { wallClockMs } from '../support/timing.js';
 import type { InboxTelemetry } from '../telemetry/inbox-telemetry.js';
-import type { InboxMessage } from './inbox-message.js';
+import type { InboxMessage, StalePolicy } from './inbox-message.js';
 import type { AppliedPosition } from './store/applied-position.js';
-import type { InboxStore } from './store/inbox-store.js';
+import { aggregateDigest, type InboxStore } from './store/inbox-store.js';
 
 const PARKING_REASONS: Readonly<Record<Exclude<EventAge, 'next'>, string>> = {
   older: 'is stale',
@@ -113,6 +113,22 @@ interface Position {
 /** Identifies the aggregate of an event that must wait for the earlier ones. Undefined for any other event. */
 export function orderedAggregateOf(event: Partial<ReceivedEvent> | undefined): string | undefined {
   return event !== undefined && keepsOrder(event) ? aggregateOf(event) : undefined;
+}
+
+/**
+ * The digest of the aggregate of an ordered event that has no position, if its handler can park events and cares for their order.
+ * Only an outbox sends such events, so their ids ascend with time. A listener's events wait in the outbox instead.
+ */
+export function unnumberedAggregateOf(
+  {
+    form,
+    ordered,
+    onStale,
+  }: { readonly form: unknown; readonly ordered?: boolean | undefined; readonly onStale?: StalePolicy | undefined },
+  event: ReceivedEvent,
+): string | undefined {
+  const caresForOrder = form === undefined && ordered !== false && onStale !== 'apply';
+  return caresForOrder && event.isOrdered && event.sequence === undefined ? aggregateDigest(event) : undefined;
 }
 
 function aggregateOf({ source, aggregateType, aggregateId }: Partial<ReceivedEvent>): string | undefined {

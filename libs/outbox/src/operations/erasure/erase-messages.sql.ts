@@ -12,7 +12,7 @@ where parked_at is not null and aggregate_digest is null and id > $1 order by id
 /** Counts parked messages with digest $1, results with digest $2, and results and errors with no digest. One row. */
 export function countErasableSql({ failed, processed }: InboxNames): string {
   return `select (select count(*) from ${failed} where aggregate_digest = $1 and parked_at is not null) as parked,
-  (select count(*) from ${processed} where aggregate_digest = $2) as results,
+  (select count(*) from ${processed} where aggregate_digest = $2 and result is not null) as results,
   (select count(*) from ${processed} where aggregate_digest is null and result is not null)
     + (select count(*) from ${failed} where aggregate_digest is null and parked_at is null) as unattributed`;
 }
@@ -34,7 +34,13 @@ export function eraseFailuresSql({ failed }: InboxNames): string {
 
 /** Removes the results with digest $1. The records stay, so a redelivery is still a duplicate. One row for each. */
 export function eraseResultsSql({ processed }: InboxNames): string {
-  return `update ${processed} set result = null, aggregate_digest = null where aggregate_digest = $1 returning event_id`;
+  return `update ${processed} set result = null, aggregate_digest = null where aggregate_digest = $1 and result is not null
+returning event_id`;
+}
+
+/** Removes the digest $1 from the records that have no result. One row for each. */
+export function eraseDigestsSql({ processed }: InboxNames): string {
+  return `update ${processed} set aggregate_digest = null where aggregate_digest = $1 returning event_id`;
 }
 
 /** The audit entries that name messages. Reads the whole audit log and locks nothing. */

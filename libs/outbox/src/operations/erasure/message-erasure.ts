@@ -53,10 +53,11 @@ export class MessageErasure {
     for (const id of own) await query(queries.attributeMessageSql, digest, id);
     // Erase the stored results first. That takes longest, and the next statements find any message parked meanwhile.
     const results = await query(queries.eraseResultsSql, digest);
+    const records = await query(queries.eraseDigestsSql, digest);
     const failing = await query(queries.eraseFailuresSql, digest);
     const parked = await query(queries.eraseParkedSql, digest);
 
-    const ids = new Set([...failing, ...results].map((row) => row.message_id ?? row.event_id));
+    const ids = new Set([...failing, ...results, ...records].map((row) => row.message_id ?? row.event_id));
     for (const entry of await query(queries.listMessageOperationsSql)) {
       const { messageIds = [] }: { messageIds?: string[] } = JSON.parse(String(entry.details));
       if (messageIds.some((id) => ids.has(id))) await query(queries.eraseOperationSql, entry.id);

@@ -10,8 +10,9 @@ import type {
 } from '../../brokers/shared/parking/failed-message-store.js';
 import { brokerServicesOf } from '../../brokers/shared/parking/failed-messages.js';
 import { peekJson, quoteRoundedNumbers } from '../../core/event/json.js';
-import { allowedOutOfOrder } from '../../core/event/out-of-order.js';
+import { allowedOutOfOrder, allowsOutOfOrder, STALE_STEP } from '../../core/event/out-of-order.js';
 import { MASK, marksOf, maskFields } from '../../core/event/sensitive.js';
+import type { ApplyEvent } from '../../core/inbox/apply-event.js';
 import type { InboxHandlers, RegisteredHandler } from '../../core/inbox/discovery/inbox-handlers.js';
 import { receivedPaths } from '../../core/inbox/failure.js';
 import type { GuardedHandler } from '../../core/inbox/guarded-handler.js';
@@ -19,10 +20,11 @@ import { InboundMessage, type Sender } from '../../core/inbox/inbound-message.js
 import { isRealType } from '../../core/inbox/inbox-source.js';
 import type { HandlerCaller } from '../../core/inbox/nest/handler-caller.js';
 import { applyWithoutRequest, readUncommitted, sourceOfRoute } from '../../core/inbox/routes/uncommitted-event.js';
+import { unnumberedAggregateOf } from '../../core/inbox/stale-events.js';
 import { checkFilter, PARKED_FILTER } from '../../core/manual-changes/filters.js';
 import type { ManualChange } from '../../core/manual-changes/manual-change.js';
 import { runDetached } from '../../core/support/background.js';
-import { ConfigurationError } from '../../core/support/errors.js';
+import { ConfigurationError, NonRetryableError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { isEncodedPacket, peekMessage } from '../../formats/read-message.js';
 import { isNestPacket } from '../../formats/sources.js';
@@ -105,7 +107,7 @@ export class ParkedMessageService {
         // Read each at its turn: the bodies may not fit in memory, and one may be discarded or erased meanwhile.
         const [message] = await this.list({ ids: [id] });
         if (message === undefined) continue;
-        if (await runDetached(() => redriveMessage(message, this.handlers, this.caller, options))) {
+        if (await runDetached(() => redriveMessage(message, this.store, this.handlers, this.caller, options))) {
           await this.store.remove({ ids: [message.id] });
           processed.push(message.id);
         } else {
@@ -163,6 +165,7 @@ function takesMarkedClass({ knownClasses = [] }: GuardedHandler, { eventType }: 
  */
 async function redriveMessage(
   parked: ParkedMessage,
+  store: FailedMessageStore,
   handlers: InboxHandlers,
   caller: HandlerCaller,
   { allowOutOfOrder }: RedriveOrder,
@@ -180,8 +183,9 @@ async function redriveMessage(
     };
     const attempts = new AttemptWatch(handler.inbox);
     const sender = { ...parkedAsSender(parked, handler, caller, attempts), ...asRoute };
+    const apply = unlessOvertaken(asRoute?.apply ?? attempts.apply, store);
     const readAllowed: Sender['read'] = async (source) => allowedOutOfOrder(await sender.read(source));
-    const message = new InboundMessage(handler, allowOutOfOrder ? { ...sender, read: readAllowed } : sender);
+    const message = new InboundMessage(handler, { ...sender, apply, ...(allowOutOfOrder && { read: readAllowed }) });
     const context = contextOf(parked, () => attempts.reject([handler]));
     try {
       await caller.prepare(instance, method, { skipsEnhancers: asRoute !== undefined })(
@@ -199,6 +203,21 @@ async function redriveMessage(
     isIgnoredByAll &&= message.outcome === 'ignored';
   }
   return isIgnoredByAll;
+}
+
+/** Fails an unnumbered event that a newer one has passed while it was parked. The inbox itself compares numbered events. */
+function unlessOvertaken(apply: ApplyEvent, store: FailedMessageStore): ApplyEvent {
+  return (handler, event, call) =>
+    apply(handler, event, async (input) => {
+      const { consumer } = handler;
+      const digest = allowsOutOfOrder(event) ? undefined : unnumberedAggregateOf(handler, event);
+      const newer =
+        digest && input.manager && (await store.findNewer(input.manager, { consumer, messageId: event.id }, digest));
+      if (!newer) return call(input);
+      throw new NonRetryableError(
+        `Event ${event.id} is stale: consumer "${consumer}" has applied the newer event ${newer} of the same aggregate. ${STALE_STEP}`,
+      );
+    });
 }
 
 /** Finds the handlers to try. A message parked without a type may be readable now, so any handler may fit. */
@@ -236,7 +255,6 @@ function parkedAsSender(
   return {
     rejectsOtherTypes: handler.source === undefined && isEncodedPacket(parked),
     read: (source) => readBrokerMessage(parked, source),
-    apply: attempts.apply,
     attemptOf: async ({ consumer }, event, manager) => ({
       number: await brokerServicesOf(inbox).failures.attemptNumber(manager(), consumer, event.id),
       signal: attempts.takeSignal(),

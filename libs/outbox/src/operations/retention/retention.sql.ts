@@ -69,7 +69,7 @@ select count(*)::int as pruned, (select max(place)::text from old) as place from
 export function pruneProcessedEventsSql(names: InboxNames): string {
   return `with old as (
   select p.consumer_name, p.event_id from ${names.processed} p
-  where p.processed_at < now() - $1 * interval '1 millisecond'
+  where p.processed_at < now() - $1 * interval '1 millisecond' and ${hasNoParkedCopy(names)}
   order by p.processed_at limit $2 for update skip locked
 ), pruned as (
   delete from ${names.processed} p using old
@@ -77,6 +77,12 @@ export function pruneProcessedEventsSql(names: InboxNames): string {
   returning 1 as pruned
 )
 select pruned from pruned`;
+}
+
+/** A condition on the record `p`. While a copy of its event is parked, only the record keeps a redrive from applying it twice. */
+function hasNoParkedCopy({ failed }: InboxNames): string {
+  return `not exists (select 1 from ${failed} f
+    where f.consumer_name = p.consumer_name and f.message_id = p.event_id and f.parked_at is not null)`;
 }
 
 /**
@@ -100,7 +106,7 @@ select count(*)::int as pruned, to_json(max(processed_at)) #>> '{}' as place fro
 /** `pruneProcessedEventsSql` for SQLite: ?1 the age as a time modifier, ?2 the maximum number of records. */
 export function pruneProcessedEventsOnSqliteSql(names: InboxNames): string {
   return `delete from ${names.processed} where (consumer_name, event_id) in (
-  select consumer_name, event_id from ${names.processed}
-  where processed_at < strftime('%Y-%m-%dT%H:%M:%fZ', 'now', ?) order by processed_at limit ?)
+  select consumer_name, event_id from ${names.processed} p
+  where processed_at < strftime('%Y-%m-%dT%H:%M:%fZ', 'now', ?) and ${hasNoParkedCopy(names)} order by processed_at limit ?)
 returning 1 as pruned`;
 }

@@ -51,6 +51,7 @@ const POSTGRES = {
   count: queries.countFailureSql,
   defer: queries.deferMessageSql,
   countOf: queries.readFailureCountSql,
+  newer: queries.findNewerRecordSql,
   forget: queries.forgetFailureSql,
   park: queries.parkMessageSql,
   list: queries.listParkedSql,
@@ -67,6 +68,7 @@ const SQLITE: Dialect = {
   count: (names) => withQuestionMarks(queries.countFailureSql(names)),
   defer: (names) => withQuestionMarks(queries.deferMessageOnSqliteSql(names)),
   countOf: (names) => withQuestionMarks(queries.readFailureCountSql(names)),
+  newer: (names) => withQuestionMarks(queries.findNewerRecordSql(names)),
   forget: queries.forgetFailureOnSqliteSql,
   park: (names) => withQuestionMarks(queries.parkMessageOnSqliteSql(names)),
   list: queries.listParkedOnSqliteSql,
@@ -114,6 +116,20 @@ export class FailedMessageStore {
   async countOf(manager: EntityManager, { consumer, messageId }: FailedMessageKey): Promise<number> {
     const rows: SqlRow[] = await manager.query(this.dialect.countOf(this.names), [consumer, messageId]);
     return Number(rows[0]?.attempts ?? 0);
+  }
+
+  /** The id of a newer event of the aggregate that the consumer has processed, if any. Uses the handler's connection. */
+  async findNewer(
+    manager: EntityManager,
+    { consumer, messageId }: FailedMessageKey,
+    aggregateDigest: string,
+  ): Promise<string | undefined> {
+    const rows: { event_id: string }[] = await manager.query(this.dialect.newer(this.names), [
+      consumer,
+      messageId,
+      aggregateDigest,
+    ]);
+    return rows[0]?.event_id;
   }
 
   /** Like `countOf`, for use outside a handler. */

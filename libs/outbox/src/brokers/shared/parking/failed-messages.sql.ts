@@ -99,6 +99,14 @@ export function listParkedKeysOnSqliteSql({ failed }: InboxNames): string {
   return `select id, consumer_name, message_id, parked_at from ${failed} where ${PARKED_ON_SQLITE} order by id`;
 }
 
+/**
+ * A row if consumer $1 has processed an event with an id above $2 and the aggregate digest $3. Reads the consumer's newer records
+ * by primary key, and locks nothing.
+ */
+export function findNewerRecordSql({ processed }: InboxNames): string {
+  return `select event_id from ${processed} where consumer_name = $1 and event_id > $2 and aggregate_digest = $3 limit 1`;
+}
+
 /** The errors of the next 2,000 parked messages after id $1, by primary key. Locks nothing. No rows: the end. */
 export function listParkedErrorsSql({ failed }: InboxNames): string {
   return `select id, consumer_name, last_error, parked_at from ${failed} where parked_at is not null and id > $1 order by id limit 2000`;

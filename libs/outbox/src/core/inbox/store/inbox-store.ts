@@ -15,6 +15,8 @@ export interface ProcessedEntry {
   readonly contentDigest: Buffer;
   /** Another digest that a stored record of this event can have. It is never written. */
   readonly formerDigest?: Buffer | undefined;
+  /** Lets a redrive see that this event has passed a parked one. `recordAll` does not write it. */
+  readonly aggregateDigest?: string | undefined;
 }
 
 /** The limits that go with the statement of a record. */

@@ -6,6 +6,7 @@ export const RECORD_PARAMETERS = namedParameters({
   eventId: 'text',
   eventType: 'text',
   digest: 'bytea',
+  aggregateDigest: 'text',
   waitMs: 'text',
   idleLimitMs: 'text',
 });
@@ -33,8 +34,8 @@ export function recordProcessedEventSql(names: InboxNames): string {
   select current_setting('lock_timeout') as outer_timeout, set_config('lock_timeout', ${$.waitMs}, true) as inner_timeout,
     ${limitIdleTime($.idleLimitMs)} as idle_limit
 ), recorded as (
-  insert into ${names.processed} (consumer_name, event_id, event_type, content_digest)
-  select ${$.consumer}, ${$.eventId}, ${$.eventType}, ${$.digest} from bounded
+  insert into ${names.processed} (consumer_name, event_id, event_type, content_digest, aggregate_digest)
+  select ${$.consumer}, ${$.eventId}, ${$.eventType}, ${$.digest}, ${$.aggregateDigest} from bounded
   on conflict (consumer_name, event_id) do nothing
   returning 1
 ), outcome as materialized (
@@ -117,9 +118,9 @@ on conflict (consumer_name, aggregate_digest) do update set sequence =`;
 
 // The statements for SQLite. Each uses the primary key.
 
-/** Records an event. Parameters: consumer, event id, type and digest. No row: a record already exists. */
+/** Records an event. Parameters: consumer, event id, type and both digests. No row: a record already exists. */
 export function recordProcessedEventOnSqliteSql(names: InboxNames): string {
-  return `insert into ${names.processed} (consumer_name, event_id, event_type, content_digest) values (?, ?, ?, ?)
+  return `insert into ${names.processed} (consumer_name, event_id, event_type, content_digest, aggregate_digest) values (?, ?, ?, ?, ?)
 on conflict (consumer_name, event_id) do nothing returning 1 as is_recorded`;
 }
 

@@ -133,6 +133,7 @@ export class PostgresInboxStore implements InboxStore {
     const values = sql.RECORD_PARAMETERS.values({
       ...entry,
       digest,
+      aggregateDigest: entry.aggregateDigest ?? null,
       waitMs: lockTimeout(waitMs),
       idleLimitMs: idleLimitMs?.toString() ?? null,
     });

@@ -36,6 +36,7 @@ export class SqliteInboxStore implements InboxStore {
       eventId,
       eventType,
       contentDigest,
+      entry.aggregateDigest ?? null,
     ]);
     return rows.length === 1 ? { isRecorded: true } : { isRecorded: false, earlier: undefined };
   }

@@ -1,0 +1,52 @@
+import { NonRetryableError, ParkedMessageService } from 'nestjs-transactional-outbox';
+import { describe, expect, it } from 'vitest';
+import { PATIENT } from '../../../brokers/shared/server-harness.js';
+import { publishOne } from '../../transport/transport-events.js';
+import { REDIS } from './brokers.js';
+import { eventOf, openLedger } from './ledger.js';
+
+/** Sends unnumbered events with ascending ids, as an outbox does. The steps in `failing` are parked. */
+async function start(steps: readonly string[], failing: readonly string[], { isOrdered = true, consumer = {} } = {}) {
+  const [queue, ledger] = [await REDIS.open(), await openLedger()];
+  const broken = new Set(failing);
+  const work = (step: string): void => {
+    if (broken.delete(step)) throw new NonRetryableError('no address');
+  };
+  const parked = (await ledger.start(queue.consumer(), { work, consumer })).get(ParkedMessageService);
+  for (const [index, step] of steps.entries()) {
+    const event = eventOf(step);
+    const id = `01a2d2e4-b713-72cd-9542-a7274bbef76${index}`;
+    await publishOne(queue.transport, {
+      ...event,
+      envelope: { ...event.envelope, id, sequence: undefined, isOrdered },
+    });
+  }
+  await expect.poll(ledger.effects, PATIENT).toHaveLength(steps.length - failing.length);
+  await expect.poll(() => parked.list(), PATIENT).toHaveLength(failing.length);
+  return { parked, effects: ledger.effects };
+}
+
+describe.skipIf(REDIS.mayLack)('a parked event without a sequence', () => {
+  it('stays parked as stale if a newer one has passed it, unless the operator allows it', async () => {
+    const { parked, effects } = await start(['a:1', 'a:2'], ['a:1']);
+    expect(await parked.redrive()).toEqual({ processed: [], failed: [expect.any(String)] });
+    expect(await parked.list()).toMatchObject([{ error: expect.stringMatching(/is stale.*--allow-out-of-order/) }]);
+    await parked.redrive({}, {}, { allowOutOfOrder: true });
+    expect(await effects()).toEqual(['a:2', 'a:1']);
+  });
+
+  it('is redriven after older ones of its aggregate and newer ones of others', async () => {
+    const { parked, effects } = await start(['a:1', 'a:2', 'b:1'], ['a:1', 'a:2']);
+    await parked.redrive();
+    expect(await effects()).toEqual(['b:1', 'a:1', 'a:2']);
+  });
+
+  it.each([{ isOrdered: false }, { consumer: { ordered: false } }, { consumer: { onStale: 'apply' } }])(
+    'is redriven after a newer one with %j',
+    async (options) => {
+      const { parked, effects } = await start(['a:1', 'a:2'], ['a:1'], options);
+      await parked.redrive();
+      expect(await effects()).toEqual(['a:2', 'a:1']);
+    },
+  );
+});
