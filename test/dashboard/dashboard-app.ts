@@ -39,11 +39,13 @@ export interface DashboardAppOptions {
   readonly prepare?: (app: INestApplication) => void;
   /** What stands before `outbox` in the address; default nothing. */
   readonly prefix?: string;
+  /** That of another process of the application, which also drops it. */
+  readonly database?: TestDatabase;
 }
 
 /** A real application with an outbox and its page, which listens on a free port and dispatches when it is asked to. */
 export async function startDashboardApp(options: DashboardAppOptions = {}): Promise<DashboardApp> {
-  const database = await createMigratedDatabase();
+  const database = options.database ?? (await createMigratedDatabase());
   const shipping = new MemoryTransport();
   const destinations = { shipping: { transport: shipping }, ...options.destinations };
   const module = await Test.createTestingModule({
@@ -92,7 +94,7 @@ export async function startDashboardApp(options: DashboardAppOptions = {}): Prom
       }),
     async close() {
       await app.close();
-      await database.drop();
+      if (options.database === undefined) await database.drop();
     },
   };
 }

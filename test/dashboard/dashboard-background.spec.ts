@@ -83,8 +83,8 @@ describe('the background work of the dashboard', () => {
   it('rejects a replay of more events than the preview counted, and queues nothing', async () => {
     const before = await app.app.get(OperationLogService).list();
     const answer = await app.post('replay', { ...CHANGE, destination: 'shipping', atMost: 5, perSecond: 10 });
-    expect(answer.status).toBe(400);
-    expect(await answer.text()).toContain('more than 5 deliveries');
+    expect(answer.status).toBe(409);
+    expect(await answer.text()).toContain('More events match than the preview counted');
     expect(await app.app.get(OperationLogService).list()).toEqual(before);
   });
 

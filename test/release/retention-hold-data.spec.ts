@@ -65,7 +65,9 @@ describe.each(WRITTEN)('the retention holds in $dump of $release', (released) =>
 
   it('the repeated commands send the rest of their aggregates in order', async () => {
     await pruneAfter(50);
-    await app.module.get(ReplayService).replay({ destination: 'registry', aggregateId: 'held-by-replay' }, CHANGE);
+    await app.module
+      .get(ReplayService)
+      .replay({ destination: 'registry', aggregateId: 'held-by-replay' }, CHANGE, { allowRepeats: true });
     await app.module
       .get(BackfillService)
       .backfill({ destination: 'mirror', types: ['held-by-backfill.changed'] }, CHANGE);

@@ -64,6 +64,7 @@ it('resend() repeats a delivered message, and the log keeps 20 attempts and by d
   receiver.answerWith((_, index) => ({ status: 200 + index, body: 'private' }));
   await pay();
   const message = await newest(scene);
+  await query("update outbox_event set created_at = created_at - interval '31 days'"); // beyond the dedupe window
   for (let count = 0; count < 21; count += 1) {
     expect([await acme.resend(id, message.id), await acme.resend(id, message.id)]).toEqual([true, false]);
     await dispatch();

@@ -76,6 +76,7 @@ import {
 import { PartitionService } from './operations/partitions/partition.service.js';
 import { repairAtStart } from './operations/recovery/obstacles.js';
 import { outboxTables, TableRecovery } from './operations/recovery/table-recovery.js';
+import { InboxRetentionService } from './operations/retention/inbox-retention.service.js';
 import { RetentionService } from './operations/retention/retention.service.js';
 import { outboxRetentionLoop, RetentionLoop } from './operations/retention/retention-loop.js';
 import { WalEventRelay, warnOfWalOnly } from './wal/wal-event-relay.js';
@@ -121,8 +122,18 @@ function operatingProviders(
         options: ResolvedOptions,
         emitted: LocalNotifier<string>,
         partitions: PartitionService,
-      ) => createOutboxOperations({ ...observedOutbox(source, names, options), emitted, routing: options }, partitions),
-      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource)],
+        modules: ModulesContainer,
+      ) => {
+        // It cannot be injected, because the options of InboxModule may depend on these services.
+        const token = outboxToken(InboxRetentionService, dataSource);
+        const dedupeWindowMs = (): number | undefined =>
+          [...modules.values()]
+            .map(({ providers }) => providers.get(token)?.instance)
+            .find((inbox) => inbox instanceof InboxRetentionService)?.dedupeWindowMs;
+        const outbox = { ...observedOutbox(source, names, options), emitted, routing: options, dedupeWindowMs };
+        return createOutboxOperations(outbox, partitions);
+      },
+      inject: [DATA_SOURCE, NAMES, OPTIONS, EMITTED, outboxToken(PartitionService, dataSource), ModulesContainer],
     },
     ...Object.entries(OPERATOR_SERVICES)
       .filter(([, service]) => service !== PartitionService)

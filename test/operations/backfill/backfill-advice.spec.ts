@@ -126,7 +126,7 @@ describe('a backfill of events that were discarded', () => {
       code: 1,
       err: expect.stringContaining('3 selected events were discarded for late'),
     });
-    expect(err).toContain('even after newer events of their aggregates, so run it first');
+    expect(err).toContain('but not after newer events of their aggregates, so run it first');
     expect(err).not.toMatch(/has had every|--include-discarded|delivered before/);
     expect(await followAdvice(app, BOTH)).toHaveLength(1);
     expect(await app.received()).toEqual([...delivered, ...history]);

@@ -238,8 +238,8 @@ describe('retiring a destination', () => {
   });
 });
 
-describe('a replay without a destination', () => {
-  const REPLAY = ['replay', '--aggregate-id', 'a'];
+describe('a replay to a destination', () => {
+  const REPLAY = ['replay', '--destination', 'old'];
   const CONFIRMED = ['--reason', 'again', '--yes'];
   const WARNING = 'no dispatcher is known to have old';
   const OVERDUE = `update outbox_delivery set available_at = now() - interval '2 minutes';
@@ -263,9 +263,9 @@ describe('a replay without a destination', () => {
     await app.withoutOld(async (next) => {
       if (isRetired) await app.cli(...RETIRE);
       expect(await app.cli(...REPLAY, '--dry-run')).toMatchObject({ code: 0, err: expect.stringContaining(WARNING) });
-      expect(await app.cli(...REPLAY, '--destination', 'memory', '--dry-run')).toMatchObject({ code: 0, err: '' });
+      expect(await app.cli('replay', '--destination', 'memory', '--dry-run')).toMatchObject({ code: 0, err: '' });
       const replayed = await app.cli(...REPLAY, ...CONFIRMED);
-      expect(replayed).toMatchObject({ code: 0, out: '4 queued.\n', err: expect.stringContaining(WARNING) });
+      expect(replayed).toMatchObject({ code: 0, out: '2 queued.\n', err: expect.stringContaining(WARNING) });
       await next.dispatcher.drain();
       await app.database.query(OVERDUE);
 
@@ -294,7 +294,7 @@ describe('a replay without a destination', () => {
     const destinations = { old: { transport: new MemoryTransport() }, memory: { transport: app.memory } };
     const restored = await startOutboxApp({ database: app.database, outbox: { destinations } });
     await restored.dispatcher.drain().finally(() => restored.close());
-    expect(await app.cli(...REPLAY, ...CONFIRMED)).toEqual({ code: 0, out: '4 queued.\n', err: '' });
+    expect(await app.cli(...REPLAY, ...CONFIRMED)).toEqual({ code: 0, out: '2 queued.\n', err: '' });
   });
 
   it('does not make status suggest retiring one whose first dispatcher has yet to start', async () => {

@@ -138,6 +138,7 @@ describe.each<Completion>(['delete', 'keep', 'archive'])(
         'replay',
         '--all',
         '--include-discarded',
+        '--allow-out-of-order',
         '--reason=test',
         '--yes',
         '--url',

@@ -21,8 +21,6 @@ describe('the event log during an incident', () => {
   const found = async (filter: EventFilter): Promise<string[]> =>
     (await app.events.search(filter)).events.map(({ id }) => id);
   const audit = (): Promise<unknown> => app.app.get(OperationLogService).list();
-  const age = (): Promise<unknown> =>
-    app.database.query("update outbox_event set created_at = created_at - interval '40 days'");
   const CONFIRMED = ['--yes', '--reason', 'fixed'];
 
   it('finds events by each condition, with and without the index', async () => {
@@ -167,18 +165,6 @@ describe('the event log during an incident', () => {
       expect(await app.database.query(`select ${patternOf('$1')} as pattern`, [error])).toEqual([{ pattern }]);
     }
   });
-
-  it.each(['dead-letters redrive', 'replay'])(
-    'warns before %s of events older than the dedupe window',
-    async (command) => {
-      const warning = async (...args: string[]): Promise<string> =>
-        (await app.cli(...command.split(' '), '--all', '--dry-run', ...args)).err;
-      expect(await warning()).toBe('');
-      await age();
-      expect(await warning()).toContain('40 days old, and the default dedupe window is 30 days');
-      expect(await warning('--dedupe-window', '60d')).toBe('');
-    },
-  );
 
   it('rejects an invalid argument with its name, and changes nothing', async () => {
     for (const [message, args] of Object.entries({

@@ -94,16 +94,15 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.getByRole('row', { name: app.ids.scheduled }).getByText('Canceled').first().waitFor();
   });
 
-  it('an operator is warned before redriving failures older than the dedupe window, and sees the redrive in the audit log', async () => {
+  it('an operator redrives failures older than the dedupe window, sees that in the audit log, and must allow their replay', async () => {
     await app.database.query(
       "update outbox_event set created_at = now() - interval '25 days'; update processed_events_failed set parked_at = now() - interval '25 days'",
     );
-    const warning = '25 days old, and the dedupe window is 20 days';
+    const warning = 'older than the dedupe window of 20 days could be applied twice';
     await open('failures');
     for (const hasText of ['no VAT number', 'unknown SKU']) {
       const row = page.getByRole('row').filter({ hasText });
       await row.getByRole('button', { name: 'Redrive' }).click();
-      await page.getByText(warning).waitFor();
       await confirm(page, 'Redrive');
       await row.waitFor({ state: 'detached' });
     }
@@ -115,8 +114,12 @@ describe.skipIf(mayLackChromium)('events and failures in Chromium', { timeout: 1
     await page.getByRole('link', { name: 'Replay' }).click();
     await page.getByLabel('Aggregate id').fill('D-1');
     await page.getByRole('button', { name: 'Preview' }).click();
-    await page.getByRole('button', { name: 'Replay 2 events' }).click();
+    await page.getByText('Choose a destination').waitFor();
+    await page.getByRole('button', { name: 'Replay 1 event to' }).last().click();
     await page.getByText(warning).waitFor();
+    await page.getByLabel('Allow repeats').check();
+    await confirm(page, 'Replay');
+    await page.getByText('1 event queued again.').waitFor();
   });
 
   it('shows the error of a failure first, and its pattern only for a group of several', async () => {

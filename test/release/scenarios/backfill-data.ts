@@ -72,7 +72,9 @@ export function testBackfillData(released: ReleasedDatabase): void {
   });
 
   it('a replay and a redrive send backfilled events, but not the discarded one', async () => {
-    expect(await app.module.get(ReplayService).replay({ destination: 'index' }, CHANGE)).toBe(1);
+    expect(await app.module.get(ReplayService).replay({ destination: 'index' }, CHANGE, { allowRepeats: true })).toBe(
+      1,
+    );
     await app.module.get(DeadLetterService).redrive({ destination: 'index' }, CHANGE);
     expect((await received('index')).sort()).toEqual(['backfill-dead 1', 'backfill-replayed 1', 'backfilled 1']);
   });
@@ -102,7 +104,10 @@ export function testBackfillData(released: ReleasedDatabase): void {
     expect(await received('site')).toEqual(['retired-shared 1']);
     expect(await received('loyalty')).toEqual([]);
 
-    await app.module.get(ReplayService).replay({ destination: 'loyalty', includeDiscarded: true }, CHANGE);
+    await app.module.get(ReplayService).replay({ destination: 'loyalty', includeDiscarded: true }, CHANGE, {
+      allowRepeats: true,
+      allowOutOfOrder: true,
+    });
     expect((await received('loyalty')).sort()).toEqual(['retired-dead 1', 'retired-pending 1']);
   });
 

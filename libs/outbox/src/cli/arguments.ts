@@ -71,12 +71,27 @@ export function withRate(command: Command): Command {
   return command.option('--per-second <count>', 'maximum events per second', wholeNumber(1, 10_000));
 }
 
+export interface Repeats {
+  readonly allowRepeats?: boolean;
+  readonly dedupeWindow?: number;
+}
+
+export function withRepeats(command: Command): Command {
+  return command
+    .option('--allow-repeats', 'also send delivered events that are older than the dedupe window')
+    .option(
+      '--dedupe-window <duration>',
+      "the destination's (default: that of the configured inbox, or 30d)",
+      durationMs,
+    );
+}
+
 export interface OutOfOrder {
   readonly allowOutOfOrder?: boolean;
 }
 
 export function withOutOfOrder(command: Command): Command {
-  return command.option('--allow-out-of-order', 'let the inbox apply stale events');
+  return command.option('--allow-out-of-order', 'also apply events that newer ones of their aggregate have passed');
 }
 
 export function withAll(command: Command): Command {

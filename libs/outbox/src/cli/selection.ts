@@ -1,9 +1,7 @@
 import type { Command } from 'commander';
 import { CONDITIONS, ConditionKey } from '../core/manual-changes/filters.js';
-import { dedupeWarning } from '../operations/dedupe-warning.js';
 import { parseCause, parseIds } from '../operations/input/typed-text.js';
-import { durationMs, moment, withAll, withRecordedChange } from './arguments.js';
-import type { Invocation } from './command.js';
+import { moment, withAll, withRecordedChange } from './arguments.js';
 import type { Session } from './session.js';
 import { UsageError } from './terminal.js';
 
@@ -63,25 +61,4 @@ export async function requireKnownDestination(destination: string | undefined, s
   if (known.has(destination)) return;
   const names = [...known].sort().join(', ') || 'none yet';
   throw new UsageError(`${JSON.stringify(destination)} is not a destination. Known destinations: ${names}.`);
-}
-
-export interface DedupeWindowOptions {
-  readonly dedupeWindow?: number;
-}
-
-export function withDedupeWindow(command: Command): Command {
-  return command.option(
-    '--dedupe-window <duration>',
-    'warn about older events (default: that of the configured inbox, or 30d)',
-    durationMs,
-  );
-}
-
-/** Writes to standard error, so that the warning also appears with --yes and --json. */
-export function warnAboutAge(
-  { session, options, terminal }: Pick<Invocation<DedupeWindowOptions>, 'session' | 'options' | 'terminal'>,
-  times: readonly (Date | undefined)[],
-): void {
-  const warning = dedupeWarning(times, options.dedupeWindow ?? session.config?.inbox?.dedupeWindowMs);
-  if (warning !== undefined) terminal.log(warning);
 }

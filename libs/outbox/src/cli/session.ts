@@ -131,7 +131,9 @@ export class Session {
     await requireTables(dataSource, outboxComponent(names), this.given).catch(async (error: unknown) => {
       throw (await findComponents(this)).hasOutbox ? error : this.onlyInbox('database');
     });
-    this.services = outboxServices(dataSource, names, this.outboxOptions, (text) => this.terminal.log(text));
+    this.services = outboxServices(dataSource, names, this.outboxOptions, this.config?.inbox?.dedupeWindowMs, (text) =>
+      this.terminal.log(text),
+    );
     return this.services;
   }
 
@@ -265,6 +267,7 @@ function outboxServices(
   dataSource: DataSource,
   names: OutboxNames,
   options: ResolvedOptions | undefined,
+  dedupeWindowMs: number | undefined,
   log: (text: string) => void,
 ): OutboxServices {
   const client = new DataSourceClient(dataSource);
@@ -278,6 +281,7 @@ function outboxServices(
       destinations: [...(options?.destinations.keys() ?? [])],
       emitted,
       routing: options,
+      dedupeWindowMs: () => dedupeWindowMs,
     }),
     database: new DatabaseInspection(dataSource),
     vitalSigns: (destinations) => readVitalSigns(client, names, destinations),

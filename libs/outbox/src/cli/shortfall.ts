@@ -1,3 +1,5 @@
+import { printable } from '../core/support/log-text.js';
+import { describeOvertaken, type OvertakenEvent } from '../operations/overtaken-events.js';
 import { pluralize, type Terminal } from './terminal.js';
 
 /** Explains why a replay or a backfill that ran to its end has queued fewer events than its preview counted. */
@@ -6,4 +8,14 @@ export function warnAboutShortfall(terminal: Terminal, missing: number): void {
   terminal.log(
     `Warning: ${pluralize(missing, 'selected event')} could not be queued. This happens if retention or an erasure deletes an event meanwhile, or if another command queues it first.`,
   );
+}
+
+/** A line to append to the result of a redrive or a replay, or nothing. */
+export function leftOutText(overtaken: readonly OvertakenEvent[]): string {
+  const text = describeOvertaken(overtaken);
+  return text === undefined ? '' : `\n${printable(text)} To accept that, pass --allow-out-of-order.`;
+}
+
+export function leftOutData(overtaken: readonly OvertakenEvent[]): object {
+  return overtaken.length === 0 ? {} : { overtaken };
 }

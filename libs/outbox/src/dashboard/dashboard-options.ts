@@ -37,7 +37,7 @@ export interface OutboxDashboardOptions {
    * Host when the browser does not send Sec-Fetch-Site, as on plain HTTP.
    */
   readonly allowedOrigins?: readonly string[];
-  /** The consumers' shortest dedupe window in ms. Sending older events again shows a warning. Default: that of this application's inbox, or 30 days. */
+  /** The consumers' shortest dedupe window in ms. A replay of older events needs the operator's permission. Default: that of this application's inbox, or 30 days. */
   readonly dedupeWindowMs?: number;
   /**
    * Interval between chart samples, in ms; 100 to 60,000, default 5,000. Samples are taken only while a page is open.

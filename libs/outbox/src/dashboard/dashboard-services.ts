@@ -9,10 +9,9 @@ export interface DashboardServices extends OutboxOperations {
     | {
         readonly backlog: InboxBacklogService;
         readonly parked: ParkedMessageService;
-        readonly dedupeWindowMs: number | undefined;
       }
     | undefined;
-  /** The dedupe window of this outbox's consumers; undefined if unknown. */
+  /** The dedupe window of this outbox's consumers; undefined for that of the application's inbox. */
   readonly dedupeWindowMs: number | undefined;
 }
 

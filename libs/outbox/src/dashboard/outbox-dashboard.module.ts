@@ -4,7 +4,6 @@ import { outboxToken } from '../core/config/tokens.js';
 import { InboxBacklogService } from '../operations/health/inbox-health.service.js';
 import { OPERATOR_SERVICES } from '../operations/operations.js';
 import { ParkedMessageService } from '../operations/parked-messages/parked-message.service.js';
-import { InboxRetentionService } from '../operations/retention/inbox-retention.service.js';
 import { DashboardFigures } from './dashboard-figures.js';
 import { DashboardHistory } from './dashboard-history.js';
 import {
@@ -77,20 +76,15 @@ function servicesOf({ dataSource, inboxDataSource = dataSource, dedupeWindowMs }
     useFactory: (
       backlog: InboxBacklogService | undefined,
       parked: ParkedMessageService | undefined,
-      retention: InboxRetentionService | undefined,
       ...services: unknown[]
     ) => ({
       ...Object.fromEntries(Object.keys(OPERATOR_SERVICES).map((name, index) => [name, services[index]])),
-      inbox:
-        backlog === undefined || parked === undefined
-          ? undefined
-          : { backlog, parked, dedupeWindowMs: retention?.dedupeWindowMs },
-      dedupeWindowMs: dedupeWindowMs ?? retention?.dedupeWindowMs,
+      inbox: backlog === undefined || parked === undefined ? undefined : { backlog, parked },
+      dedupeWindowMs,
     }),
     inject: [
       optional(outboxToken(InboxBacklogService, inboxDataSource)),
       optional(outboxToken(ParkedMessageService, inboxDataSource)),
-      optional(outboxToken(InboxRetentionService, inboxDataSource)),
       ...Object.values(OPERATOR_SERVICES).map((service) => outboxToken(service, dataSource)),
     ],
   };

@@ -13,10 +13,12 @@ import { optOutsOf } from './backfill/backfill-order.sql.js';
 import { LogScanClient } from './backfill/log-scan-client.js';
 import { BlockedKeyService } from './dead-letters/blocked-key.service.js';
 import { DeadLetterService, PostgresDeadLetterStore } from './dead-letters/dead-letter.service.js';
+import { DedupeWindow } from './dedupe-window.js';
 import { DestinationService } from './destinations/destination.service.js';
 import { BetweenErasuresClient } from './erasure/postgres-event-erasure.js';
 import { BacklogService } from './health/backlog.service.js';
 import { OutboxHealthService } from './health/health.service.js';
+import { OvertakenEvents } from './overtaken-events.js';
 import { PartitionService } from './partitions/partition.service.js';
 import { PostgresLogConversion, PostgresPartitionStore } from './partitions/postgres-partition-store.js';
 import { type Obstacle, obstaclesOf } from './recovery/obstacles.js';
@@ -62,6 +64,8 @@ interface OperatedOutbox extends ObservedOutbox {
   readonly emitted: LocalNotifier<string>;
   /** Undefined for a CLI without a configuration. */
   readonly routing: Pick<Routing, 'destinations'> | undefined;
+  /** The dedupe window of the application's inbox, if it has one. Called only after the start. */
+  readonly dedupeWindowMs: () => number | undefined;
 }
 
 /**
@@ -71,7 +75,7 @@ interface OperatedOutbox extends ObservedOutbox {
  * @param partitions passed by the module, so that retention uses an overridden provider.
  */
 export function createOutboxOperations(
-  { dataSource, names, destinations, emitted, routing, dispatches, schedule }: OperatedOutbox,
+  { dataSource, names, destinations, emitted, routing, dispatches, schedule, dedupeWindowMs }: OperatedOutbox,
   partitions: PartitionService = createPartitionService(dataSource, names),
 ): OutboxOperations {
   const client = new DataSourceClient(dataSource);
@@ -84,15 +88,14 @@ export function createOutboxOperations(
   // A backfill starts with the oldest events, which retention could otherwise delete while they are being queued.
   const writer = new BetweenErasuresClient(dataSource, names, [retentionLockName]);
   const optOuts = optOutsOf(routing?.destinations);
+  const reader = new LogScanClient(dataSource);
+  const overtaken = new OvertakenEvents(reader, names, optOuts);
+  const window = new DedupeWindow(client, names, dedupeWindowMs);
   return {
-    backfills: new BackfillService(
-      { names, reader: new LogScanClient(dataSource), writer, optOuts },
-      destinations,
-      emitted,
-    ),
+    backfills: new BackfillService({ names, reader, writer, optOuts }, destinations, emitted),
     backlog: new BacklogService(client, names),
     blockedKeys: new BlockedKeyService(client, names, emitted),
-    deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted),
+    deadLetters: new DeadLetterService(new PostgresDeadLetterStore(client, names), emitted, overtaken, window),
     destinations: new DestinationService(client, names, destinations, emitted),
     events: new EventLogService(
       dataSource,
@@ -104,7 +107,15 @@ export function createOutboxOperations(
     operations: new OperationLogService(client, names),
     partitions,
     relay: new RelayService(relay, emitted),
-    replays: new ReplayService(client, names, new BetweenErasuresClient(dataSource, names), emitted, optOuts),
+    replays: new ReplayService(
+      client,
+      names,
+      new BetweenErasuresClient(dataSource, names),
+      emitted,
+      optOuts,
+      overtaken,
+      window,
+    ),
     retention: new RetentionService(
       client,
       names,

@@ -26,7 +26,7 @@ export class UnsentMessages {
 
     const since = new Date(sinceMs);
     const pace = perSecond === undefined ? {} : { perSecond, delayMs: Math.ceil((retried * 1000) / perSecond) };
-    await this.deadLetters.redrive({ ...ofEndpoint, createdAfter: since }, record, pace);
+    await this.deadLetters.redrive({ ...ofEndpoint, createdAfter: since }, record, { ...pace, allowRepeats: true });
     if (!discardSkipped) return;
     const reason = 'the messages were skipped when the endpoint was enabled';
     await this.deadLetters.discard({ ...ofEndpoint, createdBefore: since }, { ...record, reason });

@@ -315,9 +315,12 @@ export class TenantWebhooks {
 
     const record = { by: 'WebhooksModule', reason: 'the customer requested a retry' };
     const { id: queuedId, state } = message.deliveries.find(({ destination }) => destination === DESTINATION) ?? {};
-    if (state === 'dead' && queuedId !== undefined) return (await deadLetters.redrive({ ids: [queuedId] }, record)) > 0;
+    if (state === 'dead' && queuedId !== undefined)
+      return (await deadLetters.redrive({ ids: [queuedId] }, record, { allowRepeats: true })) > 0;
     if (state === 'delivered' && options.includeDelivered)
-      return (await replays.replay({ destination: DESTINATION, eventIds: [message.id] }, record)) > 0;
+      return (
+        (await replays.replay({ destination: DESTINATION, eventIds: [message.id] }, record, { allowRepeats: true })) > 0
+      );
     return (await events.retryNow({ destination: DESTINATION, eventId: message.id }, record)) > 0;
   }
 

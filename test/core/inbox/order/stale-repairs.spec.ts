@@ -52,8 +52,8 @@ async function emitSteps({ outbox, dispatcher }: OutboxApp, ...steps: number[]):
 
 async function run({ database, dispatcher }: OutboxApp, ...words: string[]): Promise<void> {
   const result = await outboxHere([...words, '--reason', 'test', '--yes'], { env: { DATABASE_URL: database.url } });
-  expect(result).toMatchObject({ code: 0 });
   await dispatcher.drain();
+  if (result.code !== 0) throw new Error(result.out + result.err);
 }
 
 async function withListener(options: OnOutboxEventOptions = {}, database?: OutboxApp['database']) {
@@ -95,14 +95,11 @@ describe.each([
   ['a listener', withListener],
   ['an HTTP route', startRoute],
 ])('a dead letter of %s that a later event has passed', (_, start) => {
-  it('dies again as stale, and is applied when the redrive allows it', async () => {
+  it('is left out, and is applied when the redrive allows it', async () => {
     const { applied, sender } = await start();
     await emitSteps(sender, 1, 2);
-    await run(sender, 'dead-letters', 'redrive', '--all');
+    await expect(run(sender, 'dead-letters', 'redrive', '--all')).rejects.toThrow('Left out: 1 event');
     expect(applied).toEqual([2]);
-    expect(await sender.module.get(DeadLetterService).list()).toMatchObject([
-      { error: expect.stringMatching(/is stale.*--allow-out-of-order/) },
-    ]);
     await run(sender, 'dead-letters', 'redrive', '--all', ALLOW);
     expect(applied).toEqual([2, 1]);
   });
@@ -112,9 +109,8 @@ describe.each([
     await emitSteps(sender, 1, 2);
     const replay = ['replay', '--destination', 'ledger', '--include-discarded'];
     await run(sender, 'dead-letters', 'discard', '--all');
-    await run(sender, ...replay);
+    await expect(run(sender, ...replay)).rejects.toThrow('Left out: 1 event');
     expect(applied).toEqual([2]);
-    await run(sender, 'dead-letters', 'discard', '--all');
     await run(sender, ...replay, ALLOW);
     expect(applied).toEqual([2, 1]);
   });
@@ -130,6 +126,8 @@ describe.each([
     await run(sender, 'replay', '--destination', 'ledger');
     await emit(6);
     expect(applied.splice(0)).toEqual([2, 3, 4, 5, 5, 6]);
+    const { out } = await outboxHere(['failures'], { env: { DATABASE_URL: sender.database.url } });
+    expect(out).toMatch(/add --allow-out-of-order to that command. To drop them:\n {2}outbox dead-letters discard/);
     await run(sender, 'dead-letters', 'redrive', '--all', ALLOW);
     expect(applied).toEqual([2, 3, 4]);
   });
@@ -167,7 +165,7 @@ it.each([{ ordered: false }, { onStale: 'apply' }, { onStale: 'apply', transacti
   async (options) => {
     const { applied, sender } = await withListener(options);
     await emitSteps(sender, 1, 2);
-    await run(sender, 'dead-letters', 'redrive', '--all');
+    await run(sender, 'dead-letters', 'redrive', '--all', ...('ordered' in options ? [] : [ALLOW]));
     expect(applied).toEqual([2, 1]);
   },
 );

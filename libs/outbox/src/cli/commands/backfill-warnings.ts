@@ -29,7 +29,7 @@ export function discardedAdvice(
       : commandLine(['replay', '--dry-run', ...firstIds], { destination }, connection);
   const sentences = [
     `${count === 1 ? '1 selected event was' : `${count} selected events were`} discarded for ${printable(destination)}, and a backfill does not send those again.`,
-    ...(hasOrdered ? ['A replay does, even after newer events of their aggregates, so run it first.'] : []),
+    ...(hasOrdered ? ['A replay does, but not after newer events of their aggregates, so run it first.'] : []),
     ...(wereSentAgain ? ['Some had been replayed or redriven: check that they were not delivered before.'] : []),
     hasMore && !fillsPeriod
       ? `Replay the first ${firstIds.length}, and repeat this command for the next. To preview that, run:`

@@ -7,21 +7,23 @@ import type {
 } from '../../operations/dead-letters/dead-letter.service.js';
 import { warnOfCustomerMessages } from '../../operations/dead-letters/external-dead-letters.js';
 import { parseId } from '../../operations/input/typed-text.js';
-import { type Limit, type OutOfOrder, wholeNumber, withLimit, withOutOfOrder, withRate } from '../arguments.js';
+import type { OvertakenEvent } from '../../operations/overtaken-events.js';
+import {
+  type Limit,
+  type OutOfOrder,
+  type Repeats,
+  wholeNumber,
+  withLimit,
+  withOutOfOrder,
+  withRate,
+  withRepeats,
+} from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
-import {
-  type DedupeWindowOptions,
-  filterOf,
-  requireKnownDestination,
-  requireSelection,
-  warnAboutAge,
-  withDedupeWindow,
-  withFilter,
-  withSelection,
-} from '../selection.js';
+import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
 import type { OutboxServices } from '../session.js';
+import { leftOutData, leftOutText } from '../shortfall.js';
 import { Failure, formatTime, keyValueList, pluralize, table, unlessEmpty } from '../terminal.js';
 
 interface FilterOptions extends Omit<DeadLetterFilter, 'ids'> {
@@ -36,7 +38,7 @@ export function addDeadLetters(cli: CommandContext): void {
     'include the headers and payload, which may be confidential',
   );
   const redriveCommand = addCommand(cli, group, 'redrive [ids...]', 'queue them for delivery again', redrive);
-  withDedupeWindow(withRate(withSelection(redriveCommand, DEAD_LETTER_FILTER)));
+  withRepeats(withRate(withSelection(redriveCommand, DEAD_LETTER_FILTER)));
   withOutOfOrder(redriveCommand).option(
     '--limit <count>',
     'maximum number, oldest first',
@@ -64,24 +66,47 @@ async function show({ session, options, args }: Invocation<{ readonly payload?: 
   return { data, text: deadLetterDetails(data) };
 }
 
-type Change = DedupeWindowOptions &
-  FilterOptions &
-  RecordedChangeOptions & { readonly limit?: number; readonly perSecond?: number };
+type Change = FilterOptions & RecordedChangeOptions & { readonly limit?: number; readonly perSecond?: number };
 
-async function redrive(call: Invocation<Change & OutOfOrder>): Promise<CommandResult> {
+async function redrive(call: Invocation<Change & OutOfOrder & Repeats>): Promise<CommandResult> {
   const { options, terminal } = call;
   const change = manualChangeOf(options);
   const { filter, confirmedIds, deadLetters } = await selectForChange(call);
-  warnAboutAge(call, [await deadLetters.oldestEmittedAt(filter)]);
-  const { limit, perSecond, allowOutOfOrder } = options;
-  const chosen = Math.min(confirmedIds.length, limit ?? Number.POSITIVE_INFINITY);
+  const { limit, perSecond, allowOutOfOrder, allowRepeats, dedupeWindow: dedupeWindowMs } = options;
+  const repeats = await deadLetters.describeRepeats(filter, { allowRepeats, dedupeWindowMs });
+  if (repeats !== undefined) {
+    throw new Failure(`nothing was redriven. ${printable(repeats)} Discard them, or pass --allow-repeats.`);
+  }
+  let overtaken: readonly OvertakenEvent[] = allowOutOfOrder ? [] : await deadLetters.findOvertaken(filter);
+  const chosen = Math.min(confirmedIds.length - overtaken.length, limit ?? Number.POSITIVE_INFINITY);
+  if (chosen <= 0) throw new Failure(`nothing was redriven.${leftOutText(overtaken)}`);
   const rate = perSecond === undefined ? '' : ` at ${perSecond} per second`;
-  const plan = { summary: `Redrive ${pluralize(chosen, 'dead letter')}${rate}.`, data: { selected: chosen } };
-  return runConfirmed(plan, options, terminal, async () => {
-    const redriven = await deadLetters.redrive(filter, change, { limit, perSecond, allowOutOfOrder, confirmedIds });
-    await explainHolds(call, filter);
-    return { data: { redriven }, text: `${pluralize(redriven, 'dead letter')} redriven.` };
-  });
+  const summary = `Redrive ${pluralize(chosen, 'dead letter')}${rate}.${leftOutText(overtaken)}`;
+  return runConfirmed(
+    { summary, data: { selected: chosen, ...leftOutData(overtaken) } },
+    options,
+    terminal,
+    async () => {
+      const onLeftOut = (events: readonly OvertakenEvent[]): void => {
+        overtaken = events;
+      };
+      const redriven = await deadLetters.redrive(filter, change, {
+        limit,
+        perSecond,
+        allowOutOfOrder,
+        allowRepeats,
+        dedupeWindowMs,
+        confirmedIds,
+        onLeftOut,
+      });
+      await explainHolds(call, filter);
+      return {
+        data: { redriven, ...leftOutData(overtaken) },
+        text: `${pluralize(redriven, 'dead letter')} redriven.${leftOutText(overtaken)}`,
+        hasProblem: overtaken.length > 0,
+      };
+    },
+  );
 }
 
 async function discard(call: Invocation<Change>): Promise<CommandResult> {

@@ -10,6 +10,8 @@ import { formatTime, pluralize } from '../terminal.js';
 import { receiverText } from './format-events.js';
 
 const COMMANDS = { retrying: ['events', 'retry'], dead: ['dead-letters', 'redrive'], parked: ['inbox', 'redrive'] };
+/** The error of every stale event names it. */
+const ALLOW_FLAG = '--allow-out-of-order';
 
 export function addFailures(cli: CommandContext): void {
   const description = 'group retrying events, dead letters and parked messages by cause';
@@ -61,11 +63,16 @@ function groupText(group: FailureGroup | ParkedGroup, connection: ConnectionOpti
   const endpoint = group.state === 'parked' ? undefined : group.endpoint;
   const receiver = group.state === 'parked' ? { consumer: name } : { destination: name, endpoint };
   const flags = { ...receiver, cause: group.cause, reason: 'fixed' };
+  const stale = [
+    `  These cannot be applied in order. To apply them over newer data, add ${ALLOW_FLAG} to that command. To drop them:`,
+    `  ${commandLine([group.state === 'parked' ? 'inbox' : 'dead-letters', 'discard'], { ...flags, reason: 'stale' }, connection)}`,
+  ];
   return [
     `${group.count} ${group.state} at ${receiverText(name, endpoint)}, oldest ${formatTime(group.oldest)}`,
     `  ${group.example || 'No error was kept.'}`,
     ...(group.count > 1 && group.example !== group.pattern ? [`  Grouped as: ${group.pattern}`] : []),
     `  ${commandLine(COMMANDS[group.state], flags, connection)}`,
+    ...(group.state !== 'retrying' && group.example.includes(ALLOW_FLAG) ? stale : []),
   ]
     .map(printable)
     .join('\n');

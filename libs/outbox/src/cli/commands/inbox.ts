@@ -11,8 +11,9 @@ import { describeError } from '../../core/support/log-text.js';
 import { ParkedMessageService } from '../../operations/parked-messages/parked-message.service.js';
 import { type Limit, type OutOfOrder, withLimit, withOutOfOrder } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
+import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
-import { filterOf, requireSelection, warnAboutAge, withFilter, withSelection } from '../selection.js';
+import { filterOf, requireSelection, withFilter, withSelection } from '../selection.js';
 import { CliError, Failure, formatTime, pluralize, table, UsageError } from '../terminal.js';
 
 interface FilterOptions {
@@ -50,10 +51,6 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
   }
   await session.requireConfiguredDatabase();
   const { filter, messages } = await selectForChange(call);
-  warnAboutAge(
-    call,
-    messages.map(({ parkedAt }) => parkedAt),
-  );
   const summary = `Process ${pluralize(messages.length, 'parked message')} now. This starts the application, whose dispatcher and consumers also run until the command ends.`;
   return runConfirmed({ summary, data: { selected: messages.length } }, options, terminal, async () => {
     const application = await startApplication(app);
@@ -64,7 +61,7 @@ async function redrive(call: Invocation<InboxChange & OutOfOrder>): Promise<Comm
       const { processed, failed } = result;
       return {
         data: result,
-        text: `${processed.length} processed${failed.length === 0 ? '' : `, ${failed.length} failed again`}.`,
+        text: `${processed.length} processed${failed.length === 0 ? '' : `, ${failed.length} failed again. For the reasons, run \`${commandLine(['inbox', 'parked'], {}, options)}\``}.`,
         hasProblem: failed.length > 0,
       };
     } finally {

@@ -2,32 +2,26 @@ import { BLOCKED_KEY_FILTER, REPLAY_FILTER } from '../../core/manual-changes/fil
 import { printable } from '../../core/support/log-text.js';
 import type { ReplayFilter, ReplayPreview } from '../../operations/replay/replay.service.js';
 import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
-import { type OutOfOrder, wholeNumber, withOutOfOrder, withRate } from '../arguments.js';
+import { type OutOfOrder, type Repeats, wholeNumber, withOutOfOrder, withRate, withRepeats } from '../arguments.js';
 import { addCommand, type CommandContext, type CommandResult, type Invocation } from '../command.js';
 import { commandLine } from '../command-line.js';
 import { manualChangeOf, type RecordedChangeOptions, runConfirmed } from '../confirm.js';
 import { explainHolds } from '../holds.js';
+import { filterOf, requireKnownDestination, requireSelection, withFilter, withSelection } from '../selection.js';
+import { leftOutData, leftOutText, warnAboutShortfall } from '../shortfall.js';
 import {
-  type DedupeWindowOptions,
-  filterOf,
-  requireKnownDestination,
-  requireSelection,
-  warnAboutAge,
-  withDedupeWindow,
-  withFilter,
-  withSelection,
-} from '../selection.js';
-import { warnAboutShortfall } from '../shortfall.js';
-import { Failure, formatTime, type ProgressOptions, pluralize, progressReporter, table } from '../terminal.js';
+  Failure,
+  formatTime,
+  type ProgressOptions,
+  pluralize,
+  progressReporter,
+  table,
+  UsageError,
+} from '../terminal.js';
 
 const MOST_SUGGESTED = 5;
 
-interface ReplayCommandOptions
-  extends ReplayFilter,
-    RecordedChangeOptions,
-    ProgressOptions,
-    DedupeWindowOptions,
-    OutOfOrder {
+interface ReplayCommandOptions extends ReplayFilter, RecordedChangeOptions, ProgressOptions, OutOfOrder, Repeats {
   readonly all?: boolean;
   readonly perSecond?: number;
   readonly atMost?: number;
@@ -35,7 +29,7 @@ interface ReplayCommandOptions
 
 export function addReplay(cli: CommandContext): void {
   const command = addCommand(cli, cli.program, 'replay [event-ids...]', 'send delivered events again', replay);
-  withRate(withSelection(withDedupeWindow(command), [...BLOCKED_KEY_FILTER, 'emittedBefore', 'emittedAfter']));
+  withRate(withSelection(withRepeats(command), [...BLOCKED_KEY_FILTER, 'emittedBefore', 'emittedAfter']));
   withOutOfOrder(withFilter(command, ['type']))
     .option('--include-discarded', 'also send discarded events')
     .option('--at-most <count>', 'fail if more events match (default: 100000)', wholeNumber(1, 1_000_000))
@@ -44,35 +38,45 @@ export function addReplay(cli: CommandContext): void {
 
 async function replay({ session, options, args, terminal }: Invocation<ReplayCommandOptions>): Promise<CommandResult> {
   const change = manualChangeOf(options);
-  const { perSecond, atMost, allowOutOfOrder } = options;
+  const { perSecond, atMost, allowOutOfOrder, allowRepeats, dedupeWindow: dedupeWindowMs } = options;
+  const allowed = { allowOutOfOrder, allowRepeats, dedupeWindowMs };
   const given = filterOf(REPLAY_FILTER, options, args);
   requireSelection(given, options.all);
   const services = await session.outbox();
-  await requireKnownDestination(given.destination, session);
   const selection = options.all ? { emittedBefore: await services.database.clock() } : given;
   const filter = { ...selection, ...(options.includeDiscarded && { includeDiscarded: true }) };
-  const preview = await services.replays.preview(filter);
-  const total = preview.reduce((sum, { count }) => sum + count, 0);
-  await suggestBackfill({ session, options, terminal }, selection, total);
-  if (total === 0) {
+  const plan = await services.replays.plan(filter, allowed);
+  const { destinations: preview, overtaken, exceptIds } = plan;
+  if (plan.refusal !== undefined) {
+    terminal.log(previewTable(preview));
+    throw new UsageError(`no destination given. ${plan.refusal} Pass --destination. Nothing was changed.`);
+  }
+  const matched = preview[0]?.count ?? 0;
+  // A retired destination is known only by its events.
+  if (matched === 0) await requireKnownDestination(given.destination, session);
+  await suggestBackfill({ session, options, terminal }, selection, matched);
+  if (matched === 0) {
     const discarded = await services.replays.countDiscarded(filter);
     const advice =
       discarded === 0 ? '' : ` To send ${pluralize(discarded, 'discarded event')}, add --include-discarded.`;
     throw new Failure(`no delivered event matches. Nothing was changed.${advice}`);
   }
-  warnAboutAge(
-    { session, options, terminal },
-    preview.map(({ oldest }) => oldest),
-  );
+  if (plan.repeats !== undefined) {
+    throw new Failure(`nothing was replayed. ${printable(plan.repeats)} Select later events, or pass --allow-repeats.`);
+  }
+  const total = matched - overtaken.length;
+  if (total <= 0) throw new Failure(`nothing was replayed.${leftOutText(overtaken)}`);
   const unconfigured = await warnOfUnconfigured(services.destinations, preview);
   if (unconfigured !== undefined) terminal.log(printable(unconfigured));
-  const summary = `Send ${pluralize(total, 'event')} again.`;
-  return runConfirmed({ summary, details: previewTable(preview), data: { preview } }, options, terminal, async () => {
+  const summary = `Send ${pluralize(total, 'event')} again.${leftOutText(overtaken)}`;
+  const data = { preview, ...leftOutData(overtaken) };
+  return runConfirmed({ summary, details: previewTable(preview), data }, options, terminal, async () => {
     const progress = progressReporter(terminal, options);
-    const queued = await services.replays.replay(filter, change, {
+    const queued = await services.replays.replay(plan.filter, change, {
       perSecond,
       atMost,
-      allowOutOfOrder,
+      ...allowed,
+      exceptIds: [...exceptIds, ...overtaken.map(({ eventId }) => eventId)],
       signal: terminal.signal,
       onProgress: (done, of) => progress.show(`${done} of ${of} queued`),
     });
@@ -81,9 +85,9 @@ async function replay({ session, options, args, terminal }: Invocation<ReplayCom
     await explainHolds({ session, options, terminal }, given);
     const isStopped = terminal.signal.aborted;
     return {
-      data: { queued, isStopped },
-      text: `${queued} queued${isStopped ? ', then stopped' : ''}.`,
-      hasProblem: isStopped,
+      data: { queued, isStopped, ...leftOutData(overtaken) },
+      text: `${queued} queued${isStopped ? ', then stopped' : ''}.${leftOutText(overtaken)}`,
+      hasProblem: isStopped || overtaken.length > 0,
     };
   });
 }

@@ -13,7 +13,7 @@ import type { ResolvedDashboardOptions } from '../dashboard-options.js';
 import { type DashboardServices, OPTIONS, SERVICES } from '../dashboard-services.js';
 
 const LONGEST_TEXT = 255;
-const MOST_IDS = 1000;
+export const MOST_IDS = 1000;
 
 /** The fields of every change. `by` is used only without the `operator` option. */
 export const CHANGE = ['by', 'reason'] as const;

@@ -3,8 +3,8 @@ import { Body, ConflictException, Get, NotFoundException, Param, Post, Query, Re
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import type { DeadLetterDetails, RedriveOptions } from '../../operations/dead-letters/dead-letter.service.js';
 import { warnOfCustomerMessages } from '../../operations/dead-letters/external-dead-letters.js';
-import { dedupeWarning } from '../../operations/dedupe-warning.js';
 import { parseId } from '../../operations/input/typed-text.js';
+import { describeOvertaken, type OvertakenEvent } from '../../operations/overtaken-events.js';
 import { ApiController, CHANGE, Fields } from './api-controller.js';
 
 const PAGE_SIZE = 50;
@@ -29,11 +29,12 @@ export class DeadLetterController extends ApiController {
   async count(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = Fields.ofFilter(body, DEAD_LETTER_FILTER).filter(DEAD_LETTER_FILTER);
     const { deadLetters, dedupeWindowMs } = this.services;
-    const [ids, oldest] = await Promise.all([deadLetters.ids(filter), deadLetters.oldestEmittedAt(filter)]);
+    const [ids, overtaken] = await Promise.all([deadLetters.ids(filter), deadLetters.findOvertaken(filter)]);
     this.replies.json(response, {
       count: ids.length,
       digest: digestOf(ids),
-      warning: dedupeWarning([oldest], dedupeWindowMs),
+      leftOut: describeOvertaken(overtaken),
+      repeats: await deadLetters.describeRepeats(filter, { dedupeWindowMs }),
       discardWarning: await warnOfCustomerMessages(this.services, filter),
     });
   }
@@ -59,15 +60,23 @@ export class DeadLetterController extends ApiController {
       'digest',
       'perSecond',
       'allowOutOfOrder',
+      'allowRepeats',
     ]);
     const change = this.operator.changeOf(request, fields);
+    let leftOut: string | undefined;
     const options = {
       ...(await this.confirmed(fields)),
       perSecond: fields.wholeNumber('perSecond', 1, 10_000),
       allowOutOfOrder: fields.flag('allowOutOfOrder'),
+      allowRepeats: fields.flag('allowRepeats'),
+      dedupeWindowMs: this.services.dedupeWindowMs,
+      onLeftOut: (events: readonly OvertakenEvent[]): void => {
+        leftOut = describeOvertaken(events);
+      },
     };
     const count = await this.services.deadLetters.redrive(fields.filter(DEAD_LETTER_FILTER), change, options);
-    this.replies.json(response, { count: requireChanged(count) });
+    if (count === 0 && leftOut !== undefined) throw new ConflictException(`Nothing was redriven. ${leftOut}`);
+    this.replies.json(response, { count: requireChanged(count), leftOut });
   }
 
   @Post('discard')

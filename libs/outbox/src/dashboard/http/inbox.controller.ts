@@ -12,7 +12,6 @@ import {
   Res,
 } from '@nestjs/common';
 import { logLine } from '../../core/support/log-text.js';
-import { dedupeWarning } from '../../operations/dedupe-warning.js';
 import { type DashboardServices } from '../dashboard-services.js';
 import { ApiController, CHANGE, Fields } from './api-controller.js';
 
@@ -50,16 +49,14 @@ export class InboxController extends ApiController {
   @Post('preview')
   async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const fields = Fields.ofFilter(body, ['ids', 'consumer', 'cause']);
-    const { parked, dedupeWindowMs } = this.inbox();
+    const { parked } = this.inbox();
     const filter = { ids: parkedIds(fields), consumer: fields.text('consumer'), cause: fields.text('cause') };
     const messages = await parked.keys(filter);
-    const times = messages.map(({ parkedAt }) => parkedAt);
     const ids = messages.map(({ id }) => id);
     // `ids` fit in one request. The page sends `laterIds` in further requests of that size.
     this.replies.json(response, {
       ids: ids.slice(0, LARGEST_REDRIVE),
       laterIds: ids.slice(LARGEST_REDRIVE),
-      warning: dedupeWarning(times, dedupeWindowMs),
     });
   }
 

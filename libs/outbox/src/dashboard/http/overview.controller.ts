@@ -5,7 +5,6 @@ import { relayHealthOf } from '../../wal/relay-state.js';
 import { DashboardFigures, readCounts, withBlockedKeys } from '../dashboard-figures.js';
 import { DashboardHistory } from '../dashboard-history.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
-import { ReplayRun } from '../replay-run.js';
 import { Fields, Operator, Replies } from './api-controller.js';
 
 /** The routes that an open page polls. */
@@ -14,16 +13,16 @@ export class OverviewController {
     @Inject(SERVICES) private readonly services: DashboardServices,
     @Inject(DashboardFigures) private readonly figures: DashboardFigures,
     @Inject(DashboardHistory) private readonly history: DashboardHistory,
-    @Inject(ReplayRun) private readonly replay: ReplayRun,
     @Inject(Operator) private readonly operator: Operator,
     @Inject(Replies) private readonly replies: Replies,
   ) {}
 
   @Get('overview')
   async overview(@Req() request: unknown, @Res() response: unknown): Promise<void> {
-    const [{ destinations, database }, relay] = await Promise.all([
+    const [{ destinations, database }, relay, replay] = await Promise.all([
       this.figures.readWithDatabase(),
       this.services.relay.status(),
+      this.services.replays.progress(),
     ]).catch((error: unknown) => {
       throw new ServiceUnavailableException('The database is unavailable.', { cause: error });
     });
@@ -31,7 +30,7 @@ export class OverviewController {
       at: new Date(wallClockMs()),
       operator: this.operator.nameOf(request),
       hasInbox: this.services.inbox !== undefined,
-      replay: this.replay.current(),
+      replay,
       destinations: await withBlockedKeys(this.services, destinations),
       counts: await readCounts(this.services, destinations),
       database,

@@ -1,11 +1,12 @@
 import { Body, ConflictException, Inject, Post, Req, Res } from '@nestjs/common';
 import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
-import { dedupeWarning } from '../../operations/dedupe-warning.js';
-import type { ReplayFilter } from '../../operations/replay/replay.service.js';
+import { parseId } from '../../operations/input/typed-text.js';
+import { describeOvertaken } from '../../operations/overtaken-events.js';
+import type { ReplayFilter, ReplayPlan } from '../../operations/replay/replay.service.js';
 import { warnOfUnconfigured } from '../../operations/replay/unconfigured-warning.js';
 import { type DashboardServices, SERVICES } from '../dashboard-services.js';
 import { ReplayRun } from '../replay-run.js';
-import { CHANGE, Fields, Operator, Replies } from './api-controller.js';
+import { CHANGE, Fields, MOST_IDS, Operator, Replies } from './api-controller.js';
 
 export class ReplayController {
   constructor(
@@ -18,14 +19,19 @@ export class ReplayController {
   @Post('preview')
   async preview(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     const filter = filterOf(Fields.ofFilter(body, REPLAY_FILTER, ['includeDiscarded']));
-    const destinations = await this.services.replays.preview(filter);
-    const times = destinations.map(({ oldest }) => oldest);
-    const warnings = [
-      dedupeWarning(times, this.services.dedupeWindowMs),
-      await warnOfUnconfigured(this.services.destinations, destinations),
-    ];
-    const discarded = destinations.length === 0 ? await this.services.replays.countDiscarded(filter) : undefined;
-    this.replies.json(response, { destinations, discarded, warning: warnings.filter(Boolean).join(' ') || undefined });
+    const { replays, destinations: known, dedupeWindowMs } = this.services;
+    const plan = await replays.plan(filter, { dedupeWindowMs });
+    const { destinations, refusal, repeats, overtaken, exceptIds } = plan;
+    this.replies.json(response, {
+      destinations,
+      refusal,
+      repeats,
+      leftOut: describeOvertaken(overtaken),
+      // The start sends this back. The oldest undelivered events are the first to be delivered meanwhile.
+      selection: { ...plan.filter, ...(exceptIds.length > 0 && { exceptIds: exceptIds.slice(0, MOST_IDS) }) },
+      discarded: destinations.length === 0 ? await replays.countDiscarded(filter) : undefined,
+      warning: await warnOfUnconfigured(known, destinations),
+    });
   }
 
   @Post()
@@ -35,26 +41,42 @@ export class ReplayController {
       'atMost',
       'perSecond',
       'allowOutOfOrder',
+      'allowRepeats',
       'includeDiscarded',
+      'exceptIds',
     ]);
     const change = this.operator.changeOf(request, fields);
-    const limits = {
+    const options = {
       atMost: fields.requiredNumber('atMost', 1, 1_000_000),
       perSecond: fields.wholeNumber('perSecond', 1, 10_000),
       allowOutOfOrder: fields.flag('allowOutOfOrder'),
+      allowRepeats: fields.flag('allowRepeats'),
+      dedupeWindowMs: this.services.dedupeWindowMs,
+      exceptIds: fields.ids('exceptIds')?.map((id) => parseId(id, 'event')),
     };
-    const replay = await this.run.start(filterOf(fields), change, limits);
-    if (replay.total === 0)
-      throw new ConflictException('Nothing matches any more, so nothing is sent. Refresh the page.');
-    this.replies.json(response, { replay });
+    const plan = await this.services.replays.plan(filterOf(fields), options);
+    const refusal = refusalOf(plan, options.atMost);
+    if (refusal !== undefined) throw new ConflictException(`Nothing was sent. ${refusal}`);
+    const exceptIds = [...plan.exceptIds, ...plan.overtaken.map(({ eventId }) => eventId)];
+    const replay = await this.run.start(plan.filter, change, { ...options, exceptIds });
+    this.replies.json(response, { replay, leftOut: describeOvertaken(plan.overtaken) });
   }
 
   @Post('stop')
-  stop(@Body() body: unknown, @Res() response: unknown): void {
+  async stop(@Body() body: unknown, @Res() response: unknown): Promise<void> {
     Fields.of(body, []);
-    if (!this.run.stop()) throw new ConflictException('No replay is running in this process.');
+    if (!(await this.services.replays.stop())) throw new ConflictException('No replay is running.');
     this.replies.json(response, {});
   }
+}
+
+function refusalOf({ destinations, refusal, repeats, overtaken }: ReplayPlan, atMost: number): string | undefined {
+  const count = destinations[0]?.count ?? 0;
+  if (refusal !== undefined) return `${refusal} Choose a destination.`;
+  if (count === 0) return 'Nothing matches any more. Preview again.';
+  if (count > atMost) return 'More events match than the preview counted. Preview again.';
+  if (repeats !== undefined) return `${repeats} Select later events, or allow repeats.`;
+  return count <= overtaken.length ? describeOvertaken(overtaken) : undefined;
 }
 
 function filterOf(fields: Fields): ReplayFilter {

@@ -83,11 +83,18 @@ export function openAction({ title, verb, isDangerous = false, describe, fields 
   }
 }
 
-/** The operator's permission to apply stale events: a `field` for the dialog, and the `value()` for the request. */
+/** An operator's permission: a `field` for the dialog, and the `value()` for the request. */
+function permission(name, label, hint) {
+  const box = el('input', { name, type: 'checkbox' });
+  return { field: field(label, box, hint), value: () => box.checked || undefined };
+}
+
 export function outOfOrderChoice() {
-  const box = el('input', { name: 'allowOutOfOrder', type: 'checkbox' });
-  return {
-    field: field('Allow out of order', box, 'A stale event is then applied, and can overwrite newer data.'),
-    value: () => box.checked || undefined,
-  };
+  const hint = 'An event that newer ones have passed is then applied, and can overwrite their data.';
+  return permission('allowOutOfOrder', 'Allow out of order', hint);
+}
+
+export function repeatsChoice() {
+  const hint = 'A delivered event that is older than the dedupe window is then sent, and can be applied twice.';
+  return permission('allowRepeats', 'Allow repeats', hint);
 }

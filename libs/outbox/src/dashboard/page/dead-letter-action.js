@@ -1,4 +1,4 @@
-import { openAction, outOfOrderChoice } from './action-dialog.js';
+import { openAction, outOfOrderChoice, repeatsChoice } from './action-dialog.js';
 import { post } from './api.js';
 import { el, field } from './dom.js';
 import { inWords } from './filter-form.js';
@@ -16,18 +16,19 @@ export function openDeadLetterAction(verb, filter) {
   const isRedrive = verb === 'redrive';
   const pace = el('select', { name: 'perSecond' }, ...RATES.map(([value, words]) => el('option', { value }, words)));
   const outOfOrder = outOfOrderChoice();
+  const repeats = repeatsChoice();
   openAction({
     title: isRedrive ? 'Redrive dead letters' : 'Discard dead letters',
     verb: isRedrive ? 'Redrive' : 'Discard',
     isDangerous: !isRedrive,
-    fields: isRedrive ? [field('Rate', pace), outOfOrder.field] : [],
+    fields: isRedrive ? [field('Rate', pace), outOfOrder.field, repeats.field] : [],
     describe: async (signal) => {
       const reached = await post('dead-letters/count', filter, signal);
       const what = filter.ids === undefined ? inWords(filter) : filter.ids.length === 1 ? ` (${filter.ids[0]})` : '';
       return {
         count: reached.count,
         digest: reached.digest,
-        warning: isRedrive ? reached.warning : reached.discardWarning,
+        warning: isRedrive ? [reached.repeats, reached.leftOut].filter(Boolean).join(' ') : reached.discardWarning,
         isPossible: reached.count > 0,
         lines: [
           el(
@@ -52,8 +53,9 @@ export function openDeadLetterAction(verb, filter) {
         digest: described.digest,
         perSecond,
         allowOutOfOrder: outOfOrder.value(),
+        allowRepeats: repeats.value(),
       });
-      return `${several(done.count, 'dead letter')} ${isRedrive ? 'redriven' : 'discarded'}.`;
+      return `${several(done.count, 'dead letter')} ${isRedrive ? 'redriven' : 'discarded'}. ${done.leftOut ?? ''}`.trim();
     },
   });
 }

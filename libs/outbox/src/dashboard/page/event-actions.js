@@ -99,7 +99,6 @@ export function openParkedRedrive({ consumer, cause }) {
       idsPerRequest = selected.ids.length;
       return {
         isPossible: ids.length > 0,
-        warning: selected.warning,
         lines: [`"${consumer}" processes ${several(ids.length, 'message')} now, in this process.`],
       };
     },

@@ -61,7 +61,6 @@ function act(verb, { id, consumer, eventType }) {
     isDangerous: !isRedrive,
     fields: isRedrive ? [outOfOrder.field] : [],
     describe: async () => ({
-      warning: isRedrive && (await post('inbox/preview', { ids: [id] })).warning,
       lines: [
         isRedrive
           ? `Message ${id} (${eventType ?? '?'}) will be processed by "${consumer}" now, in this process.`

@@ -1,4 +1,4 @@
-import { openAction, outOfOrderChoice } from './action-dialog.js';
+import { openAction, outOfOrderChoice, repeatsChoice } from './action-dialog.js';
 import { announce, reportFailure } from './announce.js';
 import { post } from './api.js';
 import { button, el, field, update } from './dom.js';
@@ -7,7 +7,7 @@ import { count, moment, several } from './format.js';
 import { state } from './state.js';
 import { nothing, table } from './table.js';
 
-const COLUMNS = ['Destination', { title: 'Events', isNumber: true }, 'Oldest', 'Newest'];
+const COLUMNS = ['Destination', { title: 'Events', isNumber: true }, 'Oldest', 'Newest', 'Actions'];
 const LEAD =
   'Sends delivered events again with their original ids. A consumer with an inbox skips those that are still in its dedupe window.';
 
@@ -35,17 +35,22 @@ export const replay = {
   draw(preview, query) {
     if (!preview)
       return [nothing('Specify at least one condition', 'An empty filter would select every delivered event.')];
-    const { destinations, discarded } = preview;
+    const { destinations, discarded, refusal } = preview;
     if (destinations.length === 0) return [nothing('Nothing matches', whyEmpty(discarded))];
-    const rows = destinations.map((one) => [one.destination, count(one.count), moment(one.oldest), moment(one.newest)]);
-    const label = `Replay ${several(sum(destinations), 'event')} …`;
+    const rows = destinations.map((one) => [
+      one.destination,
+      count(one.count),
+      moment(one.oldest),
+      moment(one.newest),
+      button(`Replay ${several(one.count, 'event')} …`, {
+        class: 'danger-quiet',
+        'aria-label': `Replay ${several(one.count, 'event')} to ${one.destination}`,
+        onclick: () => openReplay({ ...filterOf(query), destination: one.destination }),
+      }),
+    ]);
     return [
+      refusal && el('p', { class: 'notice' }, `${refusal} Choose a destination.`),
       table('Replay preview', COLUMNS, rows),
-      el(
-        'div',
-        { class: 'actions' },
-        button(label, { class: 'danger-quiet', onclick: () => openReplay(filterOf(query)) }),
-      ),
     ];
   },
 };
@@ -80,17 +85,20 @@ function stop() {
 function openReplay(filter) {
   const pace = el('input', { name: 'perSecond', type: 'number', min: 1, max: 10_000, value: 100, required: true });
   const outOfOrder = outOfOrderChoice();
+  const repeats = repeatsChoice();
   openAction({
     title: 'Replay delivered events',
     verb: 'Replay',
     isDangerous: true,
-    fields: [field('Events per second', pace), outOfOrder.field],
+    fields: [field('Events per second', pace), outOfOrder.field, repeats.field],
     describe: async (signal) => {
-      const { destinations, warning } = await post('replay/preview', filter, signal);
+      const preview = await post('replay/preview', filter, signal);
+      const { destinations, selection } = preview;
       const total = sum(destinations);
       return {
         total,
-        warning,
+        selection,
+        warning: [preview.repeats, preview.leftOut, preview.warning].filter(Boolean).join(' '),
         isPossible: total > 0,
         lines: [
           el('p', {}, 'This sends ', el('strong', {}, several(total, 'event')), ` again${inWords(filter)}:`),
@@ -99,18 +107,21 @@ function openReplay(filter) {
       };
     },
     perform: async (change, described) => {
-      const { replay: run } = await post('replay', {
-        ...filter,
+      const { replay: run, leftOut = '' } = await post('replay', {
+        ...described.selection,
         ...change,
         atMost: described.total,
         perSecond: Number(pace.value),
         allowOutOfOrder: outOfOrder.value(),
+        allowRepeats: repeats.value(),
       });
       // Clears the preview, which would offer the same events again.
       if (location.hash.startsWith('#replay')) location.hash = 'replay';
-      return run.state === 'done'
-        ? `${several(run.queued, 'event')} queued again.`
-        : `The replay of ${several(run.total, 'event')} has started.`;
+      const said =
+        run.state === 'done'
+          ? `${several(run.queued, 'event')} queued again.`
+          : `The replay of ${several(run.total, 'event')} has started.`;
+      return `${said} ${leftOut}`.trim();
     },
   });
 }

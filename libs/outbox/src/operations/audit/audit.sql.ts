@@ -3,11 +3,11 @@ import type { InboxNames, OutboxNames } from '../../core/database/table-names.js
 import { MOST_LISTED } from './record-operation.js';
 
 /**
- * The newest $1 operator actions before id $2, without their `RetentionHold`, and with their first five deliveries. Uses
+ * The newest $1 operator actions before id $2, without their hold and progress, and with their first five deliveries. Uses
  * `…_op_manual`, and locks nothing.
  */
 export function listOperationsSql(names: OutboxNames): string {
-  return `select id, at, action, reason, details - 'hold' - 'deliveries' as details, affected, actor as by,
+  return `select id, at, action, reason, details - 'hold' - 'run' - 'deliveries' as details, affected, actor as by,
   jsonb_path_query_array(details, '$.deliveries[0 to 4]') as deliveries
 from ${names.operation}
 where action <> ${APPLICATION_CANCEL} and id < $2::bigint order by id desc limit $1`;

@@ -26,6 +26,12 @@ export function wasGiven(names: OutboxNames, event: string, destination: string)
   return `(${destination} = any (${event}.destinations) or ${wasBackfilled(names, event, destination)})`;
 }
 
+/** A condition: the event's delivery to the destination was discarded, and has not been replayed since. */
+export function wasDiscarded(names: OutboxNames, event: string, destination: string): string {
+  return `((select true from ${names.archive} a where a.event_id = ${event}.id and a.destination = ${destination}
+    and a.outcome = 'discarded' and ${isArchivedDelivery('a')} limit 1) is not null)`;
+}
+
 /** An expression: the destinations that the event was routed or backfilled to. */
 export function allDestinations(names: OutboxNames, event: string): string {
   return `(${event}.destinations || array(select b.destination::text ${recordsOf(names, event)}))`;

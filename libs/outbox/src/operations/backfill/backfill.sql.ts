@@ -119,7 +119,7 @@ export function newestGiven(names: OutboxNames, p: OrderParameters, condition = 
 }
 
 /** A condition on `e` and its row `n` of `newest`. The sequence decides between numbered events, and otherwise the emit time. */
-const IS_OVERTAKEN =
+export const IS_OVERTAKEN =
   '(e.sequence < n.sequence or e.created_at < case when e.sequence is null then n.at else n.unnumbered_at end)';
 
 /**

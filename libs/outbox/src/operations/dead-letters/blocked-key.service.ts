@@ -74,8 +74,8 @@ export class BlockedKeyService {
   }
 
   /**
-   * Lets later events pass a dead letter, in order. The dead letter is kept, and arrives out of order if it is
-   * redriven. To preserve the order, redrive or discard it with `DeadLetterService` instead. If the filter has an
+   * Lets later events pass a dead letter, in order. The dead letter is kept, and its redrive then needs
+   * `allowOutOfOrder`. To preserve the order, redrive or discard it with `DeadLetterService` instead. If the filter has an
    * `aggregateId`, they also pass a deferred event, which is then retried outside the order.
    *
    * @param filter conditions, or an entry of `list()`.

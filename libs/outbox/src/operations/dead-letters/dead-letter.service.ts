@@ -11,8 +11,17 @@ import {
   type ManualChange,
 } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
+import { ConfigurationError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
+import type { DedupeWindow, RepeatOptions } from '../dedupe-window.js';
+import {
+  type EventAtDestination,
+  type OrderOptions,
+  type OvertakenEvent,
+  type OvertakenEvents,
+  reportLeftOut,
+} from '../overtaken-events.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './dead-letters.sql.js';
 
@@ -85,6 +94,8 @@ export interface RedriveRequest extends Confirmed {
   /** Delay of the first delivery in ms; default 0. */
   readonly delayMs?: number;
   readonly allowOutOfOrder?: boolean;
+  /** Dead letters to leave out. */
+  readonly exceptIds?: readonly string[];
 }
 
 /** Storage operations on dead letters. They must not change pending or completed deliveries. */
@@ -112,7 +123,7 @@ const EVERYTHING_AT_ONCE: RedriveRequest = { limit: Number.MAX_SAFE_INTEGER, spa
 export class PostgresDeadLetterStore implements DeadLetterStore {
   constructor(
     private readonly client: SqlClient,
-    private readonly names: OutboxNames,
+    readonly names: OutboxNames,
   ) {}
 
   async list(filter: DeadLetterFilter, limit: number, after?: string): Promise<readonly DeadLetter[]> {
@@ -133,6 +144,10 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
   async ids(filter: DeadLetterFilter): Promise<readonly string[]> {
     const { rows } = await this.client.query(sql.listDeadLetterIdsSql(this.names), sql.MATCH_DEAD.values(filter, {}));
     return rows.map(({ id }) => String(id));
+  }
+
+  passable(filter: DeadLetterFilter): Promise<readonly (EventAtDestination & { readonly id: string })[]> {
+    return queryRows(this.client, sql.listPassableSql(this.names), sql.MATCH_DEAD.values(filter, {}));
   }
 
   async oldestEmittedAt(filter: DeadLetterFilter): Promise<Date | undefined> {
@@ -156,7 +171,7 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
   async redrive(
     filter: DeadLetterFilter,
     change: ManualChange,
-    { limit, spacingMs, delayMs = 0, allowOutOfOrder = false, confirmedIds } = EVERYTHING_AT_ONCE,
+    { limit, spacingMs, delayMs = 0, allowOutOfOrder = false, confirmedIds, exceptIds = [] } = EVERYTHING_AT_ONCE,
   ): Promise<ChangedDeliveries> {
     const details = { ...filter, ...(spacingMs > 0 ? { spacingMs } : {}), ...(allowOutOfOrder && { allowOutOfOrder }) };
     const values = sql.REDRIVE_DEAD.values(filter, {
@@ -166,6 +181,7 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
       spacingMs,
       delayMs,
       allowOutOfOrder,
+      exceptIds,
     });
     return changedIn((await this.client.query(sql.redriveDeadLettersSql(this.names), values)).rows);
   }
@@ -186,15 +202,13 @@ const MAX_LISTED = 10_000;
 const NO_LIMIT = 2_147_483_647;
 
 /** Limits the size and rate of a redrive. */
-export interface RedriveOptions extends Confirmed {
+export interface RedriveOptions extends Confirmed, OrderOptions, RepeatOptions {
   /** Dead letters per second; 1 to 10,000, default unlimited. */
   readonly perSecond?: number;
   /** How long the first one waits; default 0. */
   readonly delayMs?: number;
   /** Maximum number of dead letters, oldest first; default all. */
   readonly limit?: number;
-  /** Lets an inbox apply an event that it would otherwise reject as stale; default false. */
-  readonly allowOutOfOrder?: boolean;
 }
 
 /** Lists, redrives and discards dead letters. Changes are recorded in the audit log. */
@@ -203,6 +217,8 @@ export class DeadLetterService {
     private readonly store: PostgresDeadLetterStore,
     /** Raised with the name of a destination that has new work. */
     private readonly emitted: LocalNotifier<string>,
+    private readonly overtaken: OvertakenEvents,
+    private readonly window: DedupeWindow,
   ) {}
 
   /**
@@ -231,7 +247,20 @@ export class DeadLetterService {
     return this.store.ids(checkFilter('count', filter, DEAD_LETTER_FILTER, { mayBeEmpty: true }));
   }
 
-  /** When the oldest selected event was emitted. Compare it with the consumers' dedupe window before a redrive. */
+  /** @internal The matches that a redrive leaves out without `allowOutOfOrder`, oldest first. */
+  async findOvertaken(filter: DeadLetterFilter): Promise<readonly (OvertakenEvent & { readonly id: string })[]> {
+    return this.overtaken.among(await this.store.passable(filter), { keepsPlace: true });
+  }
+
+  /** @internal Why a redrive of the matches would be refused without `allowRepeats`, if it would. */
+  describeRepeats(filter: DeadLetterFilter, options: RepeatOptions): Promise<string | undefined> {
+    return this.window.describeRepeats(options, (processed, windowMs) => [
+      sql.countRepeatsSql(this.store.names, processed),
+      sql.COUNT_REPEATS.values(filter, { windowMs }),
+    ]);
+  }
+
+  /** When the oldest selected event was emitted. */
   async oldestEmittedAt(filter: DeadLetterFilter = {}): Promise<Date | undefined> {
     checkDeliveryIds(filter.ids);
     return this.store.oldestEmittedAt(filter);
@@ -246,10 +275,12 @@ export class DeadLetterService {
 
   /**
    * Queues the matching dead letters again, with the same event ids and their attempts reset. A dead letter that blocks
-   * its aggregate is sent before the aggregate's later events.
+   * its aggregate is sent before the aggregate's later events. One that they have passed stays a dead letter and is
+   * named in the log, unless `allowOutOfOrder` is set.
    *
    * @returns the number of redriven dead letters.
-   * @throws ConfigurationError for an empty or invalid filter, or a change without a name or a reason.
+   * @throws ConfigurationError for an empty or invalid filter, replayed events that could be applied twice without
+   * `allowRepeats`, or a change without a name or a reason.
    */
   async redrive(filter: DeadLetterFilter, change: ManualChange, options: RedriveOptions = {}): Promise<number> {
     const checked = checkFilter('redrive', filter, DEAD_LETTER_FILTER);
@@ -259,13 +290,25 @@ export class DeadLetterService {
       delayMs: true,
       limit: true,
       allowOutOfOrder: 'boolean',
+      allowRepeats: 'boolean',
+      dedupeWindowMs: true,
+      onLeftOut: true,
       confirmedIds: 'opaque',
     });
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const limit = wholeNumber('limit', options.limit, NO_LIMIT, 1, NO_LIMIT);
     const spacingMs = perSecond === 0 ? 0 : 1000 / perSecond;
     const delayMs = wholeNumber('delayMs', options.delayMs, 0, 0, NO_LIMIT);
-    return this.wakeDispatchers(await this.store.redrive(checked, change, { ...options, limit, spacingMs, delayMs }));
+    const repeats = await this.describeRepeats(checked, options);
+    if (repeats !== undefined) {
+      throw new ConfigurationError(
+        `${repeats} Nothing was redriven. Discard them, or allow repeats with "allowRepeats".`,
+      );
+    }
+    const overtaken = options.allowOutOfOrder ? [] : await this.findOvertaken(checked);
+    reportLeftOut(overtaken, options);
+    const request = { ...options, limit, spacingMs, delayMs, exceptIds: overtaken.map(({ id }) => id) };
+    return this.wakeDispatchers(await this.store.redrive(checked, change, request));
   }
 
   /**

@@ -3,18 +3,21 @@ import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
+import { isBeyondRecords } from '../dedupe-window.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
 const CHANGE_TYPES = { ...AUDIT_TYPES, limit: 'bigint', confirmedIds: 'bigint[]' };
 
 export const MATCH_DEAD = filterParameters(DEAD_LETTER_FILTER, {});
 export const LIST_DEAD = filterParameters(DEAD_LETTER_FILTER, { limit: 'bigint', after: 'bigint' });
+export const COUNT_REPEATS = filterParameters(DEAD_LETTER_FILTER, { windowMs: 'float8' });
 export const DISCARD_DEAD = filterParameters(DEAD_LETTER_FILTER, CHANGE_TYPES);
 export const REDRIVE_DEAD = filterParameters(DEAD_LETTER_FILTER, {
   ...CHANGE_TYPES,
   spacingMs: 'float8',
   delayMs: 'float8',
   allowOutOfOrder: 'boolean',
+  exceptIds: 'bigint[]',
 });
 
 /** Uses the index `…_dead` (destination, id). */
@@ -45,6 +48,24 @@ export function listDeadLetterIdsSql(names: OutboxNames): string {
 where ${SELECTED} order by d.id`;
 }
 
+/** The matching ordered dead letters that let later events pass, and have no permission to follow them. Locks nothing. */
+export function listPassableSql(names: OutboxNames): string {
+  return `select d.id::text, d.event_id, d.destination from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
+where ${SELECTED} and d.ordering_key is not null and not d.holds_key and not d.allows_out_of_order order by d.id`;
+}
+
+/**
+ * For each destination, the `count` of the matching dead letters that were certainly delivered before, and are beyond its records:
+ * they come from a replay that could not select discarded events, and did not allow repeats. Locks nothing.
+ */
+export function countRepeatsSql(names: OutboxNames, processed: readonly string[]): string {
+  return `select d.destination, count(*)::int as count from ${names.delivery} d join ${names.event} e on e.id = d.event_id
+join ${names.operation} o on o.id = d.redrives and o.action = 'replay'
+where ${SELECTED} and not o.details ?| array['eventIds', 'includeDiscarded', 'allowRepeats']
+  and ${isBeyondRecords(processed, 'd.destination', COUNT_REPEATS.placeholders.windowMs)}
+group by d.destination order by d.destination`;
+}
+
 /** The earliest emit time of the matching dead letters; null if there are none. Locks nothing. */
 export function oldestDeadLetterSql(names: OutboxNames): string {
   return `select min(least(e.created_at, d.created_at)) as oldest
@@ -70,7 +91,7 @@ where d.id = $1 and d.status = ${DEAD}`;
 export function redriveDeadLettersSql(names: OutboxNames): string {
   const p = REDRIVE_DEAD.placeholders;
   return `with ${operationId(names)}, selected as materialized (
-  ${selectedForChange(names, p)}
+  ${selectedForChange(names, p, `d.id <> all (${p.exceptIds})`)}
 ), numbered as (
   select id, ${p.delayMs} + (row_number() over (order by id) - 1) * coalesce(${p.spacingMs}, 0) as wait_ms from selected
 ), changed as (
@@ -102,8 +123,8 @@ select destination, count(*)::int as count from changed group by destination`;
 }
 
 /** `confirmedIds` is null, or has the ids that an operator has confirmed. */
-function selectedForChange(names: OutboxNames, p: typeof DISCARD_DEAD.placeholders): string {
+function selectedForChange(names: OutboxNames, p: typeof DISCARD_DEAD.placeholders, condition = 'true'): string {
   return `select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-  where ${SELECTED} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds}))
+  where ${SELECTED} and ${condition} and (${p.confirmedIds} is null or d.id = any (${p.confirmedIds}))
   order by d.id limit ${p.limit} for update of d`;
 }

@@ -5,13 +5,24 @@ import { checkFilter, REPLAY_FILTER } from '../../core/manual-changes/filters.js
 import { checkChange, type ManualChange, operationValues, rateOf } from '../../core/manual-changes/manual-change.js';
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
+import { describeError } from '../../core/support/log-text.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { beginOperationSql } from '../audit/record-operation.js';
 import { WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
+import type { DedupeWindow, RepeatOptions } from '../dedupe-window.js';
+import {
+  type EventAtDestination,
+  keyOf,
+  type OrderOptions,
+  type OvertakenEvent,
+  type OvertakenEvents,
+  reportLeftOut,
+} from '../overtaken-events.js';
 import { queryRows } from '../query-rows.js';
 import { RetentionHold } from '../retention/retention-hold.js';
 import * as sql from './replay.sql.js';
+import { readRunSql, stopRunsSql, writeRunSql } from './replay-progress.sql.js';
 
 const FILTER = [...REPLAY_FILTER, 'includeDiscarded'] as const;
 const DEFAULT_AT_MOST = 100_000;
@@ -40,6 +51,28 @@ export interface ReplayPreview {
   readonly newest: Date;
 }
 
+/** What an operator confirms. */
+export interface ReplayPlan {
+  /** The counts include the `overtaken` events. */
+  readonly destinations: readonly ReplayPreview[];
+  /** Set if the operator must first name one of several destinations. */
+  readonly refusal?: string;
+  /** Says which events could be applied twice, if any. */
+  readonly repeats?: string | undefined;
+  readonly overtaken: readonly OvertakenEvent[];
+  /** With `exceptIds`, it leaves out the events that are delivered after the plan was made. */
+  readonly filter: ReplayFilter;
+  readonly exceptIds: readonly string[];
+}
+
+/** The state of a replay with `isWatched`. */
+export interface ReplayProgress extends ManualChange {
+  readonly queued: number;
+  readonly total: number;
+  readonly state: 'running' | 'done' | 'stopped' | 'failed';
+  readonly error?: string | undefined;
+}
+
 /** Selected events of one type that a destination never had. */
 interface NeverHad {
   readonly type: string;
@@ -48,16 +81,14 @@ interface NeverHad {
   readonly hasOthers: boolean;
 }
 
-interface ReplayedDelivery {
-  readonly eventId: string;
-  readonly destination: string;
+interface ReplayedDelivery extends EventAtDestination {
   readonly aggregateType: string;
   readonly aggregateId: string;
   readonly isOrdered: boolean;
 }
 
-/** Limits the size and rate of a replay. */
-export interface ReplayOptions {
+/** Limits the size and rate of a replay, and says what it may risk. */
+export interface ReplayOptions extends OrderOptions, RepeatOptions {
   /** Deliveries queued per second; 1 to 10,000, default unlimited. */
   readonly perSecond?: number;
   /**
@@ -65,8 +96,10 @@ export interface ReplayOptions {
    * memory.
    */
   readonly atMost?: number;
-  /** Lets an inbox apply an event that it would otherwise reject as stale; default false. */
-  readonly allowOutOfOrder?: boolean;
+  /** @internal From a `ReplayPlan`. */
+  readonly exceptIds?: readonly string[];
+  /** @internal Lets every process read the replay's `progress()` and `stop()` it. */
+  readonly isWatched?: boolean;
   /** Called after each batch with the queued and total counts. */
   readonly onProgress?: (queued: number, total: number) => void;
   /** Stops after the current batch. Deliveries that are already queued are still sent. */
@@ -88,6 +121,8 @@ export class ReplayService {
     private readonly emitted: LocalNotifier<string>,
     /** See `optOutsOf`. */
     private readonly optOuts: string,
+    private readonly overtaken: OvertakenEvents,
+    private readonly window: DedupeWindow,
   ) {}
 
   /**
@@ -96,9 +131,46 @@ export class ReplayService {
    * @throws ConfigurationError for an empty or invalid filter.
    */
   async preview(filter: ReplayFilter): Promise<readonly ReplayPreview[]> {
-    const checked = checkFilter('preview', filter, FILTER);
-    const values = sql.PREVIEW_REPLAY.values(checked, { includeDiscarded: checked.includeDiscarded === true });
-    return queryRows(this.client, sql.previewReplaySql(this.names), values);
+    return this.count(checkFilter('preview', filter, FILTER), {});
+  }
+
+  /**
+   * @internal The preview for an operator. Some destinations repeat their work for a duplicate, so an operator's replay goes to
+   * only one.
+   */
+  async plan(given: ReplayFilter, options: ReplayOptions = {}): Promise<ReplayPlan> {
+    const checked = checkFilter('preview', given, FILTER);
+    const matched = await this.count(checked, options);
+    const [only] = matched;
+    const plan = { destinations: matched, overtaken: [], filter: checked, exceptIds: [] };
+    if (only === undefined) return plan;
+    if (matched.length > 1) {
+      const refusal = `Events of ${matched.length} destinations match, and one without an inbox would repeat its work, such as sending a mail.`;
+      return { ...plan, refusal };
+    }
+    const emittedBefore = new Date(new Date(only.newest).getTime() + 1);
+    const filter = { ...checked, destination: only.destination, emittedBefore };
+    const values = sql.LIST_UNDELIVERED.values(filter, { limit: DEFAULT_AT_MOST });
+    const undelivered = await queryRows<{ id: string }>(this.client, sql.listUndeliveredSql(this.names), values);
+    const pinned = { ...options, exceptIds: [...(options.exceptIds ?? []), ...undelivered.map(({ id }) => id)] };
+    return {
+      // Counted again, because events may have been delivered before the undelivered ones were listed.
+      destinations: await this.count(filter, pinned),
+      repeats: await this.describeRepeats(filter, pinned),
+      overtaken: await this.findOvertaken(filter, pinned),
+      filter,
+      exceptIds: pinned.exceptIds,
+    };
+  }
+
+  /** @internal The latest replay with `isWatched`, in whichever process. */
+  async progress(): Promise<ReplayProgress | undefined> {
+    return (await queryRows<ReplayProgress>(this.client, readRunSql(this.names), []))[0];
+  }
+
+  /** @internal Stops the replays with `isWatched` before their next batch. @returns false if none is running. */
+  async stop(): Promise<boolean> {
+    return (await this.client.query(stopRunsSql(this.names), [])).rows.length > 0;
   }
 
   /** @internal For a filter whose preview is empty: how many deliveries `includeDiscarded` would add. */
@@ -116,9 +188,10 @@ export class ReplayService {
    * Queues the matching events again. If the process crashes, those queued so far are sent, and the audit log has their
    * number.
    *
-   * @returns the number of queued deliveries. Undelivered events and dead letters are skipped.
-   * @throws ConfigurationError before queuing anything, for an empty or invalid filter, more than `atMost` matches, or a
-   * change without a name or a reason.
+   * @returns the number of queued deliveries. Undelivered events and dead letters are skipped, and so is a discarded
+   * event that a newer one of its aggregate has passed, unless `allowOutOfOrder` is set.
+   * @throws ConfigurationError before queuing anything, for an empty or invalid filter, more than `atMost` matches,
+   * events that could be applied twice without `allowRepeats`, or a change without a name or a reason.
    */
   async replay(filter: ReplayFilter, change: ManualChange, options: ReplayOptions = {}): Promise<number> {
     const checked = checkFilter('replay', filter, FILTER);
@@ -127,21 +200,56 @@ export class ReplayService {
       perSecond: true,
       atMost: true,
       allowOutOfOrder: 'boolean',
+      allowRepeats: 'boolean',
+      dedupeWindowMs: true,
+      exceptIds: 'opaque',
+      isWatched: 'boolean',
+      onLeftOut: true,
       onProgress: true,
       signal: 'opaque',
     });
     const perSecond = wholeNumber('perSecond', options.perSecond, 0, 0, 10_000);
     const atMost = wholeNumber('atMost', options.atMost, DEFAULT_AT_MOST, 1, MAX_AT_MOST);
-    const includeDiscarded = checked.includeDiscarded === true;
-    const values = sql.SELECT_REPLAYED.values(checked, { includeDiscarded, limit: atMost + 1, optOuts: this.optOuts });
+    const values = sql.SELECT_REPLAYED.values(checked, {
+      ...selectionOf(checked, options),
+      limit: atMost + 1,
+      optOuts: this.optOuts,
+    });
     const selected = await queryRows<ReplayedDelivery>(this.client, sql.selectReplayedSql(this.names), values);
     if (selected.length > atMost) {
       throw new ConfigurationError(
         `replay() received a filter that selects more than ${atMost} deliveries, and nothing was queued. Narrow it, or raise "atMost".`,
       );
     }
-    if (selected.length === 0) return 0;
-    return this.queueAll(selected, checked, change, { ...options, perSecond });
+    const repeats = await this.describeRepeats(checked, options);
+    if (repeats !== undefined) {
+      throw new ConfigurationError(`${repeats} Nothing was queued. Select later events, or set "allowRepeats".`);
+    }
+    const overtaken = await this.findOvertaken(checked, options);
+    reportLeftOut(overtaken, options);
+    const leftOut = new Set(overtaken.map(keyOf));
+    const sent = selected.filter((one) => !leftOut.has(keyOf(one)));
+    return sent.length === 0 ? 0 : this.queueAll(sent, checked, change, { ...options, perSecond });
+  }
+
+  private count(filter: ReplayFilter, options: ReplayOptions): Promise<readonly ReplayPreview[]> {
+    const values = sql.PREVIEW_REPLAY.values(filter, selectionOf(filter, options));
+    return queryRows(this.client, sql.previewReplaySql(this.names), values);
+  }
+
+  private describeRepeats(filter: ReplayFilter, options: ReplayOptions): Promise<string | undefined> {
+    return this.window.describeRepeats(options, (processed, windowMs) => [
+      sql.countRepeatsSql(this.names, processed),
+      sql.FIND_REPEATS.values(filter, { ...selectionOf(filter, options), windowMs }),
+    ]);
+  }
+
+  /** Only a discarded event can be overtaken: a delivered one is a duplicate. */
+  private async findOvertaken(filter: ReplayFilter, options: ReplayOptions): Promise<readonly OvertakenEvent[]> {
+    if (options.allowOutOfOrder || (!filter.includeDiscarded && filter.eventIds === undefined)) return [];
+    const values = sql.FIND_DISCARDED.values(filter, { ...selectionOf(filter, options), optOuts: this.optOuts });
+    const discarded = await queryRows<EventAtDestination>(this.client, sql.findDiscardedSql(this.names), values);
+    return this.overtaken.among(discarded, { keepsPlace: false });
   }
 
   private async queueAll(
@@ -151,31 +259,46 @@ export class ReplayService {
     {
       perSecond,
       allowOutOfOrder = false,
+      allowRepeats,
+      isWatched,
       onProgress,
       signal = new AbortController().signal,
     }: ReplayOptions & { readonly perSecond: number },
   ): Promise<number> {
-    const entry = operationValues(change, {
-      ...filter,
-      ...rateOf(perSecond),
-      ...(allowOutOfOrder && { allowOutOfOrder }),
-    });
-    const { rows } = await this.client.query(beginOperationSql(this.names, 'replay'), entry);
+    const allowed = { ...(allowOutOfOrder && { allowOutOfOrder }), ...(allowRepeats && { allowRepeats }) };
+    const { rows } = await this.client.query(
+      beginOperationSql(this.names, 'replay'),
+      operationValues(change, { ...filter, ...rateOf(perSecond), ...allowed }),
+    );
     const operation = Number(rows[0]?.id);
     const mayList = rows[0]?.may_list === true;
+    /** Returns false if an operator has stopped the replay. */
+    const report = async (state: ReplayProgress['state'], error?: string): Promise<boolean> => {
+      const run = JSON.stringify({ state, error, total: selected.length });
+      if (!isWatched || !mayList) return true;
+      return (await this.client.query(writeRunSql(this.names), [operation, run])).rows[0]?.state !== 'stopped';
+    };
     const size = perSecond === 0 ? QUEUED_AT_ONCE : Math.min(QUEUED_AT_ONCE, perSecond);
     const hold = new RetentionHold(this.client, this.names, operation);
     if (selected.length > size) await hold.add(selected.flatMap((one) => (one.isOrdered ? one.aggregateType : [])));
-    let queued = 0;
-    for (let from = 0; from < selected.length && !signal.aborted; from += size) {
-      const step = selected.slice(from, from + size);
-      await hold.renew();
-      queued += await this.queueBatch(step, { operation, by: change.by, allowOutOfOrder }, { mayList });
-      for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
-      onProgress?.(queued, selected.length);
-      if (perSecond > 0 && from + size < selected.length) await waitFor((step.length / perSecond) * 1000, signal);
+    let [from, queued] = [0, 0];
+    try {
+      for (; from < selected.length && !signal.aborted && (await report('running')); from += size) {
+        const step = selected.slice(from, from + size);
+        await hold.renew();
+        queued += await this.queueBatch(step, { operation, by: change.by, allowOutOfOrder }, { mayList });
+        for (const destination of new Set(step.map((one) => one.destination))) this.emitted.announce(destination);
+        const isLast = from + size >= selected.length;
+        if (isLast) await report('done');
+        onProgress?.(queued, selected.length);
+        if (perSecond > 0 && !isLast) await waitFor((step.length / perSecond) * 1000, signal);
+      }
+    } catch (error) {
+      // If the database is what failed, the silence of this process tells the others.
+      await report('failed', describeError(error)).catch(() => undefined);
+      throw error;
     }
-    if (!signal.aborted) await hold.release();
+    await (from < selected.length ? report('stopped') : hold.release());
     return queued;
   }
 
@@ -193,4 +316,11 @@ export class ReplayService {
     const { rows } = await this.betweenErasures.query(sql.queueReplayedSql(this.names, entry), values);
     return Number(rows[0]?.queued);
   }
+}
+
+function selectionOf(
+  { includeDiscarded = false }: ReplayFilter,
+  { exceptIds }: ReplayOptions,
+): Readonly<Record<'includeDiscarded' | 'exceptIds', unknown>> {
+  return { includeDiscarded, exceptIds };
 }

@@ -7,16 +7,18 @@ import { REPLAY_FILTER } from '../../core/manual-changes/filters.js';
 import { addQueued } from '../audit/record-operation.js';
 import { IS_APPLICATION_EVENT } from '../backfill/backfill.sql.js';
 import { keepsOrderAt } from '../backfill/backfill-order.sql.js';
-import { allDestinations, isArchivedDelivery, wasGiven } from '../backfill/backfill-records.sql.js';
+import { allDestinations, isArchivedDelivery, wasDiscarded, wasGiven } from '../backfill/backfill-records.sql.js';
+import { isBeyondRecords } from '../dedupe-window.sql.js';
 import { filterParameters } from '../filter-parameters.js';
 
-export const PREVIEW_REPLAY = filterParameters(REPLAY_FILTER, { includeDiscarded: 'boolean' });
+const SELECTION = { includeDiscarded: 'boolean', exceptIds: 'uuid[]' };
+
+export const PREVIEW_REPLAY = filterParameters(REPLAY_FILTER, SELECTION);
+export const FIND_REPEATS = filterParameters(REPLAY_FILTER, { ...SELECTION, windowMs: 'float8' });
+export const FIND_DISCARDED = filterParameters(REPLAY_FILTER, { ...SELECTION, optOuts: 'jsonb' });
+export const LIST_UNDELIVERED = filterParameters(REPLAY_FILTER, { limit: 'bigint' });
 export const COUNT_NEVER_HAD = filterParameters(REPLAY_FILTER, {});
-export const SELECT_REPLAYED = filterParameters(REPLAY_FILTER, {
-  includeDiscarded: 'boolean',
-  limit: 'bigint',
-  optOuts: 'jsonb',
-});
+export const SELECT_REPLAYED = filterParameters(REPLAY_FILTER, { ...SELECTION, limit: 'bigint', optOuts: 'jsonb' });
 export const QUEUE_REPLAYED = namedParameters({
   eventIds: 'uuid[]',
   destinations: 'text[]',
@@ -35,8 +37,8 @@ function delivered(names: OutboxNames, { placeholders: p, matches }: typeof PREV
 where ${matches({ destination: `t.destination = ${p.destination}` })}
   and not exists (select from ${names.delivery} d
     where d.event_id = e.id and d.destination = t.destination and d.status <> ${DONE})
-  and (${p.includeDiscarded} or ${p.eventIds} is not null or not exists (select from ${names.archive} a
-    where a.event_id = e.id and a.destination = t.destination and a.outcome = 'discarded' and ${isArchivedDelivery('a')}))
+  and (${p.includeDiscarded} or ${p.eventIds} is not null or not ${wasDiscarded(names, 'e', 't.destination')})
+  and (${p.exceptIds} is null or e.id <> all (${p.exceptIds}))
   and not ${isUnread(names, 'e')}`;
 }
 
@@ -45,6 +47,32 @@ export function previewReplaySql(names: OutboxNames): string {
   return `select t.destination, count(*)::int as count, min(e.created_at) as oldest, max(e.created_at) as newest
 ${delivered(names, PREVIEW_REPLAY)}
 group by t.destination order by t.destination`;
+}
+
+/** The matching events that are still on their way to the filter's destination, oldest first. Locks nothing. */
+export function listUndeliveredSql(names: OutboxNames): string {
+  const { placeholders: p, matches } = LIST_UNDELIVERED;
+  return `select e.id from ${names.event} e
+where ${matches({ destination: null })} and (e.id in (select event_id from ${names.delivery}
+    where destination = ${p.destination} and status = ${PENDING})
+  or ${p.destination} = any (e.destinations) and ${isUnread(names, 'e')})
+order by e.id limit ${p.limit}`;
+}
+
+/** For each destination, the `count` of the selected delivered events that are beyond its records. Locks nothing. */
+export function countRepeatsSql(names: OutboxNames, processed: readonly string[]): string {
+  return `select t.destination, count(*)::int as count
+${delivered(names, FIND_REPEATS)}
+  and ${isBeyondRecords(processed, 't.destination', FIND_REPEATS.placeholders.windowMs)}
+  and not ${wasDiscarded(names, 'e', 't.destination')}
+group by t.destination order by t.destination`;
+}
+
+/** The selected deliveries that were discarded and keep their order. Locks nothing; reads as the preview does. */
+export function findDiscardedSql(names: OutboxNames): string {
+  return `select e.id as event_id, t.destination
+${delivered(names, FIND_DISCARDED)}
+  and ${wasDiscarded(names, 'e', 't.destination')} and ${keepsOrderAt('e', 't.destination', FIND_DISCARDED.placeholders.optOuts)}`;
 }
 
 /** For each type, the matching events that the filter's destination never had. Locks nothing; reads as the preview does. */

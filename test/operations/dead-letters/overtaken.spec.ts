@@ -1,0 +1,120 @@
+import { randomUUID } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { DeadLetterService, NonRetryableError, OnOutboxEvent, ReplayService } from 'nestjs-transactional-outbox';
+import { describe, expect, it } from 'vitest';
+import { closedAfterTest } from '../../brokers/shared/server-harness.js';
+import { outboxHere } from '../../cli/outbox-cli.js';
+import { changed, type OrderApp, OrderChanged, startOrderApp } from '../../core/dispatch/default-order/order-app.js';
+import { byHand } from '../../support/by-hand.js';
+import { noted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
+
+const REFUSED = { kind: 'dead', error: 'no address' } as const;
+const ALLOW = '--allow-out-of-order';
+
+function outbox({ database }: OutboxApp, ...words: string[]) {
+  return outboxHere([...words, '--reason', 'test', '--yes'], { env: { DATABASE_URL: database.url } });
+}
+
+/** Returns the id of an event that has become a dead letter. */
+async function fail(app: OrderApp, event: object): Promise<string> {
+  app.answers.push(REFUSED);
+  const [id = ''] = await app.emit(event);
+  await app.delivered();
+  return id;
+}
+
+describe.each(['delete', 'keep', 'archive'] as const)('with completion %s, an overtaken event', (completion) => {
+  async function start() {
+    const app = await startOrderApp({ outbox: { completion } });
+    const id = await fail(app, changed('a', 1));
+    await app.emit(changed('a', 2));
+    await outbox(app, 'keys', 'release', '--all');
+    expect(await app.delivered()).toEqual([2]);
+    return { app, id, named: expect.stringMatching(`Left out: 1 event .*${id} of order a at memory.*${ALLOW}`) };
+  }
+
+  it('is left out of a redrive and named, unless the operator allows it', async () => {
+    const { app, named } = await start();
+    expect(await app.module.get(DeadLetterService).redrive({ destination: 'memory' }, byHand)).toBe(0);
+    await fail(app, changed('b', 10));
+    expect(await outbox(app, 'dead-letters', 'redrive', '--all', '--limit', '1')).toMatchObject({
+      code: 1,
+      out: named,
+    });
+    expect(await outbox(app, 'dead-letters', 'redrive', '--all')).toMatchObject({ code: 1, err: named });
+    expect(await app.delivered()).toEqual([2, 10]);
+    expect(await outbox(app, 'dead-letters', 'redrive', '--all', ALLOW)).toMatchObject({ code: 0 });
+    expect(await app.delivered()).toEqual([2, 10, 1]);
+  });
+
+  it('is left out of a replay after its discard, unless the operator allows it', async () => {
+    const { app, id, named } = await start();
+    await outbox(app, 'dead-letters', 'discard', '--all');
+    expect(await app.module.get(ReplayService).replay({ eventIds: [id] }, byHand)).toBe(0);
+    expect(await outbox(app, 'replay', '--all', '--include-discarded')).toMatchObject({ code: 1, out: named });
+    expect(await app.delivered()).toEqual([2, 2]);
+    expect(await outbox(app, 'replay', id, ALLOW)).toMatchObject({ code: 0 });
+    expect(await app.delivered()).toEqual([2, 2, 1]);
+  });
+});
+
+describe('a redrive needs no permission for', () => {
+  async function redriven(app: OrderApp): Promise<number[]> {
+    expect(await outbox(app, 'dead-letters', 'redrive', '--all')).toMatchObject({ code: 0 });
+    return app.delivered();
+  }
+
+  it('an unordered event', async () => {
+    const app = await startOrderApp();
+    const note = noted(randomUUID());
+    await fail(app, note);
+    await app.emit(note);
+    await app.delivered();
+    expect(await redriven(app)).toHaveLength(2);
+  });
+
+  it('a dead letter that still blocks its aggregate', async () => {
+    const app = await startOrderApp();
+    await fail(app, changed('a', 1));
+    await app.emit(changed('a', 2));
+    expect(await redriven(app)).toEqual([1, 2]);
+  });
+
+  it('dead letters that only other dead letters and discarded events have passed', async () => {
+    const app = await startOrderApp();
+    for (const step of [1, 2, 3]) {
+      await fail(app, changed('a', step));
+      await outbox(app, 'keys', 'release', '--all');
+    }
+    await outbox(app, 'dead-letters', 'discard', '3');
+    await fail(app, changed('a', 4));
+    await app.emit(changed('a', 5));
+    expect(await redriven(app)).toEqual([1, 2, 4, 5]);
+  });
+
+  it('a failed mail, although another listener has had later events of the aggregate', async () => {
+    const mails: number[] = [];
+    @Injectable()
+    class Mail {
+      isDown = true;
+
+      @OnOutboxEvent('mail', OrderChanged, { transaction: false })
+      async send({ step }: OrderChanged): Promise<void> {
+        if (this.isDown) throw new NonRetryableError('mailbox full');
+        mails.push(step);
+      }
+
+      @OnOutboxEvent('ledger', OrderChanged, OrderStep)
+      book(): Promise<void> {
+        return Promise.resolve();
+      }
+    }
+    const app = closedAfterTest(await startOutboxApp({ providers: [Mail], outbox: { listeners: true } }));
+    await app.outbox.transaction(() => app.outbox.emit([changed('a', 1), step('a', 2)]));
+    await app.dispatcher.drain();
+    app.module.get(Mail).isDown = false;
+    expect(await outbox(app, 'dead-letters', 'redrive', '--destination', 'mail')).toMatchObject({ code: 0 });
+    await app.dispatcher.drain();
+    expect(mails).toEqual([1]);
+  });
+});
