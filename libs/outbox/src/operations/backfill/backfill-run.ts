@@ -17,8 +17,8 @@ const MOST_PASSES = 3;
 const PAUSE_BETWEEN_PASSES_MS = 500;
 /** An event that commits after a page was read is looked for among the ids from this long before. */
 const RECENT_MS = 60_000;
-const EMITTERS_END_WITHIN_MS = 5000;
-const CHECK_EMITTERS_EVERY_MS = 20;
+const WRITERS_END_WITHIN_MS = 5000;
+const CHECK_WRITERS_EVERY_MS = 20;
 
 export type Selection = Parameters<typeof sql.PREVIEW_BACKFILL.values>[0];
 
@@ -150,21 +150,29 @@ export class BackfillRun {
     const count = this.settings.allowOutOfOrder ? 0 : events.length;
     const ids = (await reader.query(sql.reserveIdsSql(names), [count])).rows[0]?.ids as string[]; // a text[]
     const placed = events.map((event, index) => ({ ...event, deliveryId: ids[index] }));
-    if (count === 0 || (isPageComplete && (await this.waitForEmitters()))) return placed;
+    if (count === 0) return placed;
+    // The WAL reader, which writes to the relay's row, may be queuing events that committed long ago.
+    if (!(await this.waitForWriters(names.relay))) return [];
+    if (isPageComplete && (await this.waitForEmitters())) return placed;
     const unguarded = new Set(events.filter(({ sequence }) => sequence === undefined).map(keyOf));
     return placed.filter((event) => !unguarded.has(keyOf(event)));
   }
 
   /** Whether all transactions that have emitted so far are known to have ended. Waits only if an event needs that. */
   private async waitForEmitters(): Promise<boolean> {
-    const { reader, names } = this.store;
-    const { hasUnnumbered, allowOutOfOrder, signal } = this.settings;
-    const giveUpAtMs = monotonicMs() + EMITTERS_END_WITHIN_MS;
+    const { hasUnnumbered, allowOutOfOrder } = this.settings;
+    return hasUnnumbered && !allowOutOfOrder && this.waitForWriters(this.store.names.event);
+  }
+
+  /** Whether the open transactions that have written to the table end in time. */
+  private async waitForWriters(table: string): Promise<boolean> {
+    const { signal } = this.settings;
+    const giveUpAtMs = monotonicMs() + WRITERS_END_WITHIN_MS;
     let open: string[] | undefined;
-    while (hasUnnumbered && !allowOutOfOrder && !signal.aborted && monotonicMs() < giveUpAtMs) {
-      open = (await reader.query(sql.FIND_EMITTERS_SQL, [names.event, open])).rows[0]?.transactions as string[]; // a text[]
+    while (!signal.aborted && monotonicMs() < giveUpAtMs) {
+      open = (await this.store.reader.query(sql.FIND_WRITERS_SQL, [table, open])).rows[0]?.transactions as string[]; // a text[]
       if (open.length === 0) return true;
-      await waitFor(CHECK_EMITTERS_EVERY_MS, signal);
+      await waitFor(CHECK_WRITERS_EVERY_MS, signal);
     }
     return false;
   }

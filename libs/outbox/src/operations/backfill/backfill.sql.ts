@@ -62,14 +62,15 @@ const MOST_EXAMPLES = 5;
 /** A command with this many event ids fits into the 8,191 characters of a Windows command line. */
 const MOST_IDS = 200;
 
-/** A query: each `event_id` that the destination has yet to take in its order. */
+/** A query: each `event_id` that the destination has yet to take in its order, or that may be unread in the WAL. */
 function unfinishedAt(names: OutboxNames, destination: string): string {
-  return `select event_id from ${names.delivery} where destination = ${destination} and (status = ${PENDING} or holds_key)`;
+  return `select event_id from ${names.delivery} where destination = ${destination} and (status = ${PENDING} or holds_key)
+    union all select u.id from ${names.event} u where ${destination} = any (u.destinations) and ${isUnread(names, 'u')}`;
 }
 
 /** One row: whether destination $1 `is_paused`, and the `types` of the events that it has yet to take. Locks nothing. */
 export function describeReplacedSql(names: OutboxNames): string {
-  return `select ${pausedAt(names, '$1')} is not null as is_paused,
+  return `select ${pausedAt(names, '$1::text')} is not null as is_paused,
   array(select distinct type::text from ${names.event} where id in (${unfinishedAt(names, '$1')})) as types`;
 }
 
@@ -255,8 +256,8 @@ export function reserveIdsSql(names: OutboxNames): string {
   return `select array(select ${nextDeliveryId(names)}::text from generate_series(1, $1::int)) as ids`;
 }
 
-/** One row: the open `transactions` that have written to the log $1. If $2 is not null, only those among $2. Locks nothing. */
-export const FIND_EMITTERS_SQL = `select array(select virtualtransaction from pg_locks
+/** One row: the open `transactions` that have written to the table $1. If $2 is not null, only those among $2. Locks nothing. */
+export const FIND_WRITERS_SQL = `select array(select virtualtransaction from pg_locks
   where database = (select oid from pg_database where datname = current_database()) and relation = to_regclass($1)
     and mode = 'RowExclusiveLock' and ($2::text[] is null or virtualtransaction = any ($2))) as transactions`;
 

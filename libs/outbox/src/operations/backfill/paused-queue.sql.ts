@@ -1,4 +1,4 @@
-import { PENDING } from '../../core/database/fragments.sql.js';
+import { isUnread, PENDING } from '../../core/database/fragments.sql.js';
 import { namedParameters } from '../../core/database/sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
@@ -17,16 +17,21 @@ export function pausedAt(names: OutboxNames, destination: string): string {
   return `(select paused_at from ${names.destination} where destination = ${destination})`;
 }
 
-/** A condition: the destination is paused, and has never been sent the queued event. Uses `…_event`. */
+/**
+ * A condition: the destination is paused, and has never been sent the event. That is queued, or was emitted during the pause and
+ * is unread in the WAL. Uses `…_event`.
+ */
 export function waitsInPause(names: OutboxNames, event: string, destination: string): string {
-  return `(${pausedAt(names, destination)} is not null and (select ${isUntried('w')} from ${names.delivery} w
-    where w.event_id = ${event}.id and w.destination = ${destination}) is true)`;
+  return `(${pausedAt(names, destination)} is not null and coalesce(
+    (select ${isUntried('w')} from ${names.delivery} w where w.event_id = ${event}.id and w.destination = ${destination}),
+    ${event}.created_at > ${pausedAt(names, destination)} and ${isUnread(names, event)}))`;
 }
 
 /**
  * Moves the deliveries that a batch has just queued in front of the newer untried ones of their aggregates. Each aggregate's
  * deliveries only exchange their ids, so whatever is queued later is still behind all of them. An id cannot be updated, so the
- * rows are inserted again, after the count has made PostgreSQL delete them all. Uses `…_event` and `…_key`, and must run while claims of these aggregates are excluded.
+ * rows are inserted again, after the count has made PostgreSQL delete them all. Uses `…_event` and `…_key`, and must run while
+ * claims of these aggregates are excluded.
  */
 export function moveForwardSql(names: OutboxNames): string {
   const p = MOVE_FORWARD.placeholders;
