@@ -1,9 +1,9 @@
 import type { Browser, Locator, Page } from 'playwright-core';
-import { DataSource } from 'typeorm';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parseTime } from '../../libs/outbox/src/operations/input/parse-time.js';
 import { CHANGE, type Incident, startIncident } from '../operations/search/incident.js';
 import { mayLackChromium, startChromium } from '../support/chromium.js';
+import { letInAgain, shutOut } from '../support/database-access.js';
 import { step } from '../support/outbox-app.js';
 import { confirm, destinationRow, focusedName, lookAgain, openPage } from './browser-scene.js';
 import { type ReverseProxy, startReverseProxy } from './reverse-proxy.js';
@@ -24,7 +24,6 @@ describe.skipIf(mayLackChromium)('an open dashboard behind a proxy', { timeout: 
     proxy = await startReverseProxy(app.url);
   });
   afterEach(async () => {
-    vi.restoreAllMocks();
     await page.goto('about:blank');
     await proxy.close();
     await app.close();
@@ -103,6 +102,30 @@ describe.skipIf(mayLackChromium)('an open dashboard behind a proxy', { timeout: 
       await page.getByText('471100471').waitFor();
     });
 
+    it.each([
+      ['blocked-aggregates', 'button'],
+      ['dead-letters', 'checkbox'],
+    ] as const)('keeps the focus with its row of %s when an earlier row goes', async (section, role) => {
+      await deliver('C-4', 'C-5');
+      await open(section);
+      await row('C-3').getByRole(role).first().focus();
+      await app.database.query("delete from outbox_delivery where last_error like '%B-7 %'");
+      await comes(row('B-7'), false);
+      expect(await page.locator('tr:focus-within').textContent()).toContain('C-3');
+      await app.database.query(
+        "delete from outbox_delivery where event_id in (select id from outbox_event where aggregateid = 'C-3')",
+      );
+      await comes(row('C-3'), false);
+      expect(await page.locator('tr:focus-within').count()).toBe(0);
+    });
+
+    it('names the aggregate in the dialog of a row, because rows can move just before a click', async () => {
+      await open('blocked-aggregates');
+      await row('C-3').getByRole('button', { name: 'Discard' }).click();
+      await page.getByRole('dialog').getByText('This permanently discards').waitFor();
+      expect(await page.getByRole('dialog').textContent()).toContain('C-3');
+    });
+
     it('names a listener that has missed events', async () => {
       await app.database.query(
         "update outbox_destination set missed_types = '{order.step}', expected_since = now() where destination = 'shipping'",
@@ -137,11 +160,13 @@ describe.skipIf(mayLackChromium)('an open dashboard behind a proxy', { timeout: 
       await page.getByText('refreshed less often').waitFor();
     });
 
-    it('says that it does not know while the database is down', async () => {
+    it('says that it does not know while the database is down, and recovers', async () => {
       await open('');
-      vi.spyOn(app.app.get(DataSource), 'query').mockRejectedValue(new Error('gone'));
+      await shutOut(app.database);
       await comes(unknown());
       await comes(alert('The database is unavailable.'));
+      await letInAgain(app.database);
+      await comes(unknown(), false);
     });
 
     it('shows the failure of each tab until that tab loads, although the overview works', async () => {

@@ -18,14 +18,17 @@ export const blockedKeys = {
           'No aggregate is blocked',
           'An aggregate appears here when one of its events fails and blocks the later ones.',
         )
-      : table('Blocked aggregates', COLUMNS, keys.map(row)),
+      : table('Blocked aggregates', COLUMNS, keys.map(row), keys.map(idOf)),
     hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
   ],
 };
 
+const idOf = ({ heldBy }) => heldBy.id;
+
 function row(key) {
   const { aggregateType, aggregateId, destination, followers, heldBy } = key;
   const { id, eventId, type = 'event' } = heldBy;
+  const event = { id: eventId, type, aggregateType, aggregateId };
   const isDead = heldBy.state === 'dead';
   const canRelease = (isDead || heldBy.isDeferred) && aggregateId !== undefined;
   const label = `Release ${aggregateType} ${aggregateId}`;
@@ -38,7 +41,7 @@ function row(key) {
     el(
       'div',
       { class: 'row-acts' },
-      ...deliveryButtons({ id: eventId, type }, { id, destination, state: isDead ? 'dead' : 'retrying' }),
+      ...deliveryButtons(event, { id, destination, state: isDead ? 'dead' : 'retrying' }),
       canRelease && button('Release', { class: 'danger-quiet', 'aria-label': label, onclick: () => openRelease(key) }),
     ),
   ];

@@ -12,7 +12,7 @@ const RATES = [
 ];
 
 /** Says how many dead letters a change reaches, and makes it. @param {'redrive' | 'discard'} verb */
-export function openDeadLetterAction(verb, filter) {
+export function openDeadLetterAction(verb, filter, subject = '') {
   const isRedrive = verb === 'redrive';
   const pace = el('select', { name: 'perSecond' }, ...RATES.map(([value, words]) => el('option', { value }, words)));
   const outOfOrder = outOfOrderChoice();
@@ -36,7 +36,7 @@ export function openDeadLetterAction(verb, filter) {
             {},
             isRedrive ? 'This redrives ' : 'This permanently discards ',
             el('strong', {}, several(reached.count, 'dead letter')),
-            `${what}.`,
+            `${what}${subject && `: ${subject}`}.`,
           ),
           isRedrive
             ? 'Event ids stay the same and attempts restart. A blocked aggregate resumes in order.'

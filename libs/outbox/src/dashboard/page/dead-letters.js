@@ -50,6 +50,7 @@ function parts(found, query) {
       'Dead letters',
       [{ title: 'Select', node: box('Select all on this page', ids) }, ...COLUMNS],
       found.deadLetters.map((letter) => [box(`Select dead letter ${letter.id}`, [letter.id]), ...cells(letter)]),
+      ids,
     ),
     pager('dead-letters', query, found.next),
   ];

@@ -30,14 +30,18 @@ function filled(element, attributes, children) {
 /**
  * Makes the content of an element like `children`. It changes only what differs, so the focus and selected text survive a
  * refresh. An element with a `data-key` manages its own content, and is left alone while its key stays the same.
+ * One with a `data-id` is never reused for another id, so that a focused control keeps acting on the same thing.
  *
  * @param {(Node | string | false | undefined)[]} children
  */
 export function update(element, children) {
   const wanted = children.map((child) => (child instanceof Node ? child : new Text(child || '')));
+  const ids = new Set(wanted.map((fresh) => fresh.dataset?.id));
+  for (const old of [...element.children]) if (old.dataset.id !== undefined && !ids.has(old.dataset.id)) old.remove();
   for (const [index, fresh] of wanted.entries()) {
     const old = element.childNodes[index];
     if (old === undefined) element.append(fresh);
+    else if (old.dataset?.id !== fresh.dataset?.id) old.before(fresh);
     else if (old.nodeName !== fresh.nodeName || old.dataset?.key !== fresh.dataset?.key) old.replaceWith(fresh);
     else if (old !== fresh && old.dataset?.key === undefined) copy(fresh, old);
   }

@@ -7,17 +7,20 @@ import { several } from './format.js';
 
 /**
  * What an operator can do with a delivery in its state.
- * @param {{ id: string, type: string }} event
+ * @param {{ id: string, type: string, aggregateType?: string, aggregateId?: string }} event
  * @param {{ id?: string, destination: string, state: string }} delivery
  */
 export function deliveryButtons(event, { id, destination, state }) {
   const discard = (/** @type {() => void} */ onclick) => button('Discard', { class: 'danger-quiet', onclick });
+  // A refresh can move a row just before the click, so the dialog says which one it was.
+  const { type, aggregateType = '?', aggregateId = '?' } = event;
+  const subject = `${type} of ${aggregateType} ${aggregateId} for ${destination}`;
   const replay = `#replay?${new URLSearchParams({ eventIds: event.id, destination })}`;
   return [
     state === 'retrying' && button('Retry now', { onclick: () => openRetry({ eventId: event.id, destination }) }),
-    ['pending', 'waiting', 'retrying'].includes(state) && discard(() => openDiscard(event, destination)),
-    state === 'dead' && button('Redrive', { onclick: () => openDeadLetterAction('redrive', { ids: [id] }) }),
-    state === 'dead' && discard(() => openDeadLetterAction('discard', { ids: [id] })),
+    ['pending', 'waiting', 'retrying'].includes(state) && discard(() => openDiscard(event.id, destination, subject)),
+    state === 'dead' && button('Redrive', { onclick: () => openDeadLetterAction('redrive', { ids: [id] }, subject) }),
+    state === 'dead' && discard(() => openDeadLetterAction('discard', { ids: [id] }, subject)),
     ['delivered', 'discarded'].includes(state) && el('a', { href: replay }, 'Replay this event'),
   ];
 }
@@ -46,18 +49,15 @@ export function openRetry(filter) {
   });
 }
 
-/**
- * @param {{ id: string, type: string }} event
- * @param {string} destination
- */
-function openDiscard({ id, type }, destination) {
+/** @param {string} id @param {string} destination @param {string} subject */
+function openDiscard(id, destination, subject) {
   openAction({
     title: 'Discard a pending event',
     verb: 'Discard',
     isDangerous: true,
     describe: async () => ({
       lines: [
-        `This discards ${type} ${id} for ${destination}.`,
+        `This discards ${subject} (${id}).`,
         'The event stays in the log. Later events of its aggregate continue without it.',
       ],
     }),

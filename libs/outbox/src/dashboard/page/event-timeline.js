@@ -61,7 +61,7 @@ function deliverySection(event, delivery) {
   const steps = event.steps.filter((step) => step.destination === destination).map(stepItem);
   return el(
     'section',
-    { class: 'timeline', 'aria-label': `Delivery to ${destination}` },
+    { class: 'timeline', 'aria-label': `Delivery to ${destination}`, 'data-id': destination },
     el(
       'header',
       {},

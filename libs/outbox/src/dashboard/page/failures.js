@@ -25,13 +25,18 @@ export const failures = {
     const noGroups = ungrouped ? '' : nothing('No failures', `Nothing is retrying, dead or parked${scope}.`);
     const { inFlight = 0, postponed = 0 } = ungrouped ?? {};
     return [
-      groups.length === 0 ? noGroups : table('Failures by cause', COLUMNS, groups.map(row)),
+      groups.length === 0 ? noGroups : table('Failures by cause', COLUMNS, groups.map(row), groups.map(idOf)),
       hasMore && el('p', { class: 'minor' }, 'Only the largest groups are shown.'),
       inFlight > 0 && el('p', {}, `Failed events that are being retried now: ${count(inFlight)}`),
       postponed > 0 && el('p', {}, `Failed events that wait for a failing or busy endpoint: ${count(postponed)}`),
     ];
   },
 };
+
+/** @param {Group} group */
+function idOf(group) {
+  return JSON.stringify([group.state, group.cause, group.state === 'parked' ? group.consumer : filterOf(group)]);
+}
 
 /** @param {Group} group */
 function row(group) {

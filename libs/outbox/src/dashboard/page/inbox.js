@@ -28,10 +28,12 @@ export const inbox = {
     el('h3', {}, 'Parked messages'),
     parked.length === 0
       ? nothing('No message is parked', 'A broker message is parked when its handler has failed too many times.')
-      : table('Parked messages', PARKED_COLUMNS, parked.map(row)),
+      : table('Parked messages', PARKED_COLUMNS, parked.map(row), parked.map(idOf)),
     hasMore && el('p', { class: 'minor' }, 'The oldest 100 are shown.'),
   ],
 };
+
+const idOf = ({ id }) => id;
 
 function row(message) {
   const { id, consumer, eventType, messageId, error, attempts, parkedAt } = message;

@@ -7,8 +7,9 @@ import { el } from './dom.js';
  * @param {string} label
  * @param {(string | { title: string, isNumber?: boolean, node?: Node })[]} columns
  * @param {(Node | string)[][]} rows
+ * @param {string[]} [ids] what the controls of each row act on
  */
-export function table(label, columns, rows) {
+export function table(label, columns, rows, ids = []) {
   const heads = columns.map((column) => (typeof column === 'string' ? { title: column } : column));
   return el(
     'table',
@@ -27,10 +28,10 @@ export function table(label, columns, rows) {
     el(
       'tbody',
       { role: 'rowgroup' },
-      ...rows.map((cells) =>
+      ...rows.map((cells, place) =>
         el(
           'tr',
-          { role: 'row' },
+          { role: 'row', 'data-id': ids[place] },
           ...cells.map((cell, index) =>
             el(
               'td',
