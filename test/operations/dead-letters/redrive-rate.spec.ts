@@ -8,8 +8,11 @@ import {
 } from 'nestjs-transactional-outbox';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { OUTBOX_NAMES, type OutboxNames } from '../../../libs/outbox/src/core/database/table-names.js';
+import { readBacklogSql } from '../../../libs/outbox/src/operations/health/health.sql.js';
 import { byHand } from '../../support/by-hand.js';
 import { noted, skippable, startOutboxApp } from '../../support/outbox-app.js';
+import { explain } from '../../support/query-plan.js';
 
 const ALL = { destination: 'memory' };
 
@@ -54,6 +57,13 @@ describe.each<{ kind: string; event: (index: number) => object }>([
       retrying: 0,
       events: [],
     });
+  });
+
+  it('are counted in one pass over the queue, which every health check repeats', async () => {
+    const { module, database } = await startWith('dead', times(12, event));
+    await module.get(DeadLetterService).redrive(ALL, byHand, { perSecond: 1 });
+    const { reads } = await explain(database.url, readBacklogSql(module.get<OutboxNames>(OUTBOX_NAMES)), []);
+    expect(reads.filter((read) => /outbox_delivery\b/.test(read))).toHaveLength(1);
   });
 
   it('keep the rate of a redrive after a pause', async () => {

@@ -11,7 +11,7 @@ import {
 } from '../../core/database/fragments.sql.js';
 import type { InboxNames, OutboxNames } from '../../core/database/table-names.js';
 import { headOf, IS_DEFERRED, IS_READY, ofAggregate } from '../../core/dispatch/store/delivery-expressions.sql.js';
-import { queueState } from '../search/expressions.sql.js';
+import { IS_RETRYING } from '../search/expressions.sql.js';
 
 /** Fewer failures in a row than this are normal. */
 export const FAILING_AFTER = 3;
@@ -195,7 +195,7 @@ export function readBacklogSql(names: OutboxNames): string {
   select destination, attempts, status = ${DEAD} as is_dead,
     case when lease_until is null then 'none' when lease_until >= now() then 'held' else 'ended' end as lease,
     count(*) as total, min(created_at) as oldest,
-    count(*) filter (where case when last_error is not null then ${queueState(names)} = 'retrying' end) as tried
+    count(*) filter (where ${IS_RETRYING} and not is_waiting) as tried
   from ${names.delivery} d where status <> ${DONE}
   group by destination, attempts, is_dead, lease
 )
