@@ -96,6 +96,7 @@ describe('the page on changing listeners', () => {
     await expect.poll(() => count(scheduledBefore), PATIENT).toBe(0);
     expect(await runCommands('A listener misses events', database)).toMatch(/Send \d\d+ events to search-index/);
     expect(await runCommands('Add a listener', database, 1)).toMatch(/^\d\d+ queued/m);
+    await runCommands('Add a listener', database, 2);
 
     await deploy('renamed');
     await expect.poll(() => runCommands('Rename a listener', database), PATIENT).not.toMatch(/[1-9]/);
@@ -161,7 +162,7 @@ describe('the page on changing listeners', () => {
     const next = await start(name);
     for (const [index, { emit }] of [old, next, old, next].entries()) await emit(index + 2);
     await old.app.close();
-    if (hasSteps) await runCommands('Ordered events', database, 1);
+    if (hasSteps) for (const block of [1, 2]) await runCommands('Ordered events', database, block);
     await next.drain().finally(() => next.app.close());
     expect(seen).toEqual(order);
   });
