@@ -1,6 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { DeadLetterService, NonRetryableError, OnOutboxEvent, ReplayService } from 'nestjs-transactional-outbox';
+import {
+  DeadLetterService,
+  DestinationService,
+  NonRetryableError,
+  OnOutboxEvent,
+  ReplayService,
+} from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { closedAfterTest } from '../../brokers/shared/server-harness.js';
 import { outboxHere } from '../../cli/outbox-cli.js';
@@ -58,6 +64,23 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion %s, an ov
   });
 });
 
+describe('a deferred event that was released and then became a dead letter', () => {
+  it('is left out of a redrive', async () => {
+    const app = await startOrderApp();
+    app.answers.push({ kind: 'defer', reason: 'not yet', delayMs: 60_000 });
+    await app.emit(changed('a', 1), changed('a', 2));
+    await app.delivered();
+    await outbox(app, 'keys', 'release', '--aggregate-type', 'order', '--aggregate-id', 'a');
+    expect(await app.delivered()).toEqual([2]);
+    app.answers.push(REFUSED);
+    await app.makeDue();
+    await app.delivered();
+    const result = await outbox(app, 'dead-letters', 'redrive', '--all');
+    expect(await app.delivered()).toEqual([2]);
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining('Left out: 1 event') });
+  });
+});
+
 describe('a redrive needs no permission for', () => {
   async function redriven(app: OrderApp): Promise<number[]> {
     expect(await outbox(app, 'dead-letters', 'redrive', '--all')).toMatchObject({ code: 0 });
@@ -78,6 +101,19 @@ describe('a redrive needs no permission for', () => {
     await fail(app, changed('a', 1));
     await app.emit(changed('a', 2));
     expect(await redriven(app)).toEqual([1, 2]);
+  });
+
+  it('a released dead letter whose newer events only wait in a pause', async () => {
+    const app = await startOrderApp();
+    await fail(app, changed('a', 1));
+    await app.module.get(DestinationService).pause('memory', byHand);
+    await app.emit(changed('a', 2));
+    await outbox(app, 'keys', 'release', '--all');
+    await app.emit(changed('a', 3));
+    await app.delivered();
+    await redriven(app);
+    await app.module.get(DestinationService).resume('memory', byHand);
+    await expect.poll(app.delivered).toEqual([1, 2, 3]);
   });
 
   it('dead letters that only other dead letters and discarded events have passed', async () => {

@@ -39,6 +39,6 @@ export class DedupeWindow {
     const { rows } = await this.client.query(...count(tables, windowMs));
     if (rows.length === 0) return undefined;
     const counts = rows.map((row) => `${row.count} at ${row.destination}`).join(', ');
-    return `Delivered events that are older than the dedupe window of ${durationInWords(windowMs)} could be applied twice: ${counts}.`;
+    return `Delivered events that are older than the dedupe window of ${durationInWords(windowMs)} could be applied twice: ${counts}. They could also overwrite newer data.`;
   }
 }

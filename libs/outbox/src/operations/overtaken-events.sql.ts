@@ -3,6 +3,7 @@ import { namedParameters } from '../core/database/sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
 import { IS_OVERTAKEN, newestGiven } from './backfill/backfill.sql.js';
 import { wasDiscarded } from './backfill/backfill-records.sql.js';
+import { waitsInPause } from './backfill/paused-queue.sql.js';
 
 export const FIND_OVERTAKEN = namedParameters({
   destination: 'text',
@@ -14,16 +15,17 @@ export const FIND_OVERTAKEN = namedParameters({
 
 /**
  * Those of the ordered events `eventIds` that would follow a newer event of their aggregate at the destination. A newer event
- * does not count if it was discarded or is a dead letter that was passed, nor if it waits for a dead letter behind one that
- * `keepsPlace`. Any other pending one counts, because it can be claimed at any moment. Reads the log and locks nothing.
+ * does not count if it was discarded or is a dead letter that was passed, nor if it waits in a pause or for a dead letter
+ * behind one that `keepsPlace`. Any other pending one can be claimed at any moment. Reads the log and locks nothing.
  */
 export function findOvertakenSql(names: OutboxNames): string {
   const p = FIND_OVERTAKEN.placeholders;
   const isApplied = `not ${wasDiscarded(names, 'n', p.destination)} and (select true from ${names.delivery} q
     where q.event_id = n.id and q.destination = ${p.destination} and q.status <> ${DONE}
-      and (q.status = ${DEAD} and not q.holds_key or ${p.keepsPlace} and (select true from ${names.delivery} k
-        where k.holds_key and k.status = ${DEAD} and k.destination = q.destination and k.lane = q.lane
-          and k.ordering_key = q.ordering_key and k.id <= q.id limit 1))) is null`;
+      and (q.status = ${DEAD} and not q.holds_key or ${p.keepsPlace} and (${waitsInPause(names, 'n', p.destination)}
+        or (select true from ${names.delivery} k
+          where k.holds_key and k.status = ${DEAD} and k.destination = q.destination and k.lane = q.lane
+            and k.ordering_key = q.ordering_key and k.id <= q.id limit 1)))) is null`;
   return `with selected as materialized (
   select id, aggregatetype, aggregateid, sequence, created_at, true as is_ordered from ${names.event} where id = any (${p.eventIds})
 ), ${newestGiven(names, p, isApplied)}

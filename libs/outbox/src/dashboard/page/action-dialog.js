@@ -95,6 +95,7 @@ export function outOfOrderChoice() {
 }
 
 export function repeatsChoice() {
-  const hint = 'A delivered event that is older than the dedupe window is then sent, and can be applied twice.';
+  const hint =
+    'A delivered event that is older than the dedupe window is then sent. It can be applied twice, and over newer data.';
   return permission('allowRepeats', 'Allow repeats', hint);
 }

@@ -1,6 +1,7 @@
 import { DEAD, PENDING } from '../../core/database/fragments.sql.js';
 import type { OutboxNames } from '../../core/database/table-names.js';
 import { withRedrive } from '../../core/dispatch/store/delivery-expressions.sql.js';
+import { isOrderedAt } from '../../core/emit/store/insert-deliveries.sql.js';
 import { DEAD_LETTER_FILTER } from '../../core/manual-changes/filters.js';
 import { AUDIT_TYPES, operationId, recordDeliveries } from '../audit/record-operation.js';
 import { isBeyondRecords } from '../dedupe-window.sql.js';
@@ -48,10 +49,14 @@ export function listDeadLetterIdsSql(names: OutboxNames): string {
 where ${SELECTED} order by d.id`;
 }
 
-/** The matching ordered dead letters that let later events pass, and have no permission to follow them. Locks nothing. */
+/**
+ * The matching ordered dead letters that let later events pass, and have no permission to follow them. One that was released while
+ * it was deferred has lost its ordering key. Locks nothing.
+ */
 export function listPassableSql(names: OutboxNames): string {
   return `select d.id::text, d.event_id, d.destination from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
-where ${SELECTED} and d.ordering_key is not null and not d.holds_key and not d.allows_out_of_order order by d.id`;
+where ${SELECTED} and (d.ordering_key is not null or ${isOrderedAt('e', 'd.destination')})
+  and not d.holds_key and not d.allows_out_of_order order by d.id`;
 }
 
 /**
