@@ -1,6 +1,8 @@
-import { NonRetryableError, ParkedMessageService } from 'nestjs-transactional-outbox';
+import { InboxService, NonRetryableError, ParkedMessageService } from 'nestjs-transactional-outbox';
+import { DataSource } from 'typeorm';
 import { describe, expect, it } from 'vitest';
 import { PATIENT } from '../../../brokers/shared/server-harness.js';
+import { byHand } from '../../../support/by-hand.js';
 import { publishOne } from '../../transport/transport-events.js';
 import { REDIS } from './brokers.js';
 import { eventOf, openLedger } from './ledger.js';
@@ -12,7 +14,8 @@ async function start(steps: readonly string[], failing: readonly string[], { isO
   const work = (step: string): void => {
     if (broken.delete(step)) throw new NonRetryableError('no address');
   };
-  const parked = (await ledger.start(queue.consumer(), { work, consumer })).get(ParkedMessageService);
+  const service = await ledger.start(queue.consumer(), { work, consumer });
+  const parked = service.get(ParkedMessageService);
   for (const [index, step] of steps.entries()) {
     const event = eventOf(step);
     const id = `01a2d2e4-b713-72cd-9542-a7274bbef76${index}`;
@@ -23,7 +26,7 @@ async function start(steps: readonly string[], failing: readonly string[], { isO
   }
   await expect.poll(ledger.effects, PATIENT).toHaveLength(steps.length - failing.length);
   await expect.poll(() => parked.list(), PATIENT).toHaveLength(failing.length);
-  return { parked, effects: ledger.effects };
+  return { service, parked, effects: ledger.effects };
 }
 
 describe.skipIf(REDIS.mayLack)('a parked event without a sequence', () => {
@@ -39,6 +42,17 @@ describe.skipIf(REDIS.mayLack)('a parked event without a sequence', () => {
     const { parked, effects } = await start(['a:1', 'a:2', 'b:1'], ['a:1', 'a:2']);
     await parked.redrive();
     expect(await effects()).toEqual(['b:1', 'a:1', 'a:2']);
+  });
+
+  it('leaves no digest of its aggregate in the records after an erasure', async () => {
+    const { service } = await start(['a:1', 'a:2', 'b:1'], ['a:1']);
+    const erased = await service.get(InboxService).erase({ aggregateType: 'order', aggregateId: 'a', ...byHand });
+    expect(erased).toMatchObject({ parked: 1, results: 0 });
+    const records = 'select aggregate_digest from processed_events order by event_id';
+    expect(await service.get(DataSource).query(records)).toEqual([
+      { aggregate_digest: null },
+      { aggregate_digest: expect.any(String) },
+    ]);
   });
 
   it.each([{ isOrdered: false }, { consumer: { ordered: false } }, { consumer: { onStale: 'apply' } }])(

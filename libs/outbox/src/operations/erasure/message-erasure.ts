@@ -47,23 +47,22 @@ export class MessageErasure {
     const { own, unknown } = await readUnattributed(query, request, read);
     const [counts] = await query(queries.countErasableSql, digest, digest);
     const unattributed = unknown + Number(counts?.unattributed);
-    if (request.dryRun)
-      return { parked: own.length + Number(counts?.parked), results: Number(counts?.results), unattributed };
+    const results = Number(counts?.results);
+    if (request.dryRun) return { parked: own.length + Number(counts?.parked), results, unattributed };
 
     for (const id of own) await query(queries.attributeMessageSql, digest, id);
     // Erase the stored results first. That takes longest, and the next statements find any message parked meanwhile.
-    const results = await query(queries.eraseResultsSql, digest);
-    const records = await query(queries.eraseDigestsSql, digest);
+    const records = await query(queries.eraseResultsSql, digest);
     const failing = await query(queries.eraseFailuresSql, digest);
     const parked = await query(queries.eraseParkedSql, digest);
 
-    const ids = new Set([...failing, ...results, ...records].map((row) => row.message_id ?? row.event_id));
+    const ids = new Set([...failing, ...records].map((row) => row.message_id ?? row.event_id));
     for (const entry of await query(queries.listMessageOperationsSql)) {
       const { messageIds = [] }: { messageIds?: string[] } = JSON.parse(String(entry.details));
       if (messageIds.some((id) => ids.has(id))) await query(queries.eraseOperationSql, entry.id);
     }
 
-    const erased = { parked: parked.length, results: results.length, unattributed };
+    const erased = { parked: parked.length, results, unattributed };
     const entry = operationValues(request, { aggregateType: request.aggregateType, ...erased });
     await query(queries.recordInboxErasureSql, ...entry, erased.parked + erased.results);
     return erased;
