@@ -39,13 +39,25 @@ export interface DashboardAppOptions {
   readonly prepare?: (app: INestApplication) => void;
   /** What stands before `outbox` in the address; default nothing. */
   readonly prefix?: string;
-  /** That of another process of the application, which also drops it. */
-  readonly database?: TestDatabase;
+}
+
+/** A change, as the page at `url` asks for it. */
+export function postTo(
+  url: string,
+  path: string,
+  body: unknown,
+  headers: Record<string, string> = {},
+): Promise<Response> {
+  return fetch(`${url}/api/${path}`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'x-outbox-dashboard': '1', ...headers },
+    body: JSON.stringify(body),
+  });
 }
 
 /** A real application with an outbox and its page, which listens on a free port and dispatches when it is asked to. */
 export async function startDashboardApp(options: DashboardAppOptions = {}): Promise<DashboardApp> {
-  const database = options.database ?? (await createMigratedDatabase());
+  const database = await createMigratedDatabase();
   const shipping = new MemoryTransport();
   const destinations = { shipping: { transport: shipping }, ...options.destinations };
   const module = await Test.createTestingModule({
@@ -86,15 +98,10 @@ export async function startDashboardApp(options: DashboardAppOptions = {}): Prom
     url,
     shipping,
     emit: (...events) => outbox.transaction(() => outbox.emit(events)),
-    post: (path, body, headers = {}) =>
-      fetch(`${url}/api/${path}`, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json', 'x-outbox-dashboard': '1', ...headers },
-        body: JSON.stringify(body),
-      }),
+    post: (path, body, headers) => postTo(url, path, body, headers),
     async close() {
       await app.close();
-      if (options.database === undefined) await database.drop();
+      await database.drop();
     },
   };
 }

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
-import { describe, expect, it } from 'vitest';
-import { ReplayRun } from '../../libs/outbox/src/dashboard/replay-run.js';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { closedAfterTest } from '../brokers/shared/server-harness.js';
+import { type ChildProgram, startChild } from '../support/child-process.js';
 import { noted } from '../support/outbox-app.js';
-import { type DashboardApp, type DashboardAppOptions, startDashboardApp } from './dashboard-app.js';
+import { type DashboardApp, type DashboardAppOptions, postTo, startDashboardApp } from './dashboard-app.js';
 
+const DASHBOARD = new URL('../processes/dist/dashboard.js', import.meta.url);
 const CHANGE = { by: 'anna', reason: 'the consumer lost them' };
 const NOTES = { type: 'order.noted' };
 
@@ -16,7 +17,7 @@ async function withDelivered(count: number, options?: DashboardAppOptions): Prom
   return app;
 }
 
-async function progressAt({ url }: DashboardApp): Promise<{ state: string; queued: number }> {
+async function progressAt(url: string): Promise<{ state: string; queued: number }> {
   return Object(await (await fetch(`${url}/api/overview`)).json()).replay;
 }
 
@@ -48,30 +49,46 @@ describe("the dashboard's replay", () => {
     expect(await app.database.query('select from outbox_delivery')).toEqual([]);
     expect((await start({ destination: 'mail', allowRepeats: true })).status).toBe(200);
   });
+});
 
-  it('is shown and stopped by another process of the application', async () => {
-    const first = await withDelivered(100);
-    const second = closedAfterTest(await startDashboardApp({ database: first.database }));
-    const start = (app: DashboardApp, more: object) =>
-      app.post('replay', { ...NOTES, ...CHANGE, atMost: 100, ...more });
-    await start(first, { perSecond: 1 });
-    expect(await progressAt(second)).toMatchObject({ ...CHANGE, state: 'running', total: 100 });
-    expect((await start(second, {})).status).toBe(409);
+describe('a replay that runs in another process', () => {
+  const start = (url: string, perSecond = 1) => postTo(url, 'replay', { ...NOTES, ...CHANGE, atMost: 100, perSecond });
 
-    expect((await second.post('replay/stop', {})).status).toBe(200);
-    expect(await progressAt(first)).toMatchObject({ state: 'stopped' });
-    // The first process has ended its work when it has none left to wait for.
-    await expect.poll(() => first.app.get(ReplayRun)).toMatchObject({ running: new Set() });
-    expect((await progressAt(second)).queued).toBeLessThan(100);
-    expect((await second.post('replay/stop', {})).status).toBe(409);
+  async function startElsewhere(): Promise<{ app: DashboardApp; other: ChildProgram; otherUrl: string }> {
+    const app = await withDelivered(100);
+    const other = startChild(DASHBOARD, { env: { DATABASE: app.database.url } });
+    onTestFinished(() => other.kill('SIGKILL'));
+    const otherUrl = await other.waitForLine(/^http:/);
+    expect((await start(otherUrl)).status).toBe(200);
+    expect(await progressAt(app.url)).toMatchObject({ ...CHANGE, state: 'running', total: 100 });
+    return { app, other, otherUrl };
+  }
+
+  it('prevents a second one, and ends when it is stopped', async () => {
+    const { app, otherUrl } = await startElsewhere();
+    expect((await start(app.url)).status).toBe(409);
+    expect((await app.post('replay/stop', {})).status).toBe(200);
+    expect(await progressAt(otherUrl)).toMatchObject({ state: 'stopped' });
+
+    // The next write of the other process shows that it has seen the request.
+    await app.database.query(`update outbox_delivery_operation set details = details #- '{run,at}'`);
+    await expect.poll(() => progressAt(app.url)).toMatchObject({ state: 'stopped' });
+    const { queued } = await progressAt(app.url);
+    expect(queued).toBeLessThan(100);
+    expect(await app.database.query('select from outbox_delivery')).toHaveLength(queued);
+    expect((await app.post('replay/stop', {})).status).toBe(409);
   });
 
-  it('counts as failed when its process has been silent for a minute', async () => {
-    const app = await withDelivered(1);
-    await app.post('replay', { ...NOTES, ...CHANGE, atMost: 1 });
-    expect(await progressAt(app)).toMatchObject({ state: 'done', queued: 1 });
-    await app.database.query(`update outbox_delivery_operation set details = jsonb_build_object('run',
-      jsonb_build_object('state', 'running', 'total', 2, 'at', now() - interval '61 seconds'))`);
-    expect(await progressAt(app)).toMatchObject({ state: 'failed' });
+  it('counts as failed a minute after its process was killed, and can be started again', async () => {
+    const { app, other } = await startElsewhere();
+    await other.kill('SIGKILL');
+    await app.database.query(`update outbox_delivery_operation
+      set details = jsonb_set(details, '{run,at}', to_jsonb(now() - interval '61 seconds'))`);
+    const failed = await progressAt(app.url);
+    expect(failed).toMatchObject({ state: 'failed', error: 'Its process no longer responds.' });
+    expect(await app.database.query('select from outbox_delivery')).toHaveLength(failed.queued);
+
+    expect((await start(app.url, 1000)).status).toBe(200);
+    expect(await app.database.query('select from outbox_delivery')).toHaveLength(100);
   });
 });
