@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { MemoryTransport } from 'nestjs-transactional-outbox/memory';
+import { DataSource } from 'typeorm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { closedAfterTest } from '../brokers/shared/server-harness.js';
 import { type ChildProgram, startChild } from '../support/child-process.js';
@@ -38,6 +39,29 @@ describe("the dashboard's replay", () => {
     expect((await app.post('replay', { ...selection, ...CHANGE, atMost: 2 })).status).toBe(200);
     await app.dispatcher.drain();
     expect(app.shipping.accepted.map(({ envelope }) => envelope.id).sort()).toEqual(previewed.sort());
+  });
+
+  it('sends the events of its preview, although an earlier event was not committed when the preview began', async () => {
+    const app = await withDelivered(0);
+    const runner = app.app.get(DataSource).createQueryRunner();
+    await runner.startTransaction();
+    await app.outbox.emit(runner.manager, noted(randomUUID()));
+    await app.emit(noted(randomUUID()));
+    await app.dispatcher.drain();
+    let hasAnswered = false;
+    const preview = app.post('replay/preview', NOTES).finally(() => {
+      hasAnswered = true;
+    });
+    const waiting = `select from pg_stat_activity
+      where datname = current_database() and query like '%pg_locks%' and pid <> pg_backend_pid()`;
+    await expect.poll(async () => hasAnswered || (await app.database.query(waiting)).length > 0).toBe(true);
+    await runner.commitTransaction();
+    await runner.release();
+    const { selection, destinations } = Object(await (await preview).json());
+    await app.dispatcher.drain();
+
+    const started = await app.post('replay', { ...selection, ...CHANGE, atMost: destinations[0].count });
+    expect(await started.json()).toMatchObject({ replay: { queued: 1, total: 1 } });
   });
 
   it('needs a destination if several match, and permission for events beyond the dedupe window', async () => {

@@ -6,6 +6,7 @@ import type { BetweenErasuresClient } from '../erasure/postgres-event-erasure.js
 import { queryRows } from '../query-rows.js';
 import { RetentionHold } from '../retention/retention-hold.js';
 import * as sql from './backfill.sql.js';
+import { waitForWriters } from './open-writers.js';
 import { MOVE_FORWARD, moveForwardSql } from './paused-queue.sql.js';
 
 const QUEUED_AT_ONCE = 500;
@@ -17,8 +18,6 @@ const MOST_PASSES = 3;
 const PAUSE_BETWEEN_PASSES_MS = 500;
 /** An event that commits after a page was read is looked for among the ids from this long before. */
 const RECENT_MS = 60_000;
-const WRITERS_END_WITHIN_MS = 5000;
-const CHECK_WRITERS_EVERY_MS = 20;
 
 export type Selection = Parameters<typeof sql.PREVIEW_BACKFILL.values>[0];
 
@@ -152,7 +151,7 @@ export class BackfillRun {
     const placed = events.map((event, index) => ({ ...event, deliveryId: ids[index] }));
     if (count === 0) return placed;
     // The WAL reader, which writes to the relay's row, may be queuing events that committed long ago.
-    if (!(await this.waitForWriters(names.relay))) return [];
+    if (!(await waitForWriters(reader, names.relay, this.settings.signal))) return [];
     if (isPageComplete && (await this.waitForEmitters())) return placed;
     const unguarded = new Set(events.filter(({ sequence }) => sequence === undefined).map(keyOf));
     return placed.filter((event) => !unguarded.has(keyOf(event)));
@@ -160,21 +159,9 @@ export class BackfillRun {
 
   /** Whether all transactions that have emitted so far are known to have ended. Waits only if an event needs that. */
   private async waitForEmitters(): Promise<boolean> {
-    const { hasUnnumbered, allowOutOfOrder } = this.settings;
-    return hasUnnumbered && !allowOutOfOrder && this.waitForWriters(this.store.names.event);
-  }
-
-  /** Whether the open transactions that have written to the table end in time. */
-  private async waitForWriters(table: string): Promise<boolean> {
-    const { signal } = this.settings;
-    const giveUpAtMs = monotonicMs() + WRITERS_END_WITHIN_MS;
-    let open: string[] | undefined;
-    while (!signal.aborted && monotonicMs() < giveUpAtMs) {
-      open = (await this.store.reader.query(sql.FIND_WRITERS_SQL, [table, open])).rows[0]?.transactions as string[]; // a text[]
-      if (open.length === 0) return true;
-      await waitFor(CHECK_WRITERS_EVERY_MS, signal);
-    }
-    return false;
+    const { reader, names } = this.store;
+    const { hasUnnumbered, allowOutOfOrder, signal } = this.settings;
+    return hasUnnumbered && !allowOutOfOrder && waitForWriters(reader, names.event, signal);
   }
 
   private async markPage(): Promise<PageMark> {

@@ -10,6 +10,7 @@ import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
 import { beginOperationSql } from '../audit/record-operation.js';
 import { WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
+import { waitForWriters } from '../backfill/open-writers.js';
 import type { DedupeWindow, RepeatOptions } from '../dedupe-window.js';
 import {
   type EventAtDestination,
@@ -150,6 +151,8 @@ export class ReplayService {
     }
     const emittedBefore = new Date(new Date(only.newest).getTime() + 1);
     const filter = { ...checked, destination: only.destination, emittedBefore };
+    // An open transaction can still commit an earlier event. The filter of an earlier plan has been waited for.
+    if (Number(emittedBefore) !== Number(checked.emittedBefore)) await waitForWriters(this.client, this.names.event);
     const values = sql.LIST_UNDELIVERED.values(filter, { limit: DEFAULT_AT_MOST });
     const undelivered = await queryRows<{ id: string }>(this.client, sql.listUndeliveredSql(this.names), values);
     const pinned = { ...options, exceptIds: [...(options.exceptIds ?? []), ...undelivered.map(({ id }) => id)] };
