@@ -66,7 +66,7 @@ async function start(maxAttempts: number) {
         const left = await query("select state from outbox_event_status where state <> 'done' order by state");
         expect(left).toEqual(states.map((state) => ({ state })));
       }),
-    redrive: () => app.get(DeadLetterService).redrive({ destination: 'messaging' }, byHand),
+    redrive: (options = {}) => app.get(DeadLetterService).redrive({ destination: 'messaging' }, byHand, options),
     prune: async () => (await app.get(RetentionService).enforce(retention)).events,
   };
 }
@@ -102,7 +102,7 @@ it('a dead registration holds back retention but not the removal, and its redriv
   await cancel('s1');
   await deliverAllBut('dead');
   expect(await prune()).toBe(0);
-  await redrive();
+  await redrive({ allowOutOfOrder: true });
   await deliverAllBut();
   expect(service.calls).toEqual(['remove']);
   expect(await prune()).toBe(2);

@@ -58,14 +58,14 @@ describe('deliveries behind a dead letter', () => {
     await tryClaim(store);
     await queue.database.query('update outbox_delivery set status = 1 where id = 3');
     await queue.database.query('delete from outbox_delivery where id <> 3');
-    await queue.module.get(DeadLetterService).redrive({ ids: ['3'] }, byHand);
+    await queue.module.get(DeadLetterService).redrive({ ids: ['3'] }, byHand, { allowOutOfOrder: true });
     expect(eventIdsOf(await mustClaim(store))).toEqual([events[2]]);
   });
 
   it('must finish their running claim before a skipped dead letter that was redriven can be claimed', async () => {
     await queue.database.query('update outbox_delivery set holds_key = false, lease_version = 1 where id = 1');
     const later = await mustClaim(store);
-    await queue.module.get(DeadLetterService).redrive({ ids: ['1'] }, byHand);
+    await queue.module.get(DeadLetterService).redrive({ ids: ['1'] }, byHand, { allowOutOfOrder: true });
     expect((await store.claim(claimRequest())).kind).not.toBe('claimed');
     await store.finalize(later, finalization({ delivered: idsOf(later) }));
     expect(eventIdsOf(await mustClaim(store))).toEqual([events[0]]);
