@@ -72,6 +72,9 @@ describe.each([
   it('leaves out the rest if the newer event is delivered in the meantime', async () => {
     const app = await startPaused();
     await app.emit(event('a', 1), event('a', 2), app.asLive(event('a', 3)));
+    // A batch looks at recent events itself, and recognizes them by their ids.
+    const old = (column: string) => `${column} = overlay(${column}::text placing '00' from 1)::uuid`;
+    await app.database.query(`update outbox_event set ${old('id')}; update outbox_delivery set ${old('event_id')}`);
     let resumed: Promise<unknown> | undefined;
     const onProgress = () => {
       resumed ??= app.resume();
