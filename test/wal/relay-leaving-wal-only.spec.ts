@@ -148,6 +148,7 @@ describe('wal-only', () => {
     await expect(start(database, { outbox: { relay: WAL_ONLY } })).rejects.toThrow(
       /cannot be "wal-only".*Before you deploy, run `outbox relay switch poll/,
     );
+    await expect(start(database, { outbox: { relay: WAL_ONLY, schema: 'shop' } })).rejects.toThrow('--schema shop`');
   });
 
   it('is refused as the target of a switch', async () => {

@@ -1,6 +1,8 @@
+import { Logger } from '@nestjs/common';
 import { OutboxDispatcher, RetryLaterError } from 'nestjs-transactional-outbox';
 import { DataSource } from 'typeorm';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { DispatchLog } from '../../../libs/outbox/src/core/dispatch/diagnostics/dispatch-log.js';
 import { eventually } from '../../support/eventually.js';
 import { sell, useApplications } from './listener-app.js';
 import { automatic, recordingListener } from './recording-listener.js';
@@ -94,6 +96,13 @@ describe('a dispatcher that starts', () => {
     expect(logs.join()).not.toContain(COMMAND);
     expect(await (await deploy()).dispatcher.drain()).toMatchObject({ claimed: 0 });
     expect(logs.filter((line) => line.includes(COMMAND))).toEqual([expect.stringContaining('count=1')]);
+  });
+
+  it('names its schema in that command, so that it retries the events of no other outbox', () => {
+    const logger = new Logger();
+    const warn = vi.spyOn(logger, 'warn').mockReturnValue();
+    new DispatchLog(logger, 'mail', '"shop"').retriesWait({ left: 1, examined: 1, hasMore: false });
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining(`${COMMAND} fixed --schema shop`));
   });
 
   it('retries no later than the schedule would have, if an unrelated start has used the early attempt', async () => {

@@ -13,16 +13,16 @@ const SCHEDULED = `insert into outbox_event_scheduled (id, due_at, aggregatetype
 const UNREAD = `${EVENT}; update outbox_event set wal_xid = pg_current_xact_id(); update outbox_delivery_relay set slot = 'outbox'`;
 const PARKED = `insert into processed_events_failed (consumer_name, message_id, attempts, last_error, parked_at) values ('mail', '1', 1, 'failed', now())`;
 
-async function migrated(statements: string): Promise<DataSource> {
+async function migrated(statements: string, schema = 'public'): Promise<DataSource> {
   const database = await createTestDatabase();
-  const migrations = [...outboxMigrations(), ...inboxMigrations()];
+  const migrations = [...outboxMigrations({ schema }), ...inboxMigrations({ schema })];
   const dataSource = await new DataSource({ type: 'postgres', url: database.url, migrations }).initialize();
   onTestFinished(async () => {
     await dataSource.destroy();
     await database.drop();
   });
   await dataSource.runMigrations();
-  await dataSource.query(statements);
+  await dataSource.query(`begin; set local search_path = ${schema}; ${statements}; commit`);
   return dataSource;
 }
 
@@ -44,6 +44,15 @@ it.each([
   expect(await dataSource.query('select from outbox_event_dedupe')).toEqual([]);
   await dataSource.runMigrations();
   expect(await dataSource.query(`select from ${rows}`)).toHaveLength(1);
+});
+
+it.each([
+  ['retire', queued(PENDING)],
+  ['relay switch poll', UNREAD],
+  ['inbox parked', PARKED],
+])('the advised `outbox %s` names the schema that is reverted', async (command, statements) => {
+  const reverting = revertAll(await migrated(statements, 'shop'));
+  await expect(reverting).rejects.toThrow(new RegExp(`outbox ${command}[^\`]* --schema shop\``));
 });
 
 it('delivered events do not prevent reverting every migration', async () => {

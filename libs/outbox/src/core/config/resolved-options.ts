@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { ConfigurationError } from '../support/errors.js';
+import { suggestedCommand } from '../support/log-text.js';
 import { wholeNumber } from '../support/options.js';
 import type { Transport } from '../transport/transport.js';
 import { type DispatcherOptions, type OutboxRootOptions, type Relay, resolveHooks } from './module-options.js';
@@ -59,7 +60,7 @@ function applyDefaults(options: OutboxRootOptions, routing: Routing) {
     ),
     preparesStatements: options.preparedStatements ?? true,
     dispatcher: resolveDispatcher(options.dispatcher ?? {}),
-    relay: resolveRelay(options.relay ?? 'poll'),
+    relay: resolveRelay(options.relay ?? 'poll', options.schema),
     wal: resolveWal(options),
     retention: resolveRetention(options.retention, routing),
     databaseTimeoutMs: resolveDatabaseTimeout(options.databaseTimeoutMs),
@@ -138,10 +139,12 @@ function resolveWal({ wal = {} }: OutboxRootOptions) {
   };
 }
 
-function resolveRelay(relay: Relay | 'wal-only'): Relay {
+function resolveRelay(relay: Relay | 'wal-only', schema: string | undefined): Relay {
   if (relay !== 'wal-only') return oneOf('relay', relay, ['poll', 'wal']);
+  const tables = schema === undefined ? [] : ['--schema', schema];
+  const command = suggestedCommand(['relay', 'switch', 'poll', '--reason', 'durability', ...tables]);
   throw new ConfigurationError(
-    '"relay" cannot be "wal-only", which can lose committed events. Before you deploy, run `outbox relay switch poll --reason durability` and remove the option, or switch to "wal" and set it to "wal". See docs/guides/wal.md#leaving-wal-only.',
+    `"relay" cannot be "wal-only", which can lose committed events. Before you deploy, run \`${command}\` and remove the option, or switch to "wal" and set it to "wal". See docs/guides/wal.md#leaving-wal-only.`,
   );
 }
 

@@ -1,6 +1,7 @@
 import { identifier, resolveSchema } from '../config/resolve-tables.js';
 import { type InboxNames, inboxNames, sqliteInboxNames } from '../database/table-names.js';
 import { ConfigurationError } from '../support/errors.js';
+import { suggestedCommand } from '../support/log-text.js';
 import { componentKey, postgresDialect, type SchemaComponent, sqliteDialect, type WaitingEvents } from './component.js';
 import { processedEvents } from './migrations/inbox-0001-processed-events.js';
 import { processedEventsOnSqlite } from './migrations/inbox-0001-processed-events-sqlite.js';
@@ -81,7 +82,7 @@ export function inboxComponent(names: InboxNames): SchemaComponent {
       { table: names.processed, column: 'aggregate_digest' },
       { table: names.processed, column: 'result', isUnsampled: true },
     ],
-    waiting: [parkedMessages(names)],
+    waiting: [parkedMessages(names, names.schema)],
     positions: names.sequence,
   };
 }
@@ -100,11 +101,10 @@ function sqliteInboxComponent(names: InboxNames): SchemaComponent {
 }
 
 /** Their broker no longer has them. */
-function parkedMessages({ failed }: InboxNames): WaitingEvents {
+function parkedMessages({ failed }: InboxNames, quotedSchema?: string): WaitingEvents {
   return {
     versions: [1, 2, 3],
     rows: `${failed} where parked_at is not null`,
-    advice:
-      'parked messages. Run the migrations again, and then redrive or discard those that `outbox inbox parked` lists',
+    advice: `parked messages. Run the migrations again, and then redrive or discard those that \`${suggestedCommand(['inbox', 'parked'], quotedSchema)}\` lists`,
   };
 }

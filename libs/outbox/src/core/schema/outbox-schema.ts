@@ -4,6 +4,7 @@ import { DONE, isUnread, mayBeUnread } from '../database/fragments.sql.js';
 import { literal } from '../database/sql.js';
 import { type OutboxNames, outboxNames, quoteIdentifier } from '../database/table-names.js';
 import { ConfigurationError } from '../support/errors.js';
+import { suggestedCommand } from '../support/log-text.js';
 import { concurrentBuildSql } from './build-index.js';
 import {
   componentKey,
@@ -24,12 +25,11 @@ import { historyAndErasure } from './migrations/outbox-0007-history-and-erasure.
 import { orderByDefault } from './migrations/outbox-0008-order-by-default.js';
 import { indexBuildsOf, namesUsedBy, statementsWithout } from './step-plan.js';
 
-const EMPTY_THE_QUEUE =
-  'Run the migrations again, and then deliver them or discard them with `outbox retire <destination> --reason revert`';
-
 /** The outbox's tables. Never change a released step; add a new one. */
 export function outboxComponent(names: OutboxNames): SchemaComponent {
   const tables = resolveTables();
+  const command = (...words: string[]): string => suggestedCommand([...words, '--reason', 'revert'], names.schema);
+  const emptyTheQueue = `Run the migrations again, and then deliver them or discard them with \`${command('retire', '<destination>')}\``;
   return {
     name: 'outbox',
     key: componentKey(
@@ -66,15 +66,14 @@ export function outboxComponent(names: OutboxNames): SchemaComponent {
       {
         versions: [1, 2, 3, 4, 5, 6, 7],
         rows: `${names.delivery} where status <> ${DONE}`,
-        advice: `undelivered events or dead letters. ${EMPTY_THE_QUEUE}`,
+        advice: `undelivered events or dead letters. ${emptyTheQueue}`,
       },
       {
         versions: [3, 4, 5, 6, 7],
         rows: `${names.event} e where ${mayBeUnread(names)} and ${isUnread(names, 'e')}`,
-        advice:
-          'events that the WAL relay has not read. Run the migrations again, and then `outbox relay switch poll --reason revert`',
+        advice: `events that the WAL relay has not read. Run the migrations again, and then \`${command('relay', 'switch', 'poll')}\``,
       },
-      { versions: [4, 5, 6, 7], rows: names.scheduled, advice: `scheduled events. ${EMPTY_THE_QUEUE}` },
+      { versions: [4, 5, 6, 7], rows: names.scheduled, advice: `scheduled events. ${emptyTheQueue}` },
       // PostgreSQL would suggest `cascade`, which removes the event log from the publication.
       {
         versions: [8],

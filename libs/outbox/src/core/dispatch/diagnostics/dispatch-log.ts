@@ -1,7 +1,7 @@
 import type { Logger } from '@nestjs/common';
 import { maskText } from '../../event/sensitive.js';
 import { valuesToMask } from '../../event/values-to-mask.js';
-import { describeError, logLine, shellWord } from '../../support/log-text.js';
+import { describeError, logLine, suggestedCommand } from '../../support/log-text.js';
 import { LogThrottle } from '../../support/log-throttle.js';
 import { monotonicMs } from '../../support/timing.js';
 import type { CallFailure } from '../retry/retry-rule.js';
@@ -60,8 +60,11 @@ export class DispatchLog {
       ...this.where(),
       [hasMore ? 'atLeast' : 'count']: left,
     });
-    const command = `npx outbox events retry --destination ${shellWord(this.destination)} --reason fixed`;
-    this.logger.warn(`${line}. If the cause is fixed, run \`${command}\` in the application's folder.`);
+    const command = suggestedCommand(
+      ['events', 'retry', '--destination', this.destination, '--reason', 'fixed'],
+      this.quotedSchema,
+    );
+    this.logger.warn(`${line}. If the cause is fixed, run \`npx ${command}\` in the application's folder.`);
   }
 
   callAbandoned(eventId: string | undefined, error: string): void {
