@@ -65,6 +65,13 @@ async function startWithLeftovers(old = new MemoryTransport({ respond: () => ({ 
 type Leftovers = Awaited<ReturnType<typeof startWithLeftovers>>;
 
 describe('retiring a destination', () => {
+  it('that is paused for a rename names the backfill before it asks', async () => {
+    const app = await startWithLeftovers();
+    expect((await app.cli('retire', 'old', '--dry-run')).err).not.toContain('--replaces');
+    await app.destinations.pause('old', byHand);
+    expect((await app.cli('retire', 'old', '--dry-run')).err).toContain('--replaces');
+  });
+
   it('removes its queue, dead letters and share of scheduled events, and other destinations keep theirs', async () => {
     const app = await startWithLeftovers();
     const [queued] = await app.emit([noted(randomUUID())]);

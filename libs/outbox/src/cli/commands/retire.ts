@@ -20,12 +20,18 @@ async function retire({ session, options, args, terminal }: Invocation<RecordedC
   const { destinations } = await session.outbox();
   await requireKnownDestination(destination, session);
   const preview = await destinations.previewRetirement(destination);
+  const isPaused = (await destinations.list()).some((state) => state.destination === destination && state.pause);
   if (preview.mayBeServed) {
     terminal.log(
       `Warning: a running dispatcher may still have ${name}. It then stays listed, and receives new events.`,
     );
-  } else if ((await destinations.list()).some((state) => state.destination === destination && state.pause)) {
+  } else if (isPaused) {
     terminal.log(`Warning: this also ends the pause of ${name}. If a process still has it, pause it again.`);
+  }
+  if (isPaused && preview.pending > 0) {
+    terminal.log(
+      `Warning: if you are renaming ${name}, first backfill the new name with --replaces, or it misses these events.`,
+    );
   }
   const dropped = preview.pending + preview.dead + preview.scheduled;
   if (dropped > 0 && (await destinations.listExternal()).includes(destination)) {
