@@ -44,7 +44,7 @@ async function runCommands(heading: string, database: TestDatabase, block?: numb
       await database.query(String(words.at(-1)));
       continue;
     }
-    const { code, out, err } = await outboxHere(words.slice(1), { env: { DATABASE_URL: database.url } });
+    const { code, out, err } = await outboxHere(words.slice(1), { env: { DATABASE_URL: database.url }, answers: true });
     expect(code, `${line}\n${out}${err}`).toBe(0);
     output += out;
   }

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type DeadOrders, startDeadOrders } from '../cli/dead-orders.js';
@@ -56,14 +56,44 @@ describe('the commands that the documentation shows', { timeout: 120_000 }, () =
     // It reads the environment of its process, which is not this test's to change.
     if (config !== undefined) expect(existsSync(join(ROOT, config))).toBe(true);
     // It writes into the application in whose folder it runs.
-    const place =
-      args[0] === 'init' ? { cwd: new Layout('commands', NEST_12, { type: 'module' }).directory, answers: true } : {};
-    const { code, out, err } = await outboxHere(args, { env: orders.env, ...place });
+    const place = args[0] === 'init' ? { cwd: new Layout('commands', NEST_12, { type: 'module' }).directory } : {};
+    const { code, out, err } = await outboxHere(args, { env: orders.env, answers: true, ...place });
     if (code === 0) return;
     expect(code, err).toBe(1);
     const problem = expectedProblem(args);
     if (problem === undefined) expect(err).toMatch(NOTHING_SELECTED);
     else expect({ out, err }).toEqual({ out: expect.stringMatching(problem), err: '' });
+  });
+});
+
+/** Neither drops an event nor repeats one that was delivered. A command for a copy has its own address. */
+const MAY_SKIP_CONFIRMATION =
+  /^outbox (pause|resume|migrate|repair|events (retry|index)) |--url "\$\{STAGING_URL:\?\}"/;
+
+function commandsWithYes(text: string): string[] {
+  return text.replaceAll(/\\\n\s*/g, '').match(/outbox [a-z][^`\n]* --yes\b/g) ?? [];
+}
+
+describe('a command that is pasted', () => {
+  it('from the manual asks before it drops or repeats an event', () => {
+    const unconfirmed = [...pages().values()].flatMap(commandsWithYes);
+    expect(unconfirmed).not.toEqual([]);
+    expect(unconfirmed.filter((command) => !MAY_SKIP_CONFIRMATION.test(command))).toEqual([]);
+  });
+
+  it('from a message always asks', () => {
+    const source = join(ROOT, 'libs/outbox/src');
+    const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((path) => /\.[jt]s$/.test(path));
+    const skipping = files.filter((path) => {
+      const text = readFileSync(join(source, path), 'utf8');
+      return commandsWithYes(text).length > 0 || /(commandLine|suggestedCommand)\([^;]*\byes\b/.test(text);
+    });
+    expect(skipping).toEqual([]);
+  });
+
+  it('into a shell never lets psql choose the database', () => {
+    const calls = [...pages().values()].flatMap((text) => text.match(/^psql .*/gm) ?? []);
+    expect(calls.filter((call) => !/ -d "\$\{\w+:\?\}"/.test(call))).toEqual([]);
   });
 });
 

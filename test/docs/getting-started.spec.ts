@@ -103,7 +103,7 @@ describe('the applications of the guides', { timeout: 60_000 }, () => {
     const [command = ''] = shell.flatMap(({ text }) => /^npx outbox replay .*/m.exec(text) ?? []);
     const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '').slice(2);
     const [source, receiver] = databases;
-    const replayed = await outboxHere(args, { env: { DATABASE_URL: source?.url ?? '' } });
+    const replayed = await outboxHere([...args, '--yes'], { env: { DATABASE_URL: source?.url ?? '' } });
     expect(replayed).toMatchObject({ code: 0, err: '' });
     await orders?.waitForLine(/duplicate delivery acknowledged.*shipping/);
     // Only successfully published events have left the queue.

@@ -43,7 +43,7 @@ describe('an event that has reached no endpoint', () => {
     const { url, requests } = await startReceiver(() => ({ status: 204 }));
     const [, , ...words] = step('sh').match(/'.*?'|\S+/g) ?? [];
     const env = { DATABASE_URL: Reflect.get(app.get(DataSource).options, 'url') };
-    const replay = () => outboxHere(words, { env }).then(dispatch);
+    const replay = () => outboxHere(words, { env, answers: true }).then(dispatch);
     await pay('missed');
     await acme.create({ url });
     await pay('sent');

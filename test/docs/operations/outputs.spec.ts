@@ -43,13 +43,14 @@ it.each([...new Set(examples.map(({ story }) => story))])('%s shows what its com
     const { code, out, err } = await run(shop, command);
     // The exit code of doctor also depends on the settings of the server.
     const isUnhealthy = out.includes('PROBLEM') || (command.includes(' status') && heading !== RECOVERY);
-    expect({ code, err }, `${command}\n${out}`).toEqual({ code: isUnhealthy ? 1 : 0, err: '' });
+    const onlyPrompt = expect.stringMatching(/^$|Continue\?\n$/);
+    expect({ code, err }, `${command}\n${out}`).toEqual({ code: isUnhealthy ? 1 : 0, err: onlyPrompt });
     expect(withoutTimes(out), `${command}\n${out}`).toMatch(patternOf(withIdsOf(shop, output)));
   }
 });
 
 function run(shop: Shop, command: string) {
-  return outboxHere(wordsOf(withIdsOf(shop, command)), { env: { DATABASE_URL: shop.database.url } });
+  return outboxHere(wordsOf(withIdsOf(shop, command)), { env: { DATABASE_URL: shop.database.url }, answers: true });
 }
 
 function withIdsOf({ ids }: Shop, text: string): string {
