@@ -59,3 +59,9 @@ export function beginInboxOperationSql({ audit }: InboxNames): string {
 export function finishInboxOperationSql({ audit }: InboxNames): string {
   return `update ${audit} set affected = $1, details = $2 where id = $3 returning id`;
 }
+
+/** Inserts the entry of an action that has batches. Returns its `id`, and whether the role `may_list` deliveries in it. */
+export function beginOperationSql(names: OutboxNames, action: 'replay' | 'backfill'): string {
+  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, '${action}', $2, $3, 0)
+returning id, has_column_privilege(tableoid, 'details', 'update') as may_list`;
+}

@@ -37,12 +37,6 @@ export function recordDeliveries(names: OutboxNames, action: string, p: AuditPar
   return recordOperation(names, action, { ...p, details: withDeliveries(p.details, 'changed') });
 }
 
-/** Inserts the entry of an action that has batches. Returns its `id`, and whether the role `may_list` deliveries in it. */
-export function beginOperationSql(names: OutboxNames, action: 'replay' | 'backfill'): string {
-  return `insert into ${names.operation} (actor, action, reason, details, affected) values ($1, '${action}', $2, $3, 0)
-returning id, has_column_privilege(tableoid, 'details', 'update') as may_list`;
-}
-
 /** The `with` query `counted`, which adds the deliveries of the query `queued` to an entry of `beginOperationSql`. */
 export function addQueued(names: OutboxNames, operation: string, { mayList }: { readonly mayList: boolean }): string {
   const list = `, details = case when affected < ${MOST_LISTED} then ${withDeliveries('details', 'queued', 'affected')} else details end`;

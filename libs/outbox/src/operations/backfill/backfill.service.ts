@@ -3,7 +3,8 @@ import { checkChange, type ManualChange, operationValues, rateOf } from '../../c
 import type { LocalNotifier } from '../../core/support/background.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
-import { auditValues, beginOperationSql } from '../audit/record-operation.js';
+import { beginOperationSql } from '../audit/audit.sql.js';
+import { auditValues } from '../audit/record-operation.js';
 import { requireDestination } from '../destinations/known-destinations.js';
 import { queryRows } from '../query-rows.js';
 import * as sql from './backfill.sql.js';

@@ -8,7 +8,7 @@ import { ConfigurationError } from '../../core/support/errors.js';
 import { describeError } from '../../core/support/log-text.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { waitFor } from '../../core/support/timing.js';
-import { beginOperationSql } from '../audit/record-operation.js';
+import { beginOperationSql } from '../audit/audit.sql.js';
 import { WEBHOOK_DESTINATIONS } from '../backfill/backfill.sql.js';
 import { waitForWriters } from '../backfill/open-writers.js';
 import type { DedupeWindow, RepeatOptions } from '../dedupe-window.js';
