@@ -87,6 +87,19 @@ describe.each([
   });
 });
 
+it('the command suggests a resume only when nothing is left to repeat', { timeout: 120_000 }, async () => {
+  const app = await startPaused();
+  await app.emit(step('a', 1), step('b', 1));
+  const open = app.dataSource.createQueryRunner();
+  await open.startTransaction();
+  await app.outbox.emit(open.manager, app.asLive(step('a', 2)));
+  const backfill = () => app.cli('backfill', 'late', '--type', 'order.step', ...CONFIRMED);
+  const incomplete = await backfill();
+  await open.commitTransaction().finally(() => open.release());
+  expect(incomplete).toMatchObject({ code: 1, err: expect.not.stringContaining('outbox resume') });
+  expect(await backfill()).toMatchObject({ code: 0, err: expect.stringContaining('outbox resume late') });
+});
+
 it('only "pause --new" accepts an unknown name, and "--replaces" needs a paused one', async () => {
   const app = await startLate();
   expect(await app.cli('pause', 'later', ...CONFIRMED)).toMatchObject({ code: 2 });

@@ -13,7 +13,9 @@ export function warnAboutShortfall(terminal: Terminal, missing: number): void {
 /** A line to append to the result of a redrive or a replay, or nothing. */
 export function leftOutText(overtaken: readonly OvertakenEvent[]): string {
   const text = describeOvertaken(overtaken);
-  return text === undefined ? '' : `\n${printable(text)} To accept that, pass --allow-out-of-order.`;
+  return text === undefined
+    ? ''
+    : `\n${printable(text)} To accept that, pass --allow-out-of-order. Otherwise, leave such an event discarded, or discard its dead letter.`;
 }
 
 export function leftOutData(overtaken: readonly OvertakenEvent[]): object {

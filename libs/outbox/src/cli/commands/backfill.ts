@@ -117,7 +117,8 @@ async function backfill(call: Invocation<BackfillCommandOptions>): Promise<Comma
     progress.end();
     const accountedFor = result.queued + result.outOfOrder + result.unsettled;
     warnAboutShortfall(terminal, preview.count - accountedFor);
-    await explainHolds(call, { destination });
+    // After a resume, newer events would overtake those that are still missing.
+    if (result.unsettled === 0 && !terminal.signal.aborted) await explainHolds(call, { destination });
     return report({ ...result, isStopped: terminal.signal.aborted }, preview);
   });
 }
