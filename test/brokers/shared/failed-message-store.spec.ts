@@ -123,6 +123,48 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
     expect(await store.remove({})).toBe(1);
   });
 
+  describe('are compared with the newer events of their aggregates', () => {
+    const digestOf = (aggregate: string): string => aggregate.repeat(64);
+    const record = (consumer: string, id: string, aggregate: string, at = '2020-01-01T00:00:00.000Z') =>
+      dataSource.query(`insert into processed_events (consumer_name, event_id, event_type, content_digest, aggregate_digest, processed_at)
+        values ('${consumer}', '${id}', 'order.placed', ${kind === 'sqlite' ? 'zeroblob(32)' : "sha256('')"}, '${digestOf(aggregate)}', '${at}')`);
+
+    /** Parks the event `a5` of aggregate `a`, and so on. */
+    async function parkAll(...ids: string[]): Promise<(id: string) => Promise<string | undefined>> {
+      for (const id of ids)
+        await store.park({ ...FAILURE, messageId: id, aggregateDigest: digestOf(id.charAt(0)) }, MESSAGE);
+      const find = store.newerEventFinder((await store.keys({})).map(({ id }) => id));
+      return (messageId) =>
+        find(dataSource.manager, { consumer: 'shipping', messageId }, digestOf(messageId.charAt(0)));
+    }
+    beforeEach(() => dataSource.query('delete from processed_events'));
+
+    it('of the same consumer', async () => {
+      await record('shipping', 'a6', 'a');
+      await record('shipping', 'b4', 'b');
+      await record('inventory', 'c6', 'c');
+      const newerThan = await parkAll('a5', 'a7', 'b5', 'c5');
+      expect(await newerThan('a5')).toBe('a6');
+      for (const id of ['a7', 'b5', 'c5']) expect(await newerThan(id)).toBeUndefined();
+    });
+
+    it('in one scan of the old records, and with those that are added during the redrive', async () => {
+      const newerThan = await parkAll('a5', 'b5', 'c5');
+      expect(await newerThan('a5')).toBeUndefined();
+      await record('shipping', 'b6', 'b', new Date().toISOString());
+      await record('shipping', 'c6', 'c');
+      expect(await newerThan('b5')).toBe('b6');
+      // Only a second scan could find this backdated record.
+      expect(await newerThan('c5')).toBeUndefined();
+    });
+
+    it('even if they were parked without a digest', async () => {
+      await record('shipping', 'a6', 'a');
+      await store.park({ ...FAILURE, messageId: 'a5' }, MESSAGE);
+      expect(await (await parkAll())('a5')).toBe('a6');
+    });
+  });
+
   it('are pruned when they are old, unless they are parked', async () => {
     await store.count(FAILURE);
     await store.park({ ...FAILURE, messageId: 'parked' }, MESSAGE);

@@ -3,6 +3,7 @@ import { AttemptWatch } from '../../brokers/shared/attempt-watch.js';
 import { readBrokerMessage } from '../../brokers/shared/broker-message.js';
 import type {
   FailedMessageStore,
+  FindNewer,
   ParkedGroup,
   ParkedKey,
   ParkedMessage,
@@ -102,12 +103,13 @@ export class ParkedMessageService {
     const failed: string[] = [];
     const checked = checkFilter('redrive', filter, [...PARKED_FILTER, 'limit'], { mayBeEmpty: true });
     const messages = await (checked.ids && checked.limit === undefined ? this.keys(checked) : this.list(checked));
+    const findNewer = this.store.newerEventFinder(messages.map(({ id }) => id));
     const work = async (): Promise<number> => {
       for (const { id } of messages) {
         // Read each at its turn: the bodies may not fit in memory, and one may be discarded or erased meanwhile.
         const [message] = await this.list({ ids: [id] });
         if (message === undefined) continue;
-        if (await runDetached(() => redriveMessage(message, this.store, this.handlers, this.caller, options))) {
+        if (await runDetached(() => redriveMessage(message, findNewer, this.handlers, this.caller, options))) {
           await this.store.remove({ ids: [message.id] });
           processed.push(message.id);
         } else {
@@ -165,7 +167,7 @@ function takesMarkedClass({ knownClasses = [] }: GuardedHandler, { eventType }: 
  */
 async function redriveMessage(
   parked: ParkedMessage,
-  store: FailedMessageStore,
+  findNewer: FindNewer,
   handlers: InboxHandlers,
   caller: HandlerCaller,
   { allowOutOfOrder }: RedriveOrder,
@@ -183,7 +185,7 @@ async function redriveMessage(
     };
     const attempts = new AttemptWatch(handler.inbox);
     const sender = { ...parkedAsSender(parked, handler, caller, attempts), ...asRoute };
-    const apply = unlessOvertaken(asRoute?.apply ?? attempts.apply, store);
+    const apply = unlessOvertaken(asRoute?.apply ?? attempts.apply, findNewer);
     const readAllowed: Sender['read'] = async (source) => allowedOutOfOrder(await sender.read(source));
     const message = new InboundMessage(handler, { ...sender, apply, ...(allowOutOfOrder && { read: readAllowed }) });
     const context = contextOf(parked, () => attempts.reject([handler]));
@@ -206,13 +208,13 @@ async function redriveMessage(
 }
 
 /** Fails an unnumbered event that a newer one has passed while it was parked. The inbox itself compares numbered events. */
-function unlessOvertaken(apply: ApplyEvent, store: FailedMessageStore): ApplyEvent {
+function unlessOvertaken(apply: ApplyEvent, findNewer: FindNewer): ApplyEvent {
   return (handler, event, call) =>
     apply(handler, event, async (input) => {
       const { consumer } = handler;
       const digest = allowsOutOfOrder(event) ? undefined : unnumberedAggregateOf(handler, event);
       const newer =
-        digest && input.manager && (await store.findNewer(input.manager, { consumer, messageId: event.id }, digest));
+        digest && input.manager && (await findNewer(input.manager, { consumer, messageId: event.id }, digest));
       if (!newer) return call(input);
       throw new NonRetryableError(
         `Event ${event.id} is stale: consumer "${consumer}" has applied the newer event ${newer} of the same aggregate. ${STALE_STEP}`,

@@ -45,12 +45,27 @@ export interface ParkedGroup extends FailureCause {
   readonly consumer: string;
 }
 
+/** Returns the id of a newer event of the aggregate that the consumer has processed, if any. Uses the handler's connection. */
+export type FindNewer = (
+  manager: EntityManager,
+  message: FailedMessageKey,
+  aggregateDigest: string,
+) => Promise<string | undefined>;
+
+interface ScannedMessage {
+  readonly message_id: string;
+  readonly aggregate_digest: string;
+  readonly newer: string | null;
+  readonly since: string;
+}
+
 type Dialect = typeof POSTGRES;
 
 const POSTGRES = {
   count: queries.countFailureSql,
   defer: queries.deferMessageSql,
   countOf: queries.readFailureCountSql,
+  scan: queries.scanNewerRecordsSql,
   newer: queries.findNewerRecordSql,
   forget: queries.forgetFailureSql,
   park: queries.parkMessageSql,
@@ -68,7 +83,8 @@ const SQLITE: Dialect = {
   count: (names) => withQuestionMarks(queries.countFailureSql(names)),
   defer: (names) => withQuestionMarks(queries.deferMessageOnSqliteSql(names)),
   countOf: (names) => withQuestionMarks(queries.readFailureCountSql(names)),
-  newer: (names) => withQuestionMarks(queries.findNewerRecordSql(names)),
+  scan: queries.scanNewerRecordsOnSqliteSql,
+  newer: queries.findNewerRecordOnSqliteSql,
   forget: queries.forgetFailureOnSqliteSql,
   park: (names) => withQuestionMarks(queries.parkMessageOnSqliteSql(names)),
   list: queries.listParkedOnSqliteSql,
@@ -118,18 +134,21 @@ export class FailedMessageStore {
     return Number(rows[0]?.attempts ?? 0);
   }
 
-  /** The id of a newer event of the aggregate that the consumer has processed, if any. Uses the handler's connection. */
-  async findNewer(
-    manager: EntityManager,
-    { consumer, messageId }: FailedMessageKey,
-    aggregateDigest: string,
-  ): Promise<string | undefined> {
-    const rows: { event_id: string }[] = await manager.query(this.dialect.newer(this.names), [
-      consumer,
-      messageId,
-      aggregateDigest,
-    ]);
-    return rows[0]?.event_id;
+  /** For one redrive of the parked messages `ids`. It scans a consumer's records once, and then reads only the latest for each message. */
+  newerEventFinder(ids: readonly string[]): FindNewer {
+    const { dialect, names } = this;
+    const scans = new Map<string, ReadonlyMap<string, ScannedMessage>>();
+    return async (manager, { consumer, messageId }, digest) => {
+      if (!scans.has(consumer)) {
+        const rows: ScannedMessage[] = await manager.query(dialect.scan(names), [consumer, dialect.bindIds(ids)]);
+        scans.set(consumer, new Map(rows.map((row) => [row.aggregate_digest + row.message_id, row])));
+      }
+      // The scan lacks a message that was unreadable when it was parked.
+      const { newer, since = '1970-01-01' } = scans.get(consumer)?.get(digest + messageId) ?? {};
+      if (newer) return newer;
+      const values = [consumer, messageId, digest, since];
+      return (await manager.query<{ event_id: string }[]>(dialect.newer(names), values))[0]?.event_id;
+    };
   }
 
   /** Like `countOf`, for use outside a handler. */

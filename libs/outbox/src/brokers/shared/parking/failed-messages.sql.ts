@@ -100,11 +100,43 @@ export function listParkedKeysOnSqliteSql({ failed }: InboxNames): string {
 }
 
 /**
- * A row if consumer $1 has processed an event with an id above $2 and the aggregate digest $3. Reads the consumer's newer records
- * by primary key, and locks nothing.
+ * A row for each parked message of consumer $1 that has one of the ids $2 and a digest, with the id of a `newer` event of its
+ * aggregate that was processed, or null. A record that it could not see has a time after `since`. Reads the consumer's records once,
+ * from the oldest of those messages, and locks nothing.
  */
+export function scanNewerRecordsSql(names: InboxNames): string {
+  const openSince =
+    'select min(xact_start) from pg_stat_activity where datname = current_database() and backend_xid is not null';
+  return newerRecords(names, PARKED, '$1', `to_json(least(now(), (${openSince})) - interval '1 minute') #>> '{}'`);
+}
+
+export function scanNewerRecordsOnSqliteSql(names: InboxNames): string {
+  return newerRecords(names, PARKED_ON_SQLITE, '?1', `strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '-1 minute')`);
+}
+
+function newerRecords({ failed, processed }: InboxNames, isSelected: string, consumer: string, since: string): string {
+  return `with parked as (
+  select message_id, aggregate_digest from ${failed} where ${isSelected} and aggregate_digest is not null
+), newest as materialized (
+  select aggregate_digest, max(event_id) as event_id from ${processed}
+  where consumer_name = ${consumer} and event_id > (select min(message_id) from parked)
+    and (aggregate_digest in (select distinct aggregate_digest from parked)) is true
+  group by aggregate_digest
+)
+select message_id, aggregate_digest, case when event_id > message_id then event_id end as newer, ${since} as since
+from parked left join newest using (aggregate_digest)`;
+}
+
+/** A row if consumer $1 has processed an event with an id above $2 and the aggregate digest $3 since the time $4. Locks nothing. */
 export function findNewerRecordSql({ processed }: InboxNames): string {
-  return `select event_id from ${processed} where consumer_name = $1 and event_id > $2 and aggregate_digest = $3 limit 1`;
+  return `select event_id from ${processed}
+where consumer_name = $1 and event_id > $2 and aggregate_digest = $3 and processed_at >= $4 limit 1`;
+}
+
+/** The plus sign makes SQLite use the index on `processed_at` instead of the primary key. */
+export function findNewerRecordOnSqliteSql({ processed }: InboxNames): string {
+  return `select event_id from ${processed}
+where +consumer_name = ? and event_id > ? and aggregate_digest = ? and processed_at >= ? limit 1`;
 }
 
 /** The errors of the next 2,000 parked messages after id $1, by primary key. Locks nothing. No rows: the end. */
