@@ -38,6 +38,7 @@ create table outbox_delivery (
   is_erased boolean not null default false,
   is_checked boolean not null default false,
   allows_out_of_order boolean not null default false,
+  is_overtaken boolean not null default false,
   CHECK ((ordering_key IS NULL) = (lane IS NULL)),
   PRIMARY KEY (id),
   CHECK (status = ANY (ARRAY[0, 1, 2])),

@@ -5,7 +5,9 @@ import {
   DestinationService,
   NonRetryableError,
   OnOutboxEvent,
+  PartitionService,
   ReplayService,
+  RetentionService,
 } from 'nestjs-transactional-outbox';
 import { describe, expect, it } from 'vitest';
 import { closedAfterTest } from '../../brokers/shared/server-harness.js';
@@ -13,6 +15,7 @@ import { outboxHere } from '../../cli/outbox-cli.js';
 import { changed, type OrderApp, OrderChanged, startOrderApp } from '../../core/dispatch/default-order/order-app.js';
 import { byHand } from '../../support/by-hand.js';
 import { noted, OrderStep, type OutboxApp, startOutboxApp, step } from '../../support/outbox-app.js';
+import { DAY_MS, makeDay, partitionOf } from '../../support/partitioned-log.js';
 
 const REFUSED = { kind: 'dead', error: 'no address' } as const;
 const ALLOW = '--allow-out-of-order';
@@ -53,6 +56,19 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion %s, an ov
     expect(await app.delivered()).toEqual([2, 10, 1]);
   });
 
+  it('is left out of a redrive after retention has deleted the newer event', async () => {
+    const { app, named } = await start();
+    await app.emit(changed('b', 10));
+    await app.delivered();
+    await fail(app, changed('b', 11));
+    await outbox(app, 'keys', 'release', '--all');
+    expect(await app.module.get(RetentionService).prune({ olderThanMs: 0 })).toMatchObject({ events: 2 });
+    expect(await outbox(app, 'dead-letters', 'redrive', '--all')).toMatchObject({ code: 1, out: named });
+    expect(await app.delivered()).toEqual([2, 10, 11]);
+    expect(await outbox(app, 'dead-letters', 'redrive', '--all', ALLOW)).toMatchObject({ code: 0 });
+    expect(await app.delivered()).toEqual([2, 10, 11, 1]);
+  });
+
   it('is left out of a replay after its discard, unless the operator allows it', async () => {
     const { app, id, named } = await start();
     await outbox(app, 'dead-letters', 'discard', '--all');
@@ -64,7 +80,69 @@ describe.each(['delete', 'keep', 'archive'] as const)('with completion %s, an ov
   });
 });
 
+describe('a released dead letter is left out of a redrive', () => {
+  async function expectLeftOut(app: OrderApp): Promise<void> {
+    const result = await outbox(app, 'dead-letters', 'redrive', '--all');
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining('Left out: 1 event') });
+  }
+
+  it('if the event that passed it was emitted earlier and committed later', async () => {
+    const app = await startOrderApp();
+    const slow = await app.begin();
+    await slow.emit(changed('a', 2));
+    await fail(app, changed('a', 1));
+    await slow.commit();
+    await outbox(app, 'keys', 'release', '--all');
+    expect(await app.delivered()).toEqual([2]);
+    await expectLeftOut(app);
+  });
+
+  it('if the partition of the newer event has been dropped', async () => {
+    const app = await startOrderApp();
+    const partitions = app.module.get(PartitionService);
+    await partitions.partition();
+    await fail(app, changed('a', 1));
+    const [newer] = await app.emit(changed('a', 2));
+    await outbox(app, 'keys', 'release', '--all');
+    expect(await app.delivered()).toEqual([2]);
+    await makeDay(app, 3);
+    const oldId = `${(Date.now() - 3 * DAY_MS).toString(16).padStart(12, '0')}70008000000000000000`;
+    await app.database.query('update outbox_event set id = $1 where id = $2', [oldId, newer]);
+    expect(await partitions.maintain({ deliveredForMs: 0 })).toMatchObject({ dropped: [partitionOf(3)] });
+    await expectLeftOut(app);
+  });
+
+  it('if the newer event has been replayed into a pause', async () => {
+    const app = await startOrderApp();
+    await fail(app, changed('a', 1));
+    const eventIds = await app.emit(changed('a', 2));
+    await outbox(app, 'keys', 'release', '--all');
+    expect(await app.delivered()).toEqual([2]);
+    await app.module.get(DestinationService).pause('memory', byHand);
+    expect(await app.module.get(ReplayService).replay({ eventIds }, byHand)).toBe(1);
+    await expectLeftOut(app);
+  });
+});
+
 describe('a deferred event that was released and then became a dead letter', () => {
+  it('is left out of a redrive if a newer event waits in a pause, because it has lost its place', async () => {
+    const app = await startOrderApp();
+    app.answers.push({ kind: 'defer', reason: 'not yet', delayMs: 60_000 }, REFUSED);
+    await app.emit(changed('a', 1));
+    await app.delivered();
+    await outbox(app, 'keys', 'release', '--aggregate-type', 'order', '--aggregate-id', 'a');
+    await app.makeDue();
+    await app.delivered();
+    await app.module.get(DestinationService).pause('memory', byHand);
+    await app.emit(changed('a', 2));
+    await outbox(app, 'dead-letters', 'redrive', '--all');
+    app.answers.push({ kind: 'defer', reason: 'not yet', delayMs: 60_000 });
+    await app.module.get(DestinationService).resume('memory', byHand);
+    await expect.poll(() => app.makeDue().then(app.delivered)).toContain(2);
+    await app.makeDue();
+    expect(await app.delivered()).toEqual([2]);
+  });
+
   it('is left out of a redrive', async () => {
     const app = await startOrderApp();
     app.answers.push({ kind: 'defer', reason: 'not yet', delayMs: 60_000 });

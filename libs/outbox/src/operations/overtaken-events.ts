@@ -1,8 +1,18 @@
 import { Logger } from '@nestjs/common';
 import type { SqlClient } from '../core/database/sql.js';
 import type { OutboxNames } from '../core/database/table-names.js';
+import { groupBy } from '../core/support/group-by.js';
 import { logLine } from '../core/support/log-text.js';
-import { FIND_OVERTAKEN, findOvertakenSql } from './overtaken-events.sql.js';
+import { DAY_MS } from '../core/support/timing.js';
+import { optOutsOf } from './backfill/backfill-order.sql.js';
+import { PLAN_LOG_SCAN_SQL } from './backfill/log-scan-client.js';
+import {
+  FIND_OVERTAKEN,
+  findOvertakenSql,
+  listUnmarkedSql,
+  MARK_OVERTAKEN,
+  markOvertakenSql,
+} from './overtaken-events.sql.js';
 import { queryRows } from './query-rows.js';
 
 const MOST_NAMED = 5;
@@ -10,6 +20,11 @@ const MOST_NAMED = 5;
 export interface EventAtDestination {
   readonly eventId: string;
   readonly destination: string;
+}
+
+export interface RepairCandidate extends EventAtDestination {
+  /** Whether it would be sent before the undelivered events that follow it; default false. */
+  readonly keepsPlace?: boolean;
 }
 
 /** An ordered event that its destination has not had, and that would arrive after a newer one of its aggregate. */
@@ -37,13 +52,13 @@ export class OvertakenEvents {
   ) {}
 
   /** Reads the log once for each destination of the candidates, which must be ordered there. */
-  async among<Candidate extends EventAtDestination>(
+  async among<Candidate extends RepairCandidate>(
     candidates: readonly Candidate[],
-    { keepsPlace }: { readonly keepsPlace: boolean },
   ): Promise<(Candidate & OvertakenEvent)[]> {
     const found = new Map<string, OvertakenEvent>();
-    for (const destination of new Set(candidates.map((one) => one.destination))) {
-      const eventIds = candidates.flatMap((one) => (one.destination === destination ? one.eventId : []));
+    for (const group of groupBy(candidates, (one) => `${one.keepsPlace} ${one.destination}`).values()) {
+      const { destination, keepsPlace = false } = group[0] ?? {};
+      const eventIds = group.map(({ eventId }) => eventId);
       const values = FIND_OVERTAKEN.values({ destination, eventIds, optOuts: this.optOuts, keepsPlace });
       for (const row of await queryRows<OvertakenEvent>(this.reader, findOvertakenSql(this.names), values)) {
         found.set(keyOf(row), row);
@@ -53,6 +68,26 @@ export class OvertakenEvents {
       const overtaken = found.get(keyOf(one));
       return overtaken === undefined ? [] : { ...one, ...overtaken };
     });
+  }
+}
+
+/**
+ * Records on dead letters that they were overtaken, before retention deletes the events of `table` that show it. It looks a day
+ * ahead, because more events expire during a run.
+ *
+ * @param client has a transaction that runs nothing else.
+ */
+export async function markOvertaken(
+  client: SqlClient,
+  names: OutboxNames,
+  periodMs: number,
+  table = names.event,
+): Promise<void> {
+  const { rows } = await client.query(listUnmarkedSql(names), []);
+  await client.query(PLAN_LOG_SCAN_SQL, []);
+  for (const { destination } of rows) {
+    const values = MARK_OVERTAKEN.values({ destination, optOuts: optOutsOf(), olderThanMs: periodMs - DAY_MS });
+    await client.query(markOvertakenSql(names, table), values);
   }
 }
 

@@ -106,13 +106,14 @@ function isOrdered(event: string, p: OrderParameters): string {
  * once whatever the statistics say.
  *
  * @param condition on such an event `n`, which otherwise does not count.
+ * @param log the part of the log to read.
  */
-export function newestGiven(names: OutboxNames, p: OrderParameters, condition = 'true'): string {
+export function newestGiven(names: OutboxNames, p: OrderParameters, condition = 'true', log = names.event): string {
   return `newest as materialized (
   select s.aggregatetype, s.aggregateid, max(n.sequence) as sequence, max(n.created_at) as at,
     max(n.created_at) filter (where n.sequence is null) as unnumbered_at
   from (select aggregatetype, aggregateid, min(sequence) as first, min(created_at) as first_at from selected where is_ordered group by 1, 2) s
-  join ${names.event} n on n.aggregatetype = s.aggregatetype and n.aggregateid = s.aggregateid
+  join ${log} n on n.aggregatetype = s.aggregatetype and n.aggregateid = s.aggregateid
   where case when (n.sequence > s.first or n.created_at > s.first_at) and ${isOrdered('n', p)}
     then ${wasGiven(names, 'n', p.destination)} and ${condition} end
   group by 1, 2

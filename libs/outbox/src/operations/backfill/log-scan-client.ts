@@ -6,7 +6,7 @@ import { type SqlClient, type SqlRow } from '../../core/database/sql.js';
  * The log has no index on aggregates, so a nested loop would read it once for each of them, and a sort by id once for
  * each page. Parallel workers would take the server's other cores from the application.
  */
-const PLAN_SQL = `select set_config('enable_nestloop', 'off', true), set_config('enable_sort', 'off', true),
+export const PLAN_LOG_SCAN_SQL = `select set_config('enable_nestloop', 'off', true), set_config('enable_sort', 'off', true),
   set_config('jit', 'off', true), set_config('max_parallel_workers_per_gather', '0', true)`;
 
 /** Runs each statement in its own transaction, planned to read the event log on one core and a fixed number of times. */
@@ -15,7 +15,7 @@ export class LogScanClient implements SqlClient {
 
   query(text: string, values: readonly unknown[]): Promise<{ readonly rows: readonly SqlRow[] }> {
     return inLibraryTransaction(this.dataSource, async (client) => {
-      await client.query(PLAN_SQL, []);
+      await client.query(PLAN_LOG_SCAN_SQL, []);
       return client.query(text, values);
     });
   }

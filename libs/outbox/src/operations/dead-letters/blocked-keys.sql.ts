@@ -42,11 +42,16 @@ order by d.id limit ${p.limit}`;
 
 /**
  * Lets the followers of the selected deliveries pass. A dead letter stays dead, and a deferred event becomes unordered.
+ * A follower that was emitted earlier and committed later will look older in the log, so the delivery is marked as overtaken now.
  * `confirmedIds` is null, or has the ids that an operator has confirmed. Locks those rows. One row for each destination.
  */
 export function releaseBlockedKeysSql(names: OutboxNames): string {
   const p = RELEASE.placeholders;
-  const release = (assignments: string, condition: string): string => `update ${names.delivery} d set ${assignments}
+  const emittedAt = (delivery: string): string =>
+    `(select created_at from ${names.event} where id = ${delivery}.event_id)`;
+  const release = (assignments: string, condition: string): string => `update ${names.delivery} d set ${assignments},
+    is_overtaken = d.is_overtaken or exists (select ${ofAggregate(names, 'd.ordering_key', 'd.destination')}
+      and k.id > d.id and k.redrives = 0 and ${emittedAt('k')} < ${emittedAt('d')})
   where ${condition} and d.id = any (array(select id from selected)) returning d.event_id, d.destination`;
   return `with ${operationId(names)}, selected as materialized (
   select d.id from ${names.delivery} d left join ${names.event} e on e.id = d.event_id

@@ -16,10 +16,10 @@ import { checkOptions, wholeNumber } from '../../core/support/options.js';
 import { auditValues } from '../audit/record-operation.js';
 import type { DedupeWindow, RepeatOptions } from '../dedupe-window.js';
 import {
-  type EventAtDestination,
   type OrderOptions,
   type OvertakenEvent,
   type OvertakenEvents,
+  type RepairCandidate,
   reportLeftOut,
 } from '../overtaken-events.js';
 import { queryRows } from '../query-rows.js';
@@ -146,7 +146,7 @@ export class PostgresDeadLetterStore implements DeadLetterStore {
     return rows.map(({ id }) => String(id));
   }
 
-  passable(filter: DeadLetterFilter): Promise<readonly (EventAtDestination & { readonly id: string })[]> {
+  passable(filter: DeadLetterFilter): Promise<readonly (RepairCandidate & { readonly id: string })[]> {
     return queryRows(this.client, sql.listPassableSql(this.names), sql.MATCH_DEAD.values(filter, {}));
   }
 
@@ -249,7 +249,7 @@ export class DeadLetterService {
 
   /** @internal The matches that a redrive leaves out without `allowOutOfOrder`, oldest first. */
   async findOvertaken(filter: DeadLetterFilter): Promise<readonly (OvertakenEvent & { readonly id: string })[]> {
-    return this.overtaken.among(await this.store.passable(filter), { keepsPlace: true });
+    return this.overtaken.among(await this.store.passable(filter));
   }
 
   /** @internal Why a redrive of the matches would be refused without `allowRepeats`, if it would. */

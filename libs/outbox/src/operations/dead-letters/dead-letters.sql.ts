@@ -54,7 +54,8 @@ where ${SELECTED} order by d.id`;
  * it was deferred has lost its ordering key. Locks nothing.
  */
 export function listPassableSql(names: OutboxNames): string {
-  return `select d.id::text, d.event_id, d.destination from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
+  return `select d.id::text, d.event_id, d.destination, d.ordering_key is not null as keeps_place
+from ${names.delivery} d left join ${names.event} e on e.id = d.event_id
 where ${SELECTED} and (d.ordering_key is not null or ${isOrderedAt('e', 'd.destination')})
   and not d.holds_key and not d.allows_out_of_order order by d.id`;
 }

@@ -6,6 +6,7 @@ import { API_ROLES, revokeSql } from '../../core/schema/api-roles.sql.js';
 import { stopSamplingSql } from '../../core/schema/sampling.sql.js';
 import { ConfigurationError } from '../../core/support/errors.js';
 import { DAY_MS } from '../../core/support/timing.js';
+import { markOvertaken } from '../overtaken-events.js';
 import { pruneWebhookAttempts } from '../webhook-attempts.js';
 import { CARRY_OVER_SQL, findOtherIdSql, isEmptySql, LOG_OBSTACLES_SQL, READ_BOUND_SQL } from './convert-log.sql.js';
 import {
@@ -124,6 +125,10 @@ export class PostgresPartitionStore {
     const contents = await this.contentsOf(table, partition, values);
     if (contents === undefined) return { isOurs: true, result: { outcome: 'absent' } };
     if (holdsAnything(contents)) return { isOurs: true, result: { outcome: 'kept', contents } };
+    const marked = await this.lock.take(lockTimeoutMs, async (client) => {
+      if (await this.has(client, partition)) await markOvertaken(client, this.names, deliveredForMs, table);
+    });
+    if (!marked.isOurs) return marked;
     const attempt = await this.lock.take(lockTimeoutMs, async (client) => {
       const by = await findLongLockHolder(client, [this.names.event, table], lockTimeoutMs);
       if (by !== undefined) return { outcome: 'in use', by } as const;

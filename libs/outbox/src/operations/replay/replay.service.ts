@@ -252,7 +252,7 @@ export class ReplayService {
     if (options.allowOutOfOrder || (!filter.includeDiscarded && filter.eventIds === undefined)) return [];
     const values = sql.FIND_DISCARDED.values(filter, { ...selectionOf(filter, options), optOuts: this.optOuts });
     const discarded = await queryRows<EventAtDestination>(this.client, sql.findDiscardedSql(this.names), values);
-    return this.overtaken.among(discarded, { keepsPlace: false });
+    return this.overtaken.among(discarded);
   }
 
   private async queueAll(

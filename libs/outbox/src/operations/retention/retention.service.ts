@@ -6,6 +6,7 @@ import { SqlClient } from '../../core/database/sql.js';
 import { sqlStateOf } from '../../core/database/sql-state.js';
 import { OutboxNames } from '../../core/database/table-names.js';
 import { checkOptions, wholeNumber } from '../../core/support/options.js';
+import { markOvertaken } from '../overtaken-events.js';
 import { readLogLayout } from '../partitions/log-layout.js';
 import {
   ageMs,
@@ -222,6 +223,7 @@ class RetentionRun {
 
   /** @param includeDays false if daily partitions are dropped instead. */
   async removeEvents({ includeDays }: { readonly includeDays: boolean }): Promise<void> {
+    await this.underLock((client) => markOvertaken(client, this.names, this.request.olderThanMs));
     const { isPartitioned, partitions } = await readLogLayout(this.client, this.names);
     const selected = partitions.filter(({ kind }) => includeDays || kind !== 'day');
     for (const table of isPartitioned ? selected.map(({ name }) => this.names.table(name)) : [this.names.event]) {

@@ -14,6 +14,8 @@ import { stopSamplingSql } from '../sampling.sql.js';
  *
  * `allows_out_of_order` is an operator's permission to apply the event after newer ones.
  *
+ * `is_overtaken` is set on a delivery if the event log cannot show that a newer event has passed it.
+ *
  * `missed_types` is set while a listener lacks events of these types. It is expected to have all from `expected_since` on.
  *
  * The step also closes the tables to `anon`, and keeps their contents out of the planner's statistics. A reversal undoes neither.
@@ -30,7 +32,7 @@ export function orderByDefault(names: OutboxNames): SchemaStep {
       `alter table ${event} add column ordered_for text[], add column is_private boolean`,
       `alter table ${scheduled} add column ordered_for text[], add column is_private boolean`,
       `alter table ${delivery} add column is_checked boolean not null default false,
-  add column allows_out_of_order boolean not null default false`,
+  add column allows_out_of_order boolean not null default false, add column is_overtaken boolean not null default false`,
       `alter table ${destination} add column missed_types text[], add column expected_since timestamptz`,
       // It runs as its owner, because a role that emits may only insert. The path also serves a user's trigger on the queue.
       `create or replace function ${place} returns trigger language plpgsql security definer
@@ -60,7 +62,7 @@ when (new.ordering_key is not null and new.redrives = 0 and new.created_at >= no
       `drop function ${mayLead}`,
       `drop function ${place} cascade`,
       `alter table ${destination} drop column missed_types, drop column expected_since`,
-      `alter table ${delivery} drop column is_checked, drop column allows_out_of_order`,
+      `alter table ${delivery} drop column is_checked, drop column allows_out_of_order, drop column is_overtaken`,
       `alter table ${scheduled} drop column ordered_for, drop column is_private`,
       `alter table ${event} drop column ordered_for, drop column is_private`,
     ],
