@@ -18,7 +18,7 @@ jobs:
         # test/support/runner/suites.spec.ts checks that each test file belongs to exactly one job.
         include:
           - name: Packaging and benchmarks
-            files: test/package/ test/release/ test/docs/ test/cli/ test/architecture/ test/support/ bench/test/
+            files: test/package/ test/release/ test/docs/ test/cli/ test/architecture/ test/privacy/ test/support/ bench/test/
           - name: End to end
             files: test/system/e2e/ test/system/managed/ test/brokers/ test/formats/ test/dashboard/ test/wal/ apps/
           - name: Faults

@@ -22,7 +22,7 @@ jobs:
             command: >-
               npm run update-pins -- --peers &&
               .ci/run test/brokers/ test/formats/ test/application/ test/core/event/ test/core/inbox/ test/core/telemetry/
-              test/operations/search/ test/release/rolling-upgrade/two-services.spec.ts test/system/e2e/ test/system/faults/
+              test/dashboard/parked-browser.spec.ts test/operations/search/ test/release/rolling-upgrade/two-services.spec.ts test/system/e2e/ test/system/faults/
     runs-on: ubuntu-latest
     container:
       image: node:22-bookworm
