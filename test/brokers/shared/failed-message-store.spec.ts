@@ -158,6 +158,15 @@ describe.each(['postgres', 'sqlite'] as const)('failed messages on %s', (kind) =
       expect(await newerThan('c5')).toBeUndefined();
     });
 
+    it('but not with the record of the running message, which may be rolled back', async () => {
+      const newerThan = await parkAll('a7', 'a5');
+      await record('shipping', 'a7', 'a', new Date().toISOString());
+      expect(await newerThan('a7')).toBeUndefined();
+      expect(await newerThan('a5')).toBe('a7');
+      await dataSource.query('delete from processed_events');
+      expect(await newerThan('a5')).toBeUndefined();
+    });
+
     it('even if they were parked without a digest', async () => {
       await record('shipping', 'a6', 'a');
       await store.park({ ...FAILURE, messageId: 'a5' }, MESSAGE);

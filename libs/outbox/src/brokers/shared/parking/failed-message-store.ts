@@ -140,7 +140,11 @@ export class FailedMessageStore {
     const scans = new Map<string, ReadonlyMap<string, ScannedMessage>>();
     return async (manager, { consumer, messageId }, digest) => {
       if (!scans.has(consumer)) {
-        const rows: ScannedMessage[] = await manager.query(dialect.scan(names), [consumer, dialect.bindIds(ids)]);
+        const rows: ScannedMessage[] = await manager.query(dialect.scan(names), [
+          consumer,
+          dialect.bindIds(ids),
+          messageId,
+        ]);
         scans.set(consumer, new Map(rows.map((row) => [row.aggregate_digest + row.message_id, row])));
       }
       // The scan lacks a message that was unreadable when it was parked.

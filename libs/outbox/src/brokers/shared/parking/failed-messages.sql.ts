@@ -102,24 +102,24 @@ export function listParkedKeysOnSqliteSql({ failed }: InboxNames): string {
 /**
  * A row for each parked message of consumer $1 that has one of the ids $2 and a digest, with the id of a `newer` event of its
  * aggregate that was processed, or null. A record that it could not see has a time after `since`. Reads the consumer's records once,
- * from the oldest of those messages, and locks nothing.
+ * from the oldest of those messages, and locks nothing. It skips the record of the running event $3, which may be rolled back.
  */
 export function scanNewerRecordsSql(names: InboxNames): string {
   const openSince =
     'select min(xact_start) from pg_stat_activity where datname = current_database() and backend_xid is not null';
-  return newerRecords(names, PARKED, '$1', `to_json(least(now(), (${openSince})) - interval '1 minute') #>> '{}'`);
+  return newerRecords(names, PARKED, '$', `to_json(least(now(), (${openSince})) - interval '1 minute') #>> '{}'`);
 }
 
 export function scanNewerRecordsOnSqliteSql(names: InboxNames): string {
-  return newerRecords(names, PARKED_ON_SQLITE, '?1', `strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '-1 minute')`);
+  return newerRecords(names, PARKED_ON_SQLITE, '?', `strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '-1 minute')`);
 }
 
-function newerRecords({ failed, processed }: InboxNames, isSelected: string, consumer: string, since: string): string {
+function newerRecords({ failed, processed }: InboxNames, isSelected: string, sign: '$' | '?', since: string): string {
   return `with parked as (
   select message_id, aggregate_digest from ${failed} where ${isSelected} and aggregate_digest is not null
 ), newest as materialized (
   select aggregate_digest, max(event_id) as event_id from ${processed}
-  where consumer_name = ${consumer} and event_id > (select min(message_id) from parked)
+  where consumer_name = ${sign}1 and event_id <> ${sign}3 and event_id > (select min(message_id) from parked)
     and (aggregate_digest in (select distinct aggregate_digest from parked)) is true
   group by aggregate_digest
 )
