@@ -235,7 +235,7 @@ describe("outbox init with a schema in TypeORM's options", () => {
     const migrations = `...outboxAndInboxMigrations({ schema: ${name} })`;
     expect((await init(layout, '--dry-run')).out).toContain(migrations);
     const { code, out } = await init(layout);
-    expect([code, out]).toEqual([0, expect.stringMatching(/tables go to "public".*tables are created/s)]);
+    expect([code, out]).toEqual([1, expect.stringMatching(/needs the schema of its tables.*tables are created/s)]);
     await expectSetUp(layout);
   });
 
