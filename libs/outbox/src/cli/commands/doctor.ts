@@ -69,7 +69,9 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
   };
   const options = resolveOrReport(() => session.outboxOptions);
   const inboxOptions = resolveOrReport(() => session.inboxOptions);
-  const { hasOutbox, hasInbox } = await findComponents(session);
+  const { hasOutbox: expectsOutbox, hasInbox } = await findComponents(session);
+  const other = await session.otherTables('outbox');
+  const hasOutbox = expectsOutbox || other !== undefined;
   if (debezium !== undefined && !hasOutbox) {
     throw new UsageError('the application has an inbox and no outbox, so Debezium has nothing to read.');
   }
@@ -95,7 +97,6 @@ async function findingsOf(session: Session, debezium?: DebeziumSettings): Promis
     ...examined,
     applicationPoolSize: session.config && applicationPoolSize(session.connectionOptions),
   });
-  const other = await session.otherTables('outbox');
   return [
     ...configurationProblems,
     ...checked.map((finding) =>
