@@ -198,7 +198,7 @@ describe('includeCaused, beside an aggregate type with its own retention period'
   it('makes the command print no control character of an aggregate id', async () => {
     const app = await start();
     await emit(app, step('a\u001b[31m\nb', 1), await emit(app, changed('a')));
-    expect(await preview(app.database.url)).toContain('of order a [31m b.');
+    expect(await preview(app.database.url)).toContain('of order a\\u001b[31m b.');
   });
 
   describe('a waiting message to a customer', () => {
