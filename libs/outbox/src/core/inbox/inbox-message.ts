@@ -6,6 +6,8 @@ import type { ProcessedEntry } from './store/inbox-store.js';
 /**
  * What to do with a numbered event that is older than one that the consumer has applied: `'skip'` drops it, `'apply'` runs
  * the handler, and `'park'` keeps it for an operator. The default parks it too, but applies a restored producer's new events.
+ *
+ * @inline
  */
 export type StalePolicy = 'skip' | 'park' | 'apply';
 

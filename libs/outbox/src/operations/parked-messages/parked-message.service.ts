@@ -41,6 +41,7 @@ export interface RedriveResult {
   readonly failed: readonly string[];
 }
 
+/** @inline */
 interface RedriveOrder {
   /** Applies an event that would otherwise be parked as stale; default false. */
   readonly allowOutOfOrder?: boolean;
